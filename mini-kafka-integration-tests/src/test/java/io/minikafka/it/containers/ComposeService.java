@@ -15,7 +15,7 @@ import org.yaml.snakeyaml.Yaml;
 
 /** A service of a compose file in {@code config}, with the one port that it publishes. */
 record ComposeService(ContainerSpec spec, List<String> healthCheck, int hostPort, int port) {
-    static List<ComposeService> read(String name, Image image) throws IOException {
+    static List<ComposeService> read(String name, BuiltImage image) throws IOException {
         Object yaml = new Yaml().load(Files.readString(Path.of("..", "config", name)));
         JsonNode file = RawClient.JSON.valueToTree(yaml);
         List<ComposeService> services = new ArrayList<>();
@@ -23,7 +23,7 @@ record ComposeService(ContainerSpec spec, List<String> healthCheck, int hostPort
         return services;
     }
 
-    private static ComposeService of(String name, JsonNode service, Image image) {
+    private static ComposeService of(String name, JsonNode service, BuiltImage image) {
         assertThat(service.get("read_only").asBoolean()).isTrue();
         Map<String, String> environment = new HashMap<>();
         service.get("environment")
@@ -44,15 +44,15 @@ record ComposeService(ContainerSpec spec, List<String> healthCheck, int hostPort
                 .isEqualTo("127.0.0.1");
         return new ComposeService(
                 new ContainerSpec(name, environment, mounts, List.of()),
-                test.isEmpty() ? image.healthCheck : test.subList(1, test.size()),
+                test.isEmpty() ? image.healthCheck() : test.subList(1, test.size()),
                 Integer.parseInt(ports[1]),
                 Integer.parseInt(ports[2]));
     }
 
     /** Docker gives a container a volume of its own for each one that the image declares. */
-    static Map<String, String> anonymousVolumes(String container, Image image) {
+    static Map<String, String> anonymousVolumes(String container, BuiltImage image) {
         Map<String, String> mounts = new HashMap<>();
-        image.volumes.forEach(path -> mounts.put(path, container + path.replace('/', '-')));
+        image.volumes().forEach(path -> mounts.put(path, container + path.replace('/', '-')));
         return mounts;
     }
 }

@@ -15,16 +15,15 @@ import java.util.stream.Stream;
 /**
  * A container that the {@link Engine} has started.
  *
- * @param environment the command that sets its variables
+ * @param entry the command that changes to its root, user and variables
  */
-record Container(Process process, String address, List<String> environment, Path logFile) {
+record Container(Process process, String address, List<String> entry, Path logFile) {
     static final Duration DEADLINE = Duration.ofMinutes(3);
 
     /** The command that runs this one inside, as {@code docker exec} does. */
     List<String> exec(List<String> command) {
-        List<String> all = new ArrayList<>(List.of("nsenter", "-t", Long.toString(process.pid())));
-        all.addAll(List.of("-U", "-n", "-m", "-u", "-r", "-w", "--preserve-credentials"));
-        all.addAll(environment);
+        List<String> all = new ArrayList<>(Namespaces.enter(process, "-n", "-m", "-u"));
+        all.addAll(entry);
         all.addAll(command);
         return all;
     }
@@ -42,7 +41,7 @@ record Container(Process process, String address, List<String> environment, Path
         });
     }
 
-    /** Repeats a health check inside, but not before the entry point runs: until then, it has the files of this machine. */
+    /** Repeats a health check inside, but not before the entry point runs: until then, its network and mounts are incomplete. */
     void awaitHealthy(List<String> check) {
         await().atMost(DEADLINE)
                 .until(() -> !process.isAlive()

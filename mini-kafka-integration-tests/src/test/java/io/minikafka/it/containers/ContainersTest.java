@@ -2,7 +2,6 @@ package io.minikafka.it.containers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.abort;
 
 import io.minikafka.doubles.RawClient;
 import java.io.IOException;
@@ -15,39 +14,35 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The Dockerfile, the compose files and the StatefulSet work as docs/operate/containers.md says. Skipped without user namespaces. */
+/** The Dockerfile, the compose files and the StatefulSet work as docs/operate/containers.md says. */
+@Tag("container")
 @Timeout(600)
 final class ContainersTest {
     private static final String ALL_READ = "each record once";
     private static final int STOPPED_BY_SIGTERM = 143;
 
-    private static Image image;
+    @RegisterExtension
+    private static final BuiltImage IMAGE = new BuiltImage();
 
     @TempDir
     private Path folder;
 
     private Engine engine;
 
-    @BeforeAll
-    @Timeout(600)
-    static void buildTheImage(@TempDir Path root, @TempDir Path scratch) throws IOException, InterruptedException {
-        Engine.missing(root).ifPresent(why -> abort("this machine has no namespaces for containers: " + why));
-        image = Image.build(root, scratch);
-    }
-
     @BeforeEach
     void startTheEngine() throws IOException {
-        engine = new Engine(image, folder);
+        engine = new Engine(IMAGE, folder);
     }
 
     @AfterEach
-    void stopIt() {
+    void stopIt() throws IOException {
         engine.close();
     }
 
@@ -67,7 +62,7 @@ final class ContainersTest {
                 .isZero();
         assertThat(broker.stop()).isEqualTo(STOPPED_BY_SIGTERM);
         assertThat(broker.log()).contains("mini-kafka ready: broker 1 at 0.0.0.0:9092", "data in /data,");
-        assertThat(engine.volume("mine").resolve("orders-0")).isDirectory();
+        assertThat(engine.directoriesIn("mine")).contains("orders-0");
     }
 
     @Test
@@ -102,6 +97,7 @@ final class ContainersTest {
     @Test
     void theProbeWorksWithTlsAndLoginsAndAMountedFileGoesOverTheDefaults() throws Exception {
         Files.writeString(engine.volume("config").resolve("server.properties"), "node.id=7\nlog.dirs=/logs\n");
+        engine.volume("logs"); // the image has no /logs, so a new volume would belong to root
 
         Container broker = run(
                 Map.of("MINI_KAFKA_PORT", "9443", "KAFKA_JVM_PERFORMANCE_OPTS", "-XX:+UseParallelGC"),
@@ -132,7 +128,7 @@ final class ContainersTest {
                 .isEqualTo(1);
         assertThat(Engine.run(broker.exec(List.of("sh", "-c", create + " --command-config /bitnami/kafka/config/app"))))
                 .satisfies(ran -> assertThat(ran.status()).as(ran.output()).isZero());
-        assertThat(engine.volume("bitnami").resolve("data/orders-0")).isDirectory();
+        assertThat(engine.directoriesIn("bitnami")).contains("data/orders-0");
     }
 
     @Test
@@ -305,7 +301,7 @@ final class ContainersTest {
                 topics --describe --topic old || echo "it is gone"
                 kafka-topics.sh --bootstrap-server 10.0.0.3:9092 --list || echo "no login"
                 """;
-        Map<String, String> mounts = ComposeService.anonymousVolumes("init", image);
+        Map<String, String> mounts = ComposeService.anonymousVolumes("init", IMAGE);
         mounts.put("/config", "config");
         Container init = engine.start(new ContainerSpec("init", Map.of(), mounts, List.of("bash", "-ec", script)));
         start(
@@ -367,13 +363,13 @@ final class ContainersTest {
     private Container run(Map<String, String> environment, Map<String, String> volumes, String... arguments)
             throws IOException {
         Container broker = start(environment, volumes, arguments);
-        broker.awaitHealthy(image.healthCheck);
+        broker.awaitHealthy(IMAGE.healthCheck());
         return broker;
     }
 
     private Container start(Map<String, String> environment, Map<String, String> volumes, String... arguments)
             throws IOException {
-        Map<String, String> mounts = ComposeService.anonymousVolumes("broker", image);
+        Map<String, String> mounts = ComposeService.anonymousVolumes("broker", IMAGE);
         mounts.putAll(volumes);
         return engine.start(new ContainerSpec("broker", environment, mounts, List.of(arguments)));
     }
@@ -382,7 +378,7 @@ final class ContainersTest {
     void oneBrokerServesTheHostAndOtherContainers() throws Exception {
         assertServesBothSides("compose.yaml", "localhost:9092", "kafka:19092");
 
-        assertThat(engine.volume("data").resolve("from-host-0")).isDirectory();
+        assertThat(engine.directoriesIn("data")).contains("from-host-0");
     }
 
     @Test
@@ -395,7 +391,7 @@ final class ContainersTest {
 
     /** The broker unpacks a native library for each of the two compressions. */
     private void assertServesBothSides(String file, String forHost, String forContainers) throws IOException {
-        List<ComposeService> services = ComposeService.read(file, image);
+        List<ComposeService> services = ComposeService.read(file, IMAGE);
         List<Container> brokers = new ArrayList<>();
         for (ComposeService service : services) {
             brokers.add(engine.start(service.spec()));
@@ -423,7 +419,7 @@ final class ContainersTest {
         assertThat(set.headlessService().at("/spec/publishNotReadyAddresses").asBoolean())
                 .isTrue();
         assertThat(set.set().at("/spec/template/spec/securityContext/fsGroup").asText())
-                .isEqualTo(image.user);
+                .isEqualTo(IMAGE.user());
         List<Container> pods = startWithTheFirstAhead(set);
         String all = IntStream.range(0, set.replicas())
                 .mapToObj(index -> set.pod(index).host() + ":" + set.port("clients"))

@@ -8,9 +8,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 
 /**
@@ -30,10 +31,10 @@ final class Engine implements AutoCloseable {
             exec cat
             """;
 
-    /** Arguments: the host's process, the last number of the address, the name, the hosts file, the root, Java. */
+    /** Arguments: the host's process, the last number of the address, the name, the hosts file, the root. */
     private static final String CONTAINER = """
-            host=$1 number=$2 name=$3 hosts=$4 root=$5 java=$6
-            shift 6
+            host=$1 number=$2 name=$3 hosts=$4 root=$5
+            shift 5
             ip link set lo up
             ip link add eth0 type veth peer name "veth$number" netns "$host"
             nsenter -t "$host" -n ip link set "veth$number" master bridge0 up
@@ -41,13 +42,10 @@ final class Engine implements AutoCloseable {
             ip link set eth0 up
             hostname "$name"
             mount --bind "$root" "$root"
-            for folder in /usr /bin /etc; do
-                mkdir -p "$root/base$folder"
-                mount --rbind "$folder" "$root/base$folder"
+            for folder in /dev /proc /sys; do
+                mount --rbind "$folder" "$root$folder"
             done
-            for folder in /lib /lib64 /dev /proc /sys "$java"; do
-                [ ! -e "$folder" ] || { mkdir -p "$root$folder" && mount --rbind "$folder" "$root$folder"; }
-            done
+            touch "$root/etc/hosts"
             mount --bind "$hosts" "$root/etc/hosts"
             while [ "$1" != -- ]; do
                 mount --bind "$1" "$root$2"
@@ -55,45 +53,35 @@ final class Engine implements AutoCloseable {
             done
             shift
             mount -o remount,bind,ro "$root"
-            exec chroot "$root" "$@"
+            exec "$@"
+            """;
+
+    /**
+     * Arguments: the volume, its mount point, the image's user. As in Docker, a new volume gets the owner, mode and files of its
+     * mount point. A directory that the test has made is given to the user, as the manual asks for a directory of the host.
+     */
+    private static final String VOLUME = """
+            umask 022
+            mkdir -p "$2"
+            if [ -d "$1" ]; then chown -R "$3" "$1"; else cp -a "$2" "$1"; fi
             """;
 
     private static final int HOSTS_BYTES = 1024;
 
-    private final Image image;
+    private final BuiltImage image;
     private final Path folder;
     private final Process host;
     private final Map<String, String> addresses = new TreeMap<>();
+    private final Set<Path> preparedVolumes = new HashSet<>();
     private final List<Container> containers = new ArrayList<>();
 
-    Engine(Image image, Path folder) throws IOException {
+    Engine(BuiltImage image, Path folder) throws IOException {
         this.image = image;
         this.folder = folder;
         writeHosts();
-        host = withTools(List.of("unshare", "-rn", "sh", "-ec", HOST)).start();
+        Files.createDirectory(volumes());
+        host = withTools(Namespaces.create("-n", "sh", "-ec", HOST)).start();
         assertThat(host.inputReader(UTF_8).readLine()).isEqualTo("up");
-    }
-
-    /** Why this machine cannot run containers so; empty if it can. */
-    static Optional<String> missing(Path emptyFolder) throws InterruptedException {
-        String trial = """
-                ip link add bridge0 type bridge
-                ip link add eth0 type veth peer name eth1
-                hostname trial
-                nsenter -t $$ -n curl --fail-with-body --version >/dev/null
-                mount --bind /etc/hosts /etc/hosts
-                mount --rbind /proc "$1"
-                umount -l "$1"
-                mount --bind "$1" "$1"
-                mount -o remount,bind,ro "$1"
-                chroot / true
-                """;
-        try {
-            Ran ran = run(List.of("unshare", "-rnmu", "sh", "-ec", trial, "sh", emptyFolder.toString()));
-            return ran.status() == 0 ? Optional.empty() : Optional.of(ran.output());
-        } catch (IOException e) {
-            return Optional.of(e.getMessage());
-        }
     }
 
     /** What a command has ended with and printed. */
@@ -105,7 +93,17 @@ final class Engine implements AutoCloseable {
         return new Ran(process.waitFor(), output);
     }
 
-    private static ProcessBuilder withTools(List<String> command) {
+    /** Runs a short command that has to succeed, and returns its output. */
+    static String output(List<String> command) throws IOException {
+        Process process = withTools(command).start();
+        String output = new String(process.getInputStream().readAllBytes(), UTF_8);
+        assertThat(process.onExit().join().exitValue())
+                .as("%s: %s", command, output)
+                .isZero();
+        return output;
+    }
+
+    static ProcessBuilder withTools(List<String> command) {
         ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
         builder.environment().merge("PATH", ":/usr/sbin:/sbin", String::concat);
         return builder;
@@ -113,8 +111,7 @@ final class Engine implements AutoCloseable {
 
     /** The command that runs this one on the host. */
     List<String> onHost(List<String> command) {
-        List<String> all = new ArrayList<>(
-                List.of("nsenter", "-t", Long.toString(host.pid()), "-U", "-n", "--preserve-credentials"));
+        List<String> all = new ArrayList<>(Namespaces.enter(host, "-n"));
         all.addAll(command);
         return all;
     }
@@ -124,8 +121,17 @@ final class Engine implements AutoCloseable {
         return folder.resolve("hosts");
     }
 
+    /** Makes the volume as a directory of the host, unless it exists. */
     Path volume(String name) throws IOException {
-        return Files.createDirectories(folder.resolve("volumes").resolve(name));
+        return Files.createDirectories(volumes().resolve(name));
+    }
+
+    /** The relative paths of all directories in a volume, which the test's own user may be unable to read. */
+    List<String> directoriesIn(String volume) throws IOException {
+        String path = volumes().resolve(volume).toString();
+        return output(onHost(List.of("find", path, "-ignore_readdir_race", "-type", "d", "-printf", "%P\\n")))
+                .lines()
+                .toList();
     }
 
     /** Returns at once. The name of the container has a new address from now on. */
@@ -136,30 +142,50 @@ final class Engine implements AutoCloseable {
         writeHosts();
         List<String> command = new ArrayList<>(List.of("unshare", "-nmu", "sh", "-ec", CONTAINER, "sh"));
         command.addAll(List.of(Long.toString(host.pid()), Integer.toString(number), spec.host(), hosts().toString()));
-        command.addAll(List.of(image.root.toString(), System.getProperty("java.home")));
+        command.add(image.root().toString());
         for (Map.Entry<String, String> mount : spec.mounts().entrySet()) {
-            Files.createDirectories(image.root.resolve(mount.getKey().substring(1)));
-            command.addAll(List.of(volume(mount.getValue()).toString(), mount.getKey()));
+            command.addAll(
+                    List.of(prepareVolume(mount.getValue(), mount.getKey()).toString(), mount.getKey()));
         }
-        List<String> environment = environment(spec);
+        List<String> entry = entry(spec);
         command.add("--");
-        command.addAll(environment);
-        command.addAll(image.entryPoint);
+        command.addAll(entry);
+        command.addAll(image.entryPoint());
         command.addAll(spec.arguments());
         Path log = folder.resolve("container-" + number + ".log");
         Process process =
                 withTools(onHost(command)).redirectOutput(log.toFile()).start();
-        Container container = new Container(process, address, environment, log);
+        Container container = new Container(process, address, entry, log);
         containers.add(container);
         return container;
     }
 
-    /** The command that sets it. */
-    private List<String> environment(ContainerSpec spec) {
-        Map<String, String> variables = new TreeMap<>(image.environment);
+    private Path volumes() {
+        return folder.resolve("volumes");
+    }
+
+    private Path prepareVolume(String name, String mountPoint) throws IOException {
+        Path volume = volumes().resolve(name);
+        if (preparedVolumes.add(volume)) {
+            output(onHost(
+                    List.of("sh", "-ec", VOLUME, "sh", volume.toString(), image.root() + mountPoint, image.user())));
+        }
+        return volume;
+    }
+
+    /** The command that changes to the container's root, user and variables. */
+    private List<String> entry(ContainerSpec spec) throws IOException {
+        BuiltImage.Account account = image.account();
+        Map<String, String> variables = new TreeMap<>(image.environment());
+        variables.putIfAbsent("HOME", account.home());
         variables.put("MINI_KAFKA_OPTS", "-XX:TieredStopAtLevel=1 -Xmx128m"); // spares the machine of the test
         variables.putAll(spec.environment());
-        List<String> command = new ArrayList<>(List.of("env", "-i"));
+        List<String> command = new ArrayList<>(List.of(
+                "chroot",
+                "--userspec=" + image.user() + ":" + account.group(),
+                image.root().toString(),
+                "/usr/bin/env",
+                "-i"));
         variables.forEach((name, value) -> command.add(name + "=" + value));
         return command;
     }
@@ -173,8 +199,9 @@ final class Engine implements AutoCloseable {
     }
 
     @Override
-    public void close() {
+    public void close() throws IOException {
         containers.forEach(Container::kill);
         host.destroyForcibly().onExit().join();
+        Namespaces.delete(volumes());
     }
 }

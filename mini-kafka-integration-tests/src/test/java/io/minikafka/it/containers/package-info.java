@@ -1,2 +1,2 @@
-/** Runs the files for containers in {@code config} without a container engine, in namespaces of Linux. */
+/** Builds the image with buildah, and runs it in Linux namespaces as the files in {@code config} describe. */
 package io.minikafka.it.containers;

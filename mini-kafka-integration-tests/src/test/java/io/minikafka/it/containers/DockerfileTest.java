@@ -1,0 +1,46 @@
+package io.minikafka.it.containers;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The Dockerfile of the archive builds an image that works. */
+@Tag("container")
+@Tag("representative")
+@Timeout(600)
+final class DockerfileTest {
+    @RegisterExtension
+    private static final BuiltImage IMAGE = new BuiltImage();
+
+    @Test
+    void theImageRunsABrokerThatStoresARecordAsAnUnprivilegedUser(@TempDir Path folder) throws IOException {
+        try (Engine engine = new Engine(IMAGE, folder)) {
+            Map<String, String> volumes = ComposeService.anonymousVolumes("broker", IMAGE);
+            Container broker = engine.start(new ContainerSpec("broker", Map.of(), volumes, List.of()));
+            broker.awaitHealthy(IMAGE.healthCheck());
+
+            shell(broker, "mini-kafka topics create orders && echo 'one record' | mini-kafka produce orders");
+
+            assertThat(shell(broker, "mini-kafka consume orders").lines()).containsOnlyOnce("one record");
+            assertThat(shell(broker, "stat -c %u:%U /data/orders-0")).isEqualTo("10001:mini-kafka\n");
+        }
+    }
+
+    @Test
+    void theTrainingLeavesNoTemporaryFilesInTheImage() {
+        assertThat(IMAGE.root().resolve("tmp").toFile().list())
+                .containsExactlyInAnyOrder("kafka-logs", "kraft-combined-logs");
+    }
+
+    private static String shell(Container container, String command) throws IOException {
+        return Engine.output(container.exec(List.of("sh", "-c", command)));
+    }
+}
