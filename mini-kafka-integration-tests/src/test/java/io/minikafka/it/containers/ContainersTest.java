@@ -222,7 +222,7 @@ final class ContainersTest {
                 export KAFKA_ADVERTISED_LISTENERS=PLAINTEXT://localhost:32768,BROKER://broker:9093
                 /etc/kafka/docker/run
                 """);
-        assertThat(script.toFile().setExecutable(true)).isTrue();
+        assertThat(script.toFile().setExecutable(true, false)).isTrue(); // the image's user does not own it
         Files.move(script, script.resolveSibling("starter.sh"));
 
         awaitLog(broker, "Transitioning from RECOVERY to RUNNING");
