@@ -741,6 +741,11 @@
                         <!-- Exact and immediate leak detection; it wants one test at a time in a JVM. Most code of tests runs a few
                              times only: with the second compiler they would take 1.7 times as much of the processor. -->
                         <argLine>-Xmx512m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Dio.netty.customResourceLeakDetector=io.netty.util.LeakPresenceDetector</argLine>
+                        <systemPropertyVariables>
+                            <!-- Without its file of earlier failures, a property test depends only on its seed. -->
+                            <jqwik.database/>
+                            <minikafka.test.timeout>60s</minikafka.test.timeout>
+                        </systemPropertyVariables>
                         <groups>${minikafka.tags}</groups>
                         <trimStackTrace>false</trimStackTrace>
                         <!-- What tests log goes to target/surefire-reports; the console has results and failures. -->
@@ -799,6 +804,7 @@
                                     <dependency>org.awaitility:awaitility</dependency>
                                     <dependency>ch.qos.logback:logback-classic</dependency>
                                     <dependency>net.jqwik:jqwik-engine</dependency>
+                                    <dependency>io.minikafka:mini-kafka-test-support</dependency>
                                 </ignoredUnusedDeclaredDependencies>
                             </configuration>
                         </execution>

@@ -30,7 +30,7 @@ have ip || install iproute2
 have nft || install nftables
 # The image and its base.
 have buildah || install buildah
-have debootstrap || install debootstrap
+[ -x /usr/sbin/debootstrap ] || install debootstrap
 have curl || install curl
 have shellcheck || install shellcheck
 have npm || install npm

@@ -109,6 +109,10 @@
             <artifactId>archunit</artifactId>
             <scope>test</scope>
         </dependency>
+        <dependency>
+            <groupId>io.minikafka</groupId>
+            <artifactId>mini-kafka-test-support</artifactId>
+        </dependency>
     </dependencies>
 
     <build>

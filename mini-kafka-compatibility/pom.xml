@@ -276,6 +276,10 @@
             <version>${mockito.version}</version>
             <scope>test</scope>
         </dependency>
+        <dependency>
+            <groupId>io.minikafka</groupId>
+            <artifactId>mini-kafka-test-support</artifactId>
+        </dependency>
     </dependencies>
 
     <build>

@@ -15,7 +15,7 @@
 
     <properties>
         <minikafka.forks>3</minikafka.forks>
-        <minikafka.quick>quick</minikafka.quick>
+        <minikafka.quick>quick &amp; !(slow | ${minikafka.suites})</minikafka.quick>
     </properties>
 
     <dependencies>
@@ -338,6 +338,10 @@
                     <artifactId>*</artifactId>
                 </exclusion>
             </exclusions>
+        </dependency>
+        <dependency>
+            <groupId>io.minikafka</groupId>
+            <artifactId>mini-kafka-test-support</artifactId>
         </dependency>
     </dependencies>
 

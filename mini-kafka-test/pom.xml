@@ -118,6 +118,10 @@
             <groupId>io.minikafka</groupId>
             <artifactId>mini-kafka-test-doubles</artifactId>
         </dependency>
+        <dependency>
+            <groupId>io.minikafka</groupId>
+            <artifactId>mini-kafka-test-support</artifactId>
+        </dependency>
     </dependencies>
 
     <build>

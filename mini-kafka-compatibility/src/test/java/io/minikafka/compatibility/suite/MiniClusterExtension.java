@@ -1,7 +1,7 @@
 package io.minikafka.compatibility.suite;
 
 import io.minikafka.compatibility.suite.Expectations.Kind;
-import io.minikafka.doubles.FoldersInMemory;
+import io.minikafka.testing.FoldersInMemory;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;

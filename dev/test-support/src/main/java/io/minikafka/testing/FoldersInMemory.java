@@ -1,4 +1,4 @@
-package io.minikafka.doubles;
+package io.minikafka.testing;
 
 import java.io.IOException;
 import java.nio.file.Files;
