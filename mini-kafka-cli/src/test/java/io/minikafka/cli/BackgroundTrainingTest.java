@@ -23,8 +23,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The launcher's default. The traffic of a training lasts until the test deletes the file {@code hold}. */
 @Timeout(120)
-@Tag("slow")
 @EnabledOnOs(OS.LINUX)
+@Tag("install")
 final class BackgroundTrainingTest extends LauncherFixture {
     private static final Map<String, String> DEFAULT = Map.of("MINI_KAFKA_TRAINING", "");
     private static final String HOLDS = """

@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The commands that wait for the training, and what they do if it fails. */
 @Timeout(60)
-@Tag("slow")
+@Tag("install")
 final class ForegroundTrainingTest extends LauncherFixture {
     private static final String PREPARE = "MINI_KAFKA_TRAINING=foreground ./mini-kafka --version";
     private static final String PREPARING = "preparing quick starts (once, some seconds) ...\n";

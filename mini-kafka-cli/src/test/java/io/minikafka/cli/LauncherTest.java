@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** How the launcher builds, trains in the foreground, and calls Java. */
 @Timeout(60)
-@Tag("slow")
+@Tag("install")
 final class LauncherTest extends LauncherFixture {
     @Test
     void withoutACommandItShowsHowItIsUsed() throws Exception {

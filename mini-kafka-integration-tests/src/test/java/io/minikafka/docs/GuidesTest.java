@@ -84,7 +84,7 @@ final class GuidesTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("process")
     void theJavaProgramsRunAsTheyAreShown() throws Exception {
         for (String block : Papers.blocks(JAVA_CLIENTS, "java")) {
             Matcher program = PROGRAM.matcher(block);
@@ -98,7 +98,7 @@ final class GuidesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"topics", "queues", "schemas", "search", "http"})
-    @Tag("slow")
+    @Tag("process")
     void theCommandsWorkFromTopToBottom(String guide) throws Exception {
         assumeTrue(runs("curl", "--json", "{}", "--version"), "curl 7.82 or newer is not installed");
 
@@ -106,7 +106,7 @@ final class GuidesTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("process")
     void theRestoreDrillAndTheCommandsOfTieringWork() throws Exception {
         String bucket = folder.resolve("backup").toUri().toString();
         int port = StablePort.bind(0, address -> {
@@ -131,7 +131,7 @@ final class GuidesTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("foreign")
     void thePythonProgramTalksToABroker() throws IOException, InterruptedException {
         assumeTrue(runs("python3", "-c", "pass"), "python3 is not installed");
         List<String> blocks = Papers.blocks(HTTP, "python");

@@ -30,6 +30,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
@@ -206,6 +207,7 @@ final class MetricsDocTest {
 
     /** Debian has it in the package {@code prometheus}; without it this is skipped, unless tools are required. */
     @Test
+    @Tag("foreign")
     void promtoolFindsNothingWrong() throws Exception {
         boolean required = System.getProperty("minikafka.tools", "").equals("required");
         assumeThat(required || isThere("promtool")).as("promtool is installed").isTrue();

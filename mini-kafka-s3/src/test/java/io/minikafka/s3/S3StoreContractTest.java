@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 import software.amazon.awssdk.regions.Region;
 
-@Tag("slow")
+@Tag("foreign")
 final class S3StoreContractTest extends ObjectStoreContract {
     private static SeaweedFs server;
 

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The kit and its broker in a process whose files follow the rules of Windows. */
 @Timeout(400)
-@Tag("slow")
+@Tag("install")
 final class WindowsTest {
     @TempDir
     private Path folder;

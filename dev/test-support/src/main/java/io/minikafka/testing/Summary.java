@@ -50,21 +50,35 @@ public final class Summary {
         for (String line : Files.readAllLines(results.resolve("suites.tsv"))) {
             suites.add(readSuite(results, line.split("\t", -1)));
         }
-        List<TestClass> classes = suites.stream().flatMap(suite -> suite.classes().stream()).toList();
-        List<String> repeats = suites.stream().flatMap(suite -> suite.repeats().stream()).toList();
+        List<TestClass> classes =
+                suites.stream().flatMap(suite -> suite.classes().stream()).toList();
+        List<String> repeats =
+                suites.stream().flatMap(suite -> suite.repeats().stream()).toList();
 
-        printSection(out, "The slowest classes (minutes:seconds):", classes.stream()
-                .sorted(Comparator.comparingDouble(TestClass::seconds).reversed())
-                .limit(SLOWEST_CLASSES)
-                .map(test -> row(Math.round(test.seconds()), test.suite(), test.name()))
-                .toList());
-        printSection(out, "The suites (minutes:seconds):", suites.stream()
-                .map(suite -> row(suite.seconds(), suite.name(), suite.repeats().isEmpty() ? "passed" : "FAILED"))
-                .toList());
-        out.println("  " + row(suites.stream().mapToLong(Suite::seconds).sum(), "total", repeats.isEmpty() ? "passed" : "FAILED"));
+        printSection(
+                out,
+                "The slowest classes (minutes:seconds):",
+                classes.stream()
+                        .sorted(Comparator.comparingDouble(TestClass::seconds).reversed())
+                        .limit(SLOWEST_CLASSES)
+                        .map(test -> row(Math.round(test.seconds()), test.suite(), test.name()))
+                        .toList());
+        printSection(
+                out,
+                "The suites (minutes:seconds):",
+                suites.stream()
+                        .map(suite -> row(
+                                suite.seconds(), suite.name(), suite.repeats().isEmpty() ? "passed" : "FAILED"))
+                        .toList());
+        out.println("  "
+                + row(
+                        suites.stream().mapToLong(Suite::seconds).sum(),
+                        "total",
+                        repeats.isEmpty() ? "passed" : "FAILED"));
         printSection(out, "The logs are in " + results + ". These commands repeat the failures:", repeats);
         if (!classes.isEmpty()) {
-            out.printf("%nTests: %d passed, %d failed, %d skipped%n",
+            out.printf(
+                    "%nTests: %d passed, %d failed, %d skipped%n",
                     sum(classes, TestClass::passed), sum(classes, TestClass::failed), sum(classes, TestClass::skipped));
         }
         return repeats.isEmpty();
@@ -86,7 +100,10 @@ public final class Summary {
         String name = file.getFileName().toString().replaceAll("^TEST-|(\\$.*)?\\.xml$", "");
         Element report;
         try {
-            report = DocumentBuilderFactory.newInstance().newDocumentBuilder().parse(file.toFile()).getDocumentElement();
+            report = DocumentBuilderFactory.newInstance()
+                    .newDocumentBuilder()
+                    .parse(file.toFile())
+                    .getDocumentElement();
         } catch (SAXException e) {
             return new TestClass(suite, name, 0, 0, 1, 0); // a truncated report does not show that its tests passed
         } catch (ParserConfigurationException e) {

@@ -30,7 +30,8 @@ final class SummaryTest {
         assertThat(passes()).isTrue();
 
         assertThat(output.toString(UTF_8))
-                .containsSubsequence("0:21  quick       a.Of21Test", "a.Of2Test", "1:05  lint", "2:00  quick", "3:05  total")
+                .containsSubsequence(
+                        "0:21  quick       a.Of21Test", "a.Of2Test", "1:05  lint", "2:00  quick", "3:05  total")
                 .contains("21 passed, 0 failed, 21 skipped")
                 .doesNotContain("a.Of1Test", ".ci/run");
     }

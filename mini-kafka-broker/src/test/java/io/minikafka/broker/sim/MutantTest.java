@@ -14,7 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Breaks one rule of replication at a time. The simulation must find each. */
-@Tag("slow")
+@Tag("mutant")
 final class MutantTest {
     private static final int SEEDS = 2_000;
     private static final String CHANGE = "cluster/controller/PartitionChange.java";

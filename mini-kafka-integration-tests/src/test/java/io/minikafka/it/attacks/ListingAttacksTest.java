@@ -20,6 +20,7 @@ import org.apache.kafka.common.message.OffsetFetchRequestData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
@@ -28,6 +29,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** Attacks with short requests that have answers of megabytes, on hundreds of connections at the same time. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Timeout(60)
+@Tag("overload")
+@Tag("representative")
 final class ListingAttacksTest {
     private static final String OTHER_HOST = "127.0.0.3";
     private static final int PARTITIONS = 500;

@@ -22,7 +22,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -51,7 +50,6 @@ final class BucketCommandsTest extends CliTestBase {
     }
 
     @Test
-    @Tag("slow")
     void withoutABucketTheCommandsSaySoAndTheDoctorIsSilent() {
         assertThat(ok(run("bucket", "describe")).out()).startsWith("no bucket").contains("bucket.url");
         assertFails(run("bucket", "save"), ExitCode.FAILED, "bucket save: broker 1 has no bucket");
@@ -59,7 +57,6 @@ final class BucketCommandsTest extends CliTestBase {
     }
 
     @Test
-    @Tag("slow")
     void aSaveIntoAStoreThatIsDownFailsAtItsTimeoutWithTheCause() throws IOException {
         try (Broker broker = start()) {
             ok(ask(broker, "bucket", "save"));
@@ -82,7 +79,6 @@ final class BucketCommandsTest extends CliTestBase {
     }
 
     @Test
-    @Tag("slow")
     void aTrimOfATieredTopicFreesTheDiskButFailsUntilTheBucketHasIt() throws IOException {
         try (Broker broker = start()) {
             writeOrders(broker);
@@ -111,7 +107,6 @@ final class BucketCommandsTest extends CliTestBase {
     }
 
     @Test
-    @Tag("slow")
     void theDoctorNamesBothCommandsForALogThatCameBackEmpty() throws IOException {
         try (Broker broker = start()) {
             writeOrders(broker);
@@ -134,7 +129,6 @@ final class BucketCommandsTest extends CliTestBase {
     }
 
     @Test
-    @Tag("slow")
     void aUserWithoutThePermissionIsToldWhichOneIsMissing() throws IOException {
         try (Broker broker = start("authorization=acl", "super.users=User:admin")) {
             Ran describe = ask(broker, "bucket", "describe");
@@ -149,7 +143,6 @@ final class BucketCommandsTest extends CliTestBase {
     }
 
     @Test
-    @Tag("slow")
     void eachBrokerOfAClusterAnswersForTheOneThatDrivesTheBackup() throws IOException {
         Map<String, String> settings = new HashMap<>(Map.of("bucket.url", url()));
         try (TestCluster cluster = new TestCluster(own.resolve("cluster"), 3, settings)) {
@@ -189,7 +182,6 @@ final class BucketCommandsTest extends CliTestBase {
     }
 
     @Test
-    @Tag("slow")
     void theDoctorNamesBothCommandsForTheOnlyReplicaInACluster() throws IOException {
         try (TestCluster cluster = new TestCluster(own.resolve("cluster"), 3, Map.of("bucket.url", url()))) {
             cluster.start(1, 2, 3);

@@ -20,8 +20,8 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Clusters that cannot save say why, and claim nothing. */
-@Tag("slow")
 @Timeout(180)
+@Tag("process")
 final class ClusterFaultsTest {
     @TempDir
     private Path folder;

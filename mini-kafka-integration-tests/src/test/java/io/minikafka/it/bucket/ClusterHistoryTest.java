@@ -29,8 +29,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Three broker processes are killed under load, and lose their disks. The restored cluster is compared with what they acknowledged. */
-@Tag("slow")
 @Timeout(300)
+@Tag("process")
 final class ClusterHistoryTest {
     private static final List<Integer> IDS = List.of(1, 2, 3);
     private static final String TIERED = TieredTopic.CONFIGS + ",'segment.ms':'200'";

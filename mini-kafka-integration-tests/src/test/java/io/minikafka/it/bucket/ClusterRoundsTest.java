@@ -23,13 +23,11 @@ import java.util.Base64;
 import java.util.List;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The backup of a cluster, while its brokers come and go. */
-@Tag("slow")
 @Timeout(180)
 final class ClusterRoundsTest {
     @TempDir

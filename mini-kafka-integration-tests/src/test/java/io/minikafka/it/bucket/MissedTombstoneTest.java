@@ -11,13 +11,11 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A replica that missed a tombstone would keep the deleted key, and save it to the bucket when it leads. */
-@Tag("slow")
 @Timeout(180)
 final class MissedTombstoneTest {
     @TempDir

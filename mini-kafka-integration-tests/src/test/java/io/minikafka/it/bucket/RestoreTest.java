@@ -28,6 +28,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A single broker loses its data directory, and {@code restore} fills another one. */
 @Timeout(120)
+@Tag("quick")
 final class RestoreTest {
     @TempDir
     private Path folder;

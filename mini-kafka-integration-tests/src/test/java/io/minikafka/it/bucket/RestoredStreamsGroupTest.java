@@ -7,13 +7,11 @@ import io.minikafka.it.streams.SummingApplication;
 import java.nio.file.Path;
 import java.util.Map;
 import org.apache.kafka.common.TopicPartition;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A Kafka Streams application with {@code group.protocol=streams} continues on a broker that is restored from a bucket. */
-@Tag("slow")
 @Timeout(180)
 final class RestoredStreamsGroupTest {
     @Test

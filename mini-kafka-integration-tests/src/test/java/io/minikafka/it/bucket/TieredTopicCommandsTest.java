@@ -15,7 +15,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -168,7 +167,6 @@ final class TieredTopicCommandsTest {
     }
 
     @Test
-    @Tag("slow")
     void consumeSaysThatItWaitsForAMissingObject() throws Exception {
         startWithOldRecord();
         Path segments = folder.resolve("bucket/segments");

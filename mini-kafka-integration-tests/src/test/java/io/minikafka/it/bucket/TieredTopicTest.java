@@ -26,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tiered topics on a single broker whose bucket works. */
 @Timeout(90)
+@Tag("quick")
 final class TieredTopicTest {
     @TempDir
     private Path folder;

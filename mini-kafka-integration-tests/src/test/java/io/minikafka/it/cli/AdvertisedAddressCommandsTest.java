@@ -5,11 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.minikafka.broker.Broker;
 import io.minikafka.cli.terminal.Terminals;
 import io.minikafka.it.TestBroker;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What commands say about a broker that names an address at which clients do not reach it. */
-@Tag("slow")
 final class AdvertisedAddressCommandsTest extends CliTestBase {
     @Test
     void theDoctorFindsThatNobodyListensThere() throws Exception {

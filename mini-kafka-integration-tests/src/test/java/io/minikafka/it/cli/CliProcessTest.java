@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What only a process shows: real pipes, real signals, the exit status. */
-@Tag("slow")
+@Tag("process")
 final class CliProcessTest extends CliTestBase {
     private final List<Process> started = new ArrayList<>();
     private final List<Path> errorFiles = new ArrayList<>(); // one for each of them

@@ -27,7 +27,6 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -215,7 +214,6 @@ final class ClusterCommandsTest extends CliTestBase {
     }
 
     @Test
-    @Tag("slow")
     void commandsSoonSayWhichBrokersDoNotAnswerAndUseTheOthers() {
         Map<String, String> settings = Map.of("broker.session.timeout.ms", "1500"); // a stop waits for it
         try (TestCluster three = new TestCluster(folder.resolve("one-left"), 3, settings)) {

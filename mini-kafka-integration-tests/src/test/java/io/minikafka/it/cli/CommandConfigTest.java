@@ -19,13 +19,11 @@ import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.AdminClientConfig;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.producer.ProducerConfig;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** {@code --command-config}, with a broker that has no TLS. */
-@Tag("slow")
 final class CommandConfigTest extends CliTestBase {
     private static Path file() {
         return folder.resolve("client.properties");

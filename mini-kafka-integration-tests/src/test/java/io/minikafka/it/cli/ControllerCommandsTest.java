@@ -15,13 +15,11 @@ import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.Node;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Tools that connect to a node that is only a controller, whose listener the broker lacks. */
 @Timeout(240)
-@Tag("slow")
 final class ControllerCommandsTest extends CliTestBase {
     private static Ran at(String address, String command) {
         List<String> all = new ArrayList<>(List.of(command.split(" ")));

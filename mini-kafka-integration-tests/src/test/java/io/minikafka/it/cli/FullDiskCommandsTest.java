@@ -12,10 +12,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@Tag("slow")
 final class FullDiskCommandsTest extends CliTestBase {
     private static final int TIMEOUT_SECONDS = 8;
 

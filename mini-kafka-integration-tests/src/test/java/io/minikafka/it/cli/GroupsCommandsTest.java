@@ -10,8 +10,10 @@ import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.utils.AppInfoParser;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("quick")
 final class GroupsCommandsTest extends CliTestBase {
     @Test
     void aGroupIsListedAndDescribedWithItsLagAndWhatHappenedToIt() {

@@ -22,7 +22,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -31,7 +30,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** What {@code topics grow} does if it cannot find out whether a streams group uses the topic. */
 final class GrowWithUnknownGroupsTest {
     @Test
-    @Tag("slow")
     void groupsWithoutACoordinatorStopItOnlyIfTheClusterMayHaveStreamsGroups(@TempDir Path folder) throws IOException {
         Map<String, String> settings =
                 Map.of("offsets.topic.num.partitions", "1", "offsets.topic.replication.factor", "1");

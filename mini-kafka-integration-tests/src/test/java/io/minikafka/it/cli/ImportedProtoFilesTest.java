@@ -3,11 +3,9 @@ package io.minikafka.it.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.minikafka.cli.terminal.Terminals;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The commands work with files that protoc would refuse. */
-@Tag("slow")
 final class ImportedProtoFilesTest extends CliTestBase {
     private static final String KINDS = "syntax = 'proto3'; enum Kind { CASH = 1; CARD = 2; }";
     private static final String BILL = "syntax = 'proto3'; import 'kinds.proto'; import 'gogo.proto';"

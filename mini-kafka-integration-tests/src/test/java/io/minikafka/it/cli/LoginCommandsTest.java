@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Commands for a broker that was started with {@code --secure}. */
 @Timeout(180)
-@Tag("slow")
+@Tag("process")
 final class LoginCommandsTest {
     @TempDir
     Path folder;

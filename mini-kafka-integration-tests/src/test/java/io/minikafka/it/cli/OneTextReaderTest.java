@@ -7,11 +7,9 @@ import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import java.util.Set;
 import java.util.regex.Pattern;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Only {@code io.minikafka.common.text} reads the text of users, so that each input takes the same forms. */
-@Tag("slow")
 final class OneTextReaderTest {
     private static final Pattern READS_TEXT = Pattern.compile("java\\.util\\.Properties\\.load"
             + "|java\\.nio\\.file\\.Files\\.(readString|readAllLines|readAllBytes|lines|newBufferedReader)"

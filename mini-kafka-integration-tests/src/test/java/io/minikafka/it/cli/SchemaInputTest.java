@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What {@code produce --schema} reads, and the advice for a user who has mixed up an option, a subject or a field. */
+@Tag("quick")
 final class SchemaInputTest extends CliTestBase {
     private static final String ORDER =
             "{'type':'record','name':'Order','fields':[{'name':'n','type':['null','int']}]}";

@@ -12,11 +12,9 @@ import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.util.Base64;
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The commands do not give a record another meaning. */
-@Tag("slow")
 final class SchemaMeaningsTest extends CliTestBase {
     private static int add(String subject, String name, String text) throws IOException {
         String file = Files.writeString(folder.resolve(name), text).toString();

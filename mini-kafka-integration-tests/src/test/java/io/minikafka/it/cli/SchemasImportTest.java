@@ -20,12 +20,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Which settings {@code schemas import} copies, and what it reports. */
-@Tag("slow")
 final class SchemasImportTest extends CliTestBase {
     private static Ran schemas(Broker broker, String input, String... args) {
         return run(

@@ -40,7 +40,6 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.config.ConfigResource;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -51,7 +50,6 @@ import org.slf4j.LoggerFactory;
  * log, in an answer, in what a command prints, or in a file where it does not belong.
  */
 @Timeout(180)
-@Tag("slow")
 final class SecretsTest {
     /** In each password, so that it is found, whatever the sentence around it. */
     private static final String MARK = "HideMe";

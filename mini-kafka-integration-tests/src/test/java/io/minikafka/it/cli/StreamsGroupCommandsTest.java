@@ -23,11 +23,9 @@ import org.apache.kafka.common.message.StreamsGroupHeartbeatRequestData.KeyValue
 import org.apache.kafka.common.message.StreamsGroupHeartbeatRequestData.Subtopology;
 import org.apache.kafka.common.message.StreamsGroupHeartbeatRequestData.TopicInfo;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What {@code groups}, {@code doctor} and the admin client say about streams groups. */
-@Tag("slow")
 final class StreamsGroupCommandsTest extends CliTestBase {
     private static final String FIRST = "aaaaaaaa-0000-4000-8000-000000000000";
     private static final String SECOND = "bbbbbbbb-0000-4000-8000-000000000000";

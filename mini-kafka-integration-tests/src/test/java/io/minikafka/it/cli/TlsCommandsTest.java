@@ -6,9 +6,11 @@ import io.minikafka.broker.Broker;
 import io.minikafka.it.TestBroker;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Commands to a broker that refuses connections without TLS. */
+@Tag("quick")
 final class TlsCommandsTest extends CliTestBase {
     @Test
     void theDoctorFindsNothingWrongWithTheRightSettings() throws Exception {

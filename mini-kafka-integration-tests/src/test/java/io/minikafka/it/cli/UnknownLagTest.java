@@ -26,12 +26,10 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.awaitility.core.ThrowingRunnable;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** What commands, admin clients and metrics say about groups and queues while one of their partitions has no leader. */
-@Tag("slow")
 @Timeout(300)
 final class UnknownLagTest extends CliTestBase {
     private static final String GROUP_LAG = "minikafka_group_lag_records{group=\"counter\",topic=\"words\"}";

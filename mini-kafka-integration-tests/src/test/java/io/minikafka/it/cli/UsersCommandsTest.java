@@ -24,12 +24,10 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** With a broker of its own, where everybody has to log in. */
-@Tag("slow")
 final class UsersCommandsTest extends CliTestBase {
     private static final String PASSWORD = "correct horse battery";
 

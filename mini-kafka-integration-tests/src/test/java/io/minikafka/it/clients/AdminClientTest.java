@@ -24,9 +24,11 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What the admin client does with topics and their records. */
+@Tag("quick")
 final class AdminClientTest extends AdminTestBase {
     @Test
     void topicsAreCreatedListedDescribedAndDeleted() {

@@ -10,11 +10,9 @@ import io.minikafka.common.api.CreateTopics;
 import io.minikafka.common.api.DeleteGroups;
 import io.minikafka.common.api.DeleteRecords;
 import io.minikafka.common.api.DeleteTopics;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Operations that only the admin client has. */
-@Tag("slow")
 final class AdministrationTest {
     @Test
     void neitherProducerNorConsumerCanDeleteAnything() {

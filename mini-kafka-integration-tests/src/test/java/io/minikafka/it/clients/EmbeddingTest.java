@@ -29,7 +29,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Applications on Java 11 that have nothing but one of the clients and what it brings along. */
 @Timeout(120)
-@Tag("slow")
+@Tag("process")
 final class EmbeddingTest {
     private static final int JAVA_11 = 55;
     private static final String LIBRARIES = "netty-.*|jackson-.*|slf4j-api-.*";

@@ -26,12 +26,14 @@ import java.util.concurrent.Future;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Many producers and two groups at once, each producer in a way of its own. */
 @Timeout(120)
+@Tag("quick")
 final class EndToEndTest {
     private static final long SEED = 842;
     private static final int RECORDS_EACH = 3_000;

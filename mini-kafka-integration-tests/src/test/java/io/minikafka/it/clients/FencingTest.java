@@ -36,7 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Members that are killed, paused and resumed, that join and leave in random order, as processes of their own. */
 @Timeout(180)
-@Tag("slow")
+@Tag("process")
 final class FencingTest {
     private static final String GROUP = "workers";
     private static final String TOPIC = "work";

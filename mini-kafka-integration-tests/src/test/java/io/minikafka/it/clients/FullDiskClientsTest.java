@@ -22,14 +22,12 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The broker's disk is full for a while, twice. */
 @Timeout(120)
-@Tag("slow")
 final class FullDiskClientsTest {
     private static final int PARTITIONS = 3;
     private static final String TOPIC = "orders";

@@ -34,7 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
  * heartbeat. That comes very late here, so that a busy machine does not matter.
  */
 @Timeout(120)
-@Tag("slow")
+@Tag("process")
 final class GroupTimingTest {
     private static final Duration WELL_BELOW_A_HEARTBEAT = Duration.ofSeconds(40);
     private static final int PARTITIONS = 6;

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The broker is killed at any moment while it lets a topic grow. */
 @Timeout(120)
-@Tag("slow")
+@Tag("process")
 final class GrowingTopicKillTest {
     private static final int ROUNDS = 4;
     private static final int STEP = 40; // partitions, so that it takes a while

@@ -20,7 +20,6 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -88,7 +87,6 @@ final class JsonWebTokenLoginTest {
     }
 
     @Test
-    @Tag("slow")
     void aNewTokenKeepsTheConnectionOpen() {
         try (MiniKafkaAdmin ann = admin("sasl.oauthbearer.jwt.retriever.class", ShortTokens.class.getName())) {
             ann.listTopics().join();

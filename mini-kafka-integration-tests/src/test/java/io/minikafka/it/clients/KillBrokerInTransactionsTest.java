@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The broker is killed again and again, in whatever step the transactions are. */
 @Timeout(180)
-@Tag("slow")
+@Tag("process")
 final class KillBrokerInTransactionsTest {
     private static final int ROUNDS = 4;
     private static final int PARTITIONS = 3;

@@ -32,7 +32,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The broker is killed again and again while producers write and a group follows. */
 @Timeout(180)
-@Tag("slow")
+@Tag("process")
+@Tag("representative")
 final class KillBrokerLoopTest {
     private static final long SEED = 42;
     private static final int ROUNDS = 4;

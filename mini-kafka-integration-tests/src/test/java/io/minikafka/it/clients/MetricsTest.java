@@ -17,8 +17,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("quick")
 final class MetricsTest extends RunningBroker {
     private Scrape scrape() throws Exception {
         return new Scrape(broker.metrics().scrape().get(30, TimeUnit.SECONDS));

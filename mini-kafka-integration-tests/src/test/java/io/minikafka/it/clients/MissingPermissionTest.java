@@ -27,14 +27,12 @@ import org.assertj.core.api.AbstractThrowableAssert;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Clients may try for minutes. What nobody allows them fails at once, so this class takes less time than one attempt. */
 @Timeout(30)
-@Tag("slow")
 final class MissingPermissionTest {
     private static final String PASSWORD = "correct horse battery";
 

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The broker is killed between the end of the one topic and the beginning of the other. */
 @Timeout(120)
-@Tag("slow")
+@Tag("process")
 final class RecreatedTopicAfterKillTest {
     @TempDir
     private Path folder;

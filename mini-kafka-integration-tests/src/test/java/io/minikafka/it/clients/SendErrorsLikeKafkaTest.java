@@ -12,12 +12,10 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.apache.kafka.clients.producer.KafkaProducer;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Both producers send the same record to the same broker: an application sees the same way of failing. */
-@Tag("slow")
 final class SendErrorsLikeKafkaTest extends RunningBroker {
     private static final String UNSERIALIZABLE = "unserializable";
 

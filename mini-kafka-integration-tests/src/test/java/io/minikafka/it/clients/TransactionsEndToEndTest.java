@@ -23,9 +23,11 @@ import java.util.Random;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Transactions of our clients. */
+@Tag("quick")
 final class TransactionsEndToEndTest extends RunningBroker {
     private static final TopicPartition OUT = new TopicPartition("out", 0);
     private static final int TIMEOUT_MS = 20_000;

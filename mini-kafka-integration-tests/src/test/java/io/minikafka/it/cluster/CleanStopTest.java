@@ -18,7 +18,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.ExecutionException;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -27,7 +26,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A leader stops cleanly and starts again, while clients write. {@link FailoverPauseTest} measures how long they wait. */
 @Timeout(120)
-@Tag("slow")
 final class CleanStopTest {
     private static final int PARTITIONS = 3; // one for each broker to lead
 

@@ -39,14 +39,12 @@ import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Apache Kafka's administration client changes a cluster. It asks whichever broker it likes. */
 @Timeout(120)
-@Tag("slow")
 final class ClusterAdminTest {
     private static final Duration LIMIT = Duration.ofSeconds(40);
     private static final TopicPartition ORDERS = new TopicPartition("orders", 0);

@@ -30,14 +30,12 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.NotEnoughReplicasException;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Settings that are changed while a cluster runs, and how far its brokers know them. */
 @Timeout(180)
-@Tag("slow")
 final class ClusterConfigsTest {
     private static final Duration LIMIT = Duration.ofSeconds(60);
     private static final int RECORD_BYTES = 600_000; // a fetch of a follower has room for one

@@ -27,14 +27,12 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Other brokers lead what a broker with a bad disk cannot serve. */
 @Timeout(120)
-@Tag("slow")
 final class ClusterDisksTest {
     private static final Duration LIMIT = Duration.ofSeconds(30);
 

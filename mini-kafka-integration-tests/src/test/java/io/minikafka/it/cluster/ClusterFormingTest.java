@@ -13,14 +13,12 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** How brokers find each other, with the real metadata log. */
 @Timeout(240)
-@Tag("slow")
 final class ClusterFormingTest {
     private static final Duration LIMIT = Duration.ofSeconds(60);
 

@@ -18,14 +18,12 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What a broker of a cluster tells about itself and its replicas. */
 @Timeout(120)
-@Tag("slow")
 final class ClusterHealthTest {
     private static final Duration LIMIT = Duration.ofSeconds(30);
 

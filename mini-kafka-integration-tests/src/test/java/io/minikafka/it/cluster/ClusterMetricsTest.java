@@ -13,14 +13,12 @@ import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The metrics of a cluster in which a topic has fewer replicas than there are brokers. */
 @Timeout(180)
-@Tag("slow")
 final class ClusterMetricsTest {
     @TempDir
     private Path folder;

@@ -18,14 +18,12 @@ import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.StringSerializer;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Which broker of a cluster asks the coordinator about a transaction that has been open for a long time. */
 @Timeout(180)
-@Tag("slow")
 final class ClusterOpenTransactionsTest {
     @TempDir
     private Path folder;

@@ -34,14 +34,12 @@ import org.apache.kafka.coordinator.group.generated.OffsetCommitKey;
 import org.apache.kafka.coordinator.group.generated.OffsetCommitValue;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Three brokers that start together with one cipher suite and with {@code create.topics}, and Kafka's clients. */
 @Timeout(240)
-@Tag("slow")
 final class ClusterWithTlsTest {
     private static final String SUITE = "TLS_AES_256_GCM_SHA384";
     private static final String OFFSETS = "__consumer_offsets";

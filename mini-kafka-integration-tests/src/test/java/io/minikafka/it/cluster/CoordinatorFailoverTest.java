@@ -30,7 +30,6 @@ import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -39,7 +38,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Apache Kafka's clients while the broker stops that coordinates them. */
 @Timeout(value = 120, unit = TimeUnit.SECONDS)
-@Tag("slow")
 final class CoordinatorFailoverTest {
     private static final int PARTITIONS = 4;
 

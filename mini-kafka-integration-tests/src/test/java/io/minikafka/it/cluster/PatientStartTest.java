@@ -8,13 +8,11 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A broker that starts waits for the controller for longer than the request of a client does. */
-@Tag("slow")
 @Timeout(120)
 final class PatientStartTest {
     private static final Duration PATIENCE_OF_A_REQUEST = Duration.ofSeconds(10);

@@ -24,14 +24,12 @@ import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Consumers read from the replica that is next to them. */
 @Timeout(120)
-@Tag("slow")
 final class RacksTest {
     private static final Duration LIMIT = Duration.ofSeconds(30);
     private static final int RECORDS = 20;

@@ -57,7 +57,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * one has Java's TLS, the others netty-tcnative.
  */
 @Timeout(180)
-@Tag("slow")
+@Tag("process")
 final class SecureClusterTest {
     private static final List<Integer> IDS = List.of(1, 2, 3);
     private static final Duration LIMIT = Duration.ofSeconds(60);

@@ -26,14 +26,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Clients that do not follow leaders: whichever broker of the cluster they ask, it answers for all. */
 @Timeout(120)
-@Tag("slow")
 final class SimpleClientsTest {
     private static final int PARTITIONS = 6;
     private static final List<Integer> BROKERS = List.of(1, 2, 3);

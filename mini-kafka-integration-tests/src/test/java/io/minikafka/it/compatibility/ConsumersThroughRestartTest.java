@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Consumers of three generations keep running while their broker is stopped or killed, and started again. */
 @Timeout(180)
-@Tag("slow")
+@Tag("process")
 final class ConsumersThroughRestartTest {
     private static final Duration LIMIT = Duration.ofSeconds(60);
     private static final int PARTITIONS = 3;

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Programs that read, compute and write in transactions. They are killed, and yet each record counts once. */
 @ExtendWith(SharedBroker.class)
 @Timeout(180)
-@Tag("slow")
+@Tag("process")
 final class ExactlyOnceTest {
     private static final int KILLS = Integer.getInteger("minikafka.kills", 2);
 

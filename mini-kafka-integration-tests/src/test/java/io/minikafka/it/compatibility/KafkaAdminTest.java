@@ -40,6 +40,7 @@ import org.apache.kafka.common.errors.InvalidTopicException;
 import org.apache.kafka.common.errors.TopicExistsException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -49,6 +50,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** What tools ask through {@link Admin}. */
 @ExtendWith(SharedBroker.class)
 @Timeout(60)
+@Tag("quick")
 final class KafkaAdminTest {
     private final KafkaClients clients;
     private final Admin admin;

@@ -11,7 +11,6 @@ import java.util.regex.Pattern;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.consumer.SubscriptionPattern;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -21,7 +20,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Consumers that share topics: with each assignor of the classic protocol, and with the protocol of KIP-848. */
 @ExtendWith(SharedBroker.class)
 @Timeout(90)
-@Tag("slow")
 final class KafkaGroupsTest {
     private static final String ASSIGNORS = "partition.assignment.strategy=org.apache.kafka.clients.consumer.";
 

@@ -19,6 +19,7 @@ import org.apache.kafka.common.header.Header;
 import org.apache.kafka.common.header.Headers;
 import org.apache.kafka.common.header.internals.RecordHeader;
 import org.apache.kafka.common.record.TimestampType;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -28,6 +29,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** What {@link KafkaProducer} sends. */
 @ExtendWith(SharedBroker.class)
 @Timeout(60)
+@Tag("quick")
 final class KafkaProducerTest {
     private static final long TIMESTAMP = System.currentTimeMillis() - 60_000; // retention deletes old ones
 

@@ -32,6 +32,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /** {@code KafkaShareConsumer} and the tools for share groups, with what Apache Kafka has too. */
 @ExtendWith(SharedBroker.class)
 @Timeout(90)
+@Tag("quick")
 final class KafkaShareConsumerTest {
     private static final String LONG_LOCKS = "share.record.lock.duration.ms=60000";
 

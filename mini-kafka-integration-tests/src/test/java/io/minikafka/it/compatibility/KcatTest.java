@@ -15,7 +15,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /** kcat, and with it librdkafka, which the clients of many languages are made of. */
 @ExtendWith(SharedBroker.class)
 @Timeout(90)
-@Tag("slow")
+@Tag("foreign")
+@Tag("representative")
 final class KcatTest {
     private final KafkaClients clients;
     private Program kcat;

@@ -29,8 +29,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A source that changes its past, and crashes during a promotion. The source is the broker that {@code -Dminikafka.broker} names. */
-@Tag("slow")
 @Timeout(240)
+@Tag("process")
 final class MirrorFaultsTest {
     @TempDir
     private static Path folder;

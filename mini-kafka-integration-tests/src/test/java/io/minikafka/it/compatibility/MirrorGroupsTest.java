@@ -27,8 +27,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Share groups, streams groups and consumer groups move in from the broker that {@code -Dminikafka.broker} names. */
-@Tag("slow")
 @Timeout(240)
+@Tag("process")
 final class MirrorGroupsTest {
     @TempDir
     private static Path folder;

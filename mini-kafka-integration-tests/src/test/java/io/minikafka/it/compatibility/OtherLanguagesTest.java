@@ -24,7 +24,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
  */
 @ExtendWith(SharedBroker.class)
 @Timeout(90)
-@Tag("slow")
+@Tag("foreign")
 final class OtherLanguagesTest {
     private static final String PYTHON = "/usr/bin/python3"; // the one for which Debian packages the libraries
 

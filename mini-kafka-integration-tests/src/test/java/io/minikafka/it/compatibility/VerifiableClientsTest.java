@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The programs that Kafka's own system tests are made of. They say in JSON what they see. */
 @ExtendWith(SharedBroker.class)
 @Timeout(90)
-@Tag("slow")
+@Tag("process")
 final class VerifiableClientsTest {
     private static final String RECORDS = "20000";
 

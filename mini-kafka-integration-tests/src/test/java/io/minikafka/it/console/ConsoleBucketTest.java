@@ -15,7 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What the console shows of the backup. */
-@Tag("slow")
+@Tag("browser")
 final class ConsoleBucketTest extends ConsoleTestBase {
     @Test
     void theTileIsGreenUntilThereIsAFault(@TempDir Path own) throws IOException {

@@ -36,7 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Counting, retrying and discarding dead letters in the console. It runs in a cluster, where the broker forwards the calls. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
-@Tag("slow")
+@Tag("browser")
 final class ConsoleDeadLettersTest {
     private static final String PASSWORD = "a long password";
 

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.openqa.selenium.WebElement;
 
 /** The console shows exact figures, and offers only the fields and actions that apply. */
-@Tag("slow")
+@Tag("browser")
 final class ConsoleDetailsTest extends ConsoleTestBase {
     private static final String QUEUE_ACTIONS = "#send-job, #purge-queue, #redrive, #dead-letters tbody button";
 

@@ -15,11 +15,13 @@ import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** What can be said of the console's files without a browser, so that a machine that has none says it. */
+@Tag("quick")
 final class ConsoleFilesTest {
     private static final Pattern IMPORT = Pattern.compile("(?m)^import .*?'([^']+)';|'(webjars/[^']+)'");
     private static final Pattern MARKUP_OF_STRINGS =

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The console of a broker with logins and ACLs. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
-@Tag("slow")
+@Tag("browser")
 final class ConsoleLoginTest {
     private static final String ADMINS = "admins password";
     private static final String ANNS = "password of ann";

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What the console shows for mirrors. */
-@Tag("slow")
+@Tag("browser")
 final class ConsoleMirrorsTest extends ConsoleTestBase {
     @Test
     void aMirrorIsWatchedPausedResumedAndPromoted() throws IOException {

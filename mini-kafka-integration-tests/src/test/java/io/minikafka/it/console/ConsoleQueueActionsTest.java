@@ -34,7 +34,7 @@ import org.openqa.selenium.Keys;
 /** What the console does with queues. It is that of a broker which does not coordinate them. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
-@Tag("slow")
+@Tag("browser")
 final class ConsoleQueueActionsTest {
     @RegisterExtension
     static final SharedChromium CHROMIUM = new SharedChromium();

@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.openqa.selenium.WebElement;
 
 /** What the console shows for share groups. */
-@Tag("slow")
+@Tag("browser")
 final class ConsoleQueuesTest extends ConsoleTestBase {
     private static final String REASON = "<b>no such address</b>";
 

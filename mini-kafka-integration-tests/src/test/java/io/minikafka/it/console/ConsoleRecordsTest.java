@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.openqa.selenium.Keys;
 
 /** How the console shows, finds, saves and sends records that have no schema. */
-@Tag("slow")
+@Tag("browser")
 final class ConsoleRecordsTest extends ConsoleTestBase {
     private static final String ORDER = """
         {"id": 12345678901234567891, "customer": {"name": "<b>Ann</b>"},

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Adding and deleting schemas, and how the console connects them with topics. */
-@Tag("slow")
+@Tag("browser")
 final class ConsoleSchemaChangesTest extends ConsoleTestBase {
     private static final String SUBMIT = "dialog button[type=submit]";
     private static final String TEXT = "dialog [name=schema]";

@@ -6,7 +6,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@Tag("slow")
+@Tag("browser")
 final class ConsoleSchemaDeleteRaceTest extends ConsoleTestBase {
     @Test
     void aVersionThatIsReplacedAfterTheLastLookOfTheConsoleIsNotDeleted() {

@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.openqa.selenium.Keys;
 
 /** The pages about schemas, and records that have one. */
-@Tag("slow")
+@Tag("browser")
 final class ConsoleSchemasTest extends ConsoleTestBase {
     private static final String ODD = "<img src=x>/a?b#c%";
     private static final String BIG = "9007199254740993";

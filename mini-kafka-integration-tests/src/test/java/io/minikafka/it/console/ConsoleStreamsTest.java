@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The pages of streams groups. */
-@Tag("slow")
+@Tag("browser")
 final class ConsoleStreamsTest extends ConsoleTestBase {
     @Test
     void aGroupShowsWhatItWaitsForAndThenItsTasks() throws IOException {

@@ -21,7 +21,7 @@ import org.openqa.selenium.WebElement;
 
 /** The console as somebody uses it. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
-@Tag("slow")
+@Tag("browser")
 final class ConsoleTest extends ConsoleTestBase {
     private static final String SCRIPT = "<script>alert(1)</script><img src=x onerror=alert(2)>";
 

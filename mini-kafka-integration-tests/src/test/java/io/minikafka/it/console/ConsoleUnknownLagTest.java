@@ -11,7 +11,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The pages of groups and queues while one of their partitions has no leader. */
 @Timeout(300)
-@Tag("slow")
+@Tag("browser")
 final class ConsoleUnknownLagTest {
     @RegisterExtension
     static final SharedChromium CHROMIUM = new SharedChromium();

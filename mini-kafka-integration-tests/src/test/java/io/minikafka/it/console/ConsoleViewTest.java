@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.openqa.selenium.WebElement;
 
 /** What the console shows for topics, groups and clients. */
-@Tag("slow")
+@Tag("browser")
 final class ConsoleViewTest extends ConsoleTestBase {
     @Test
     void backClosesADialogAndStaysOnThePage() {

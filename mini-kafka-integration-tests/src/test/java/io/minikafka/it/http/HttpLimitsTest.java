@@ -11,11 +11,9 @@ import io.minikafka.it.TestBatches;
 import java.io.IOException;
 import java.net.Socket;
 import java.util.concurrent.CompletableFuture;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The limits of HTTP requests. The refusal names the limit, its setting and what was sent. */
-@Tag("slow")
 final class HttpLimitsTest extends HttpTestBase {
     private static final String JSON = "application/json";
 

@@ -14,11 +14,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Quotas over HTTP, and the limit of connections for one address. */
-@Tag("slow")
 final class HttpQuotasTest extends HttpTestBase {
     private static final int RECORDS = 20;
 

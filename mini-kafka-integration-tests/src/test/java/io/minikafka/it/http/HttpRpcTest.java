@@ -20,6 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** {@code POST /rpc}: the protocol's methods for whoever has an HTTP client. */
+@Tag("quick")
 final class HttpRpcTest extends HttpTestBase {
     private static final String JSON = "application/json";
 

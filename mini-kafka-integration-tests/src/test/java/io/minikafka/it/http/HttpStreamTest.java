@@ -27,6 +27,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** {@code GET /topics/{t}/stream}: records as server-sent events. */
+@Tag("quick")
 final class HttpStreamTest extends HttpTestBase {
     private static final String TO_END = "&follow=false";
 

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Confluent's REST Proxy v2 API. */
+@Tag("quick")
 final class RestProxyTest extends HttpTestBase {
     private static final String JSON = "application/vnd.kafka.json.v2+json";
     private static final String BINARY = "application/vnd.kafka.binary.v2+json";

@@ -7,12 +7,10 @@ import io.minikafka.broker.TestCluster;
 import io.minikafka.doubles.RawClient;
 import java.io.IOException;
 import java.nio.file.Path;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-@Tag("slow")
 @Timeout(120)
 final class SearchInClusterTest {
     @Test

@@ -36,8 +36,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The one filter, through the stream, {@code fetch} and the consumer. */
-@Tag("slow")
 @Timeout(120)
+@Tag("quick")
 final class SearchTest extends HttpTestBase {
     private static final int PARTITIONS = 3;
 

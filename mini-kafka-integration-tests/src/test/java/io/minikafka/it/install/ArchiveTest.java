@@ -29,6 +29,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The archive of {@code mvn package}, unpacked where there are no sources. */
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
+@Tag("quick")
 final class ArchiveTest {
     private static final Pattern READY = Pattern.compile("ready: broker 1 at (\\S+),");
     private static final Pattern LINK = Pattern.compile("\\]\\((?!https?:)([^)#]+)(#[^)]*)?\\)");
@@ -60,7 +61,7 @@ final class ArchiveTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("install")
     void itRunsTheDemo() throws Exception {
         assertThat(shell.run("./mini-kafka", "demo")).containsPattern("lost +nothing");
     }
@@ -84,13 +85,14 @@ final class ArchiveTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("install")
+    @Tag("representative")
     void itRunsTheCommandsOfTheReadmeAndTheTour(@TempDir Path parent) throws Exception {
         follow(parent, "./mini-kafka broker --broker-id 1", "README.md", "docs/tour.md");
     }
 
     @Test
-    @Tag("slow")
+    @Tag("install")
     void itsBrokerRunsWithoutTheLauncherAsInTheReadme(@TempDir Path parent) throws Exception {
         follow(parent, "java -jar lib/mini-kafka-broker.jar --broker-id 1", "README.md");
     }

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDirFactory;
 
 /** A new clone of the last commit, outside the checkout. Changes that are not committed are not in it. */
 @Timeout(value = 20, unit = TimeUnit.MINUTES)
-@Tag("slow")
+@Tag("install")
 final class CloneTest {
     @TempDir(factory = TempDirFactory.Standard.class) // too large for the memory
     private Path folder;

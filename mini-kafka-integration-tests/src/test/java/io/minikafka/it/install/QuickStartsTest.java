@@ -17,8 +17,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The launcher trains a real broker, in a folder like the unpacked archive. */
-@Tag("slow")
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
+@Tag("install")
 final class QuickStartsTest {
     /** A class of each protocol, and of groups. No start of a broker loads them. */
     private static final List<String> TRAINED = List.of(

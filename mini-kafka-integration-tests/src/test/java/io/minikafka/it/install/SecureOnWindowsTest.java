@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A secure broker and the command line, in processes whose files follow the rules of Windows. */
 @Timeout(400)
-@Tag("slow")
+@Tag("install")
 final class SecureOnWindowsTest {
     @TempDir
     private Path folder;

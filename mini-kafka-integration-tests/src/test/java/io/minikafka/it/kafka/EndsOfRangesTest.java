@@ -10,12 +10,10 @@ import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.serialization.StringDeserializer;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Brokers and clients work with the values at the ends of Kafka's ranges that tests often have. */
-@Tag("slow")
 final class EndsOfRangesTest extends KafkaTestBase {
     @Override
     protected Map<String, String> brokerSettings() {

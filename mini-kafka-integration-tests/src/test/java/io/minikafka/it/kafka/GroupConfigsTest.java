@@ -41,11 +41,9 @@ import org.apache.kafka.common.resource.ResourceType;
 import org.apache.kafka.coordinator.group.GroupConfig;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Kafka's admin client describes and alters the configs of groups. */
-@Tag("slow")
 final class GroupConfigsTest extends KafkaTestBase {
     private static final String PASSWORD = "correct horse battery";
     private static final String LOCK_MS = "share.record.lock.duration.ms";

@@ -38,7 +38,6 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -47,7 +46,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Whatever temporary error the broker meets in whatever API, Kafka's clients get one that they retry. */
 @Timeout(120)
-@Tag("slow")
 final class HandledErrorsTest {
     private static final TopicPartition ORDERS = new TopicPartition("orders", 0);
     private static final Duration LIMIT = Duration.ofSeconds(60);

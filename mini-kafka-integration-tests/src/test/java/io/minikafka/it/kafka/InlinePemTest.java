@@ -21,7 +21,6 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.common.config.ConfigResource;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -30,7 +29,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Keys and certificates as the values of settings. */
 @Timeout(120)
-@Tag("slow")
 final class InlinePemTest {
     private static final String KEY = "ssl.keystore.key";
     private static final String CHAIN = "ssl.keystore.certificate.chain";

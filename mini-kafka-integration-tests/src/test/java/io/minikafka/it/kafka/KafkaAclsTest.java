@@ -40,10 +40,12 @@ import org.apache.kafka.common.resource.ResourceType;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.tools.AclCommand;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Kafka's own tools and admin client change ACLs and quotas. */
+@Tag("quick")
 final class KafkaAclsTest extends KafkaTestBase {
     private static final String PASSWORD = "correct horse battery";
 

@@ -23,12 +23,10 @@ import org.apache.kafka.common.GroupType;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Groups of unchanged Kafka consumers, in both of Kafka's group protocols. */
-@Tag("slow")
 final class KafkaGroupsTest extends KafkaTestBase {
     private static final int PARTITIONS = 6;
 

@@ -64,11 +64,9 @@ import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The offsets of consumers that assign partitions to themselves, and what administrators do with them. */
-@Tag("slow")
 final class KafkaGroupsWithoutMembersTest extends KafkaTestBase {
     private static final TopicPartition ORDERS = new TopicPartition("orders", 0);
 

@@ -27,7 +27,6 @@ import org.apache.kafka.common.requests.SaslAuthenticateResponse;
 import org.apache.kafka.common.requests.SaslHandshakeRequest;
 import org.apache.kafka.common.requests.SaslHandshakeResponse;
 import org.apache.kafka.common.serialization.StringSerializer;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -157,7 +156,6 @@ final class KafkaLoginsTest extends KafkaTestBase {
 
     /** KIP-368: clients log in again before their time is over, on the same connection. */
     @Test
-    @Tag("slow")
     void aTokenIsALoginForItsLifetimeAndCanBeReplaced() throws IOException {
         String token;
         try (RawClient admin = new RawClient(broker().address())) {

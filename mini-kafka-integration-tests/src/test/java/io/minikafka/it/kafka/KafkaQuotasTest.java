@@ -25,6 +25,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Clients get no more than their quotas, and learn how long they have to wait. */
+@Tag("quick")
 final class KafkaQuotasTest extends KafkaTestBase {
     private static final int RATE = 200_000;
     private static final int RECORD_BYTES = 50_000;

@@ -41,14 +41,12 @@ import org.apache.kafka.common.requests.FetchRequest;
 import org.apache.kafka.common.requests.FetchResponse;
 import org.apache.kafka.common.requests.ProduceResponse;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Two brokers with a listener for each other and one for clients. Partition 0 of the topic is on broker 2, partition 1 on broker 1. */
 @Timeout(180)
-@Tag("slow")
 final class ListenersOfClusterTest {
     private static final String TOPIC = "t";
     private static final String ANN = "listener.name.out.plain.sasl.jaas.config="

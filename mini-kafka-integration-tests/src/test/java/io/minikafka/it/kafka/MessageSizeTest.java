@@ -24,8 +24,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A broker with a heap of 96 MiB warns of limits for batches that it cannot keep, and keeps the others. */
-@Tag("slow")
 @Timeout(120)
+@Tag("process")
 final class MessageSizeTest {
     private static final String WARNING = "socket.request.max.bytes allow batches of ";
 

@@ -20,11 +20,9 @@ import org.apache.kafka.common.requests.SaslAuthenticateRequest;
 import org.apache.kafka.common.requests.SaslAuthenticateResponse;
 import org.apache.kafka.common.requests.SaslHandshakeRequest;
 import org.apache.kafka.common.serialization.StringSerializer;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** {@code connections.max.reauth.ms} (KIP-368). */
-@Tag("slow")
 final class ReauthenticationTest extends KafkaTestBase {
     private static final String PASSWORD = "correct horse battery";
     private static final long LIMIT_MS = 2000;

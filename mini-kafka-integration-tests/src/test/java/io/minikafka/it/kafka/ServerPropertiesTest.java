@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Broker processes start with what people have for Apache Kafka: a file as in its release, and variables as for its image. */
-@Tag("slow")
+@Tag("process")
 final class ServerPropertiesTest {
     private static final String SHARED = """
             controller.listener.names=CONTROLLER

@@ -12,14 +12,12 @@ import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * A producer runs while the broker is replaced by one that has the second protocol of transactions (KAFKA-18227). A network
  * between them changes the answers of the first broker into those of an older one.
  */
-@Tag("slow")
 final class TransactionUpgradeTest extends KafkaTestBase {
     private final FaultyNetwork network;
     private volatile boolean upgraded;

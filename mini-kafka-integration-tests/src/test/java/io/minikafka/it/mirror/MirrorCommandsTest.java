@@ -20,11 +20,9 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The {@code mirror} commands, with another broker as the source. */
-@Tag("slow")
 final class MirrorCommandsTest extends CliTestBase {
     private static final Duration LONG = Duration.ofSeconds(60);
 

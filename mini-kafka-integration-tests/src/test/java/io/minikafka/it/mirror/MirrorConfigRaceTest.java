@@ -15,11 +15,9 @@ import java.util.Optional;
 import java.util.concurrent.FutureTask;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** An operator changes a group config at the destination while the mirror waits for the source's configs. */
-@Tag("slow")
 final class MirrorConfigRaceTest extends MirrorTestBase implements RequestHook {
     private static final String STANDBYS = "streams.num.standby.replicas";
 

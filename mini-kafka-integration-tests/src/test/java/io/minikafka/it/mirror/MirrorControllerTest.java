@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What the mirror controller does with topics, configs and offsets, and how a mirror ends. The source is one of ours. */
+@Tag("quick")
 final class MirrorControllerTest extends MirrorTestBase {
     @Test
     void aPromotionCopiesTheLastRecordsAndOffsetsAndMakesTheTopicsWritable() throws IOException {

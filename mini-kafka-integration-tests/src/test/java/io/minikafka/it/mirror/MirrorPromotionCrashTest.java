@@ -10,11 +10,9 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The destination stores that a mirror has ended, and then no further metadata until it restarts. */
-@Tag("slow")
 final class MirrorPromotionCrashTest extends MirrorTestBase {
     private final FaultyDisk disk = new FaultyDisk();
 

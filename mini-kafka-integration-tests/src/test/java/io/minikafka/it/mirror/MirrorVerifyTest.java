@@ -34,7 +34,6 @@ import java.util.zip.CRC32C;
 import org.awaitility.core.ThrowingRunnable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** How a user checks a move before the promotion: {@code mirror verify}, the offsets in {@code describe}, and dry runs. */
@@ -52,7 +51,6 @@ final class MirrorVerifyTest extends CliTestBase {
     }
 
     @Test
-    @Tag("slow")
     void anEqualCopyIsShownAndVerifiedAndAPromotedMirrorKeepsItsTopics() throws IOException {
         write(source, "orders", ("x".repeat(10_000) + "\n").repeat(1_000)); // several steps
         ok(at(source, "topics", "trim", "orders", "--before", "3", "--yes"));
@@ -123,7 +121,6 @@ final class MirrorVerifyTest extends CliTestBase {
     }
 
     @Test
-    @Tag("slow")
     void aCopyMayBeginLaterThanItsSourceOnlyWithSince() throws IOException {
         write(source, "whole", "a\nb\nc\n");
         write(source, "recent", "a\nb\nc\n");
@@ -152,7 +149,6 @@ final class MirrorVerifyTest extends CliTestBase {
     }
 
     @Test
-    @Tag("slow")
     void aDamagedFileAndALostSourceFail() throws IOException {
         try (Broker lost = TestBroker.start(folder.resolve("lost"))) {
             write(lost, "stock", "first\n");
@@ -185,7 +181,6 @@ final class MirrorVerifyTest extends CliTestBase {
     }
 
     @Test
-    @Tag("slow")
     void aLostRecordOfACompactedTopicIsNotTakenForCompacted() throws IOException {
         ok(at(source, "topics", "create", "prices", "-p", "1", "--config", "cleanup.policy=compact"));
         for (String key : List.of("a", "b", "c")) {
@@ -213,7 +208,6 @@ final class MirrorVerifyTest extends CliTestBase {
     }
 
     @Test
-    @Tag("slow")
     void aStepEndsAfter64MiBDecompressedAndTheNextGoesOn() throws Exception {
         ok(at(source, "topics", "create", "packed", "-p", "1", "--config", "cleanup.policy=compact"));
         try (MiniKafkaProducer<String, String> producer =
@@ -240,7 +234,6 @@ final class MirrorVerifyTest extends CliTestBase {
     }
 
     @Test
-    @Tag("slow")
     void aFifthStepAtOnceIsRefusedAndTheCommandTriesAgain() throws Exception {
         write(source, "patient", "a\n");
         List<RawClient> clients = new ArrayList<>();
@@ -284,7 +277,6 @@ final class MirrorVerifyTest extends CliTestBase {
     }
 
     @Test
-    @Tag("slow")
     void onlyATerminalShowsAProgressBar() {
         write(source, "paced", "x".repeat(30_000) + "\n"); // takes 0.3 s at this rate, and the bar appears after 0.1 s
         run(
@@ -306,7 +298,6 @@ final class MirrorVerifyTest extends CliTestBase {
     }
 
     @Test
-    @Tag("slow")
     void aCreationThatTimesOutMayHaveSucceeded() throws IOException {
         try (ServerSocket silent = new ServerSocket(0, 10, InetAddress.getLoopbackAddress())) {
             Ran ran =
@@ -318,7 +309,6 @@ final class MirrorVerifyTest extends CliTestBase {
     }
 
     @Test
-    @Tag("slow")
     void eachLeaderOfAClusterComparesItsPartitions() {
         ok(at(source, "topics", "create", "spread", "-p", "4"));
         for (int partition = 0; partition < 4; partition++) {
@@ -340,7 +330,6 @@ final class MirrorVerifyTest extends CliTestBase {
     }
 
     @Test
-    @Tag("slow")
     void aShellPatternThatFindsNothingGetsItsRegularExpression() {
         write(source, "shop.carts", "a\n");
 

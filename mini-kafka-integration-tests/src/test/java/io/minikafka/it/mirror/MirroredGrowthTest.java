@@ -10,13 +10,11 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The copy of a topic counts as grown if its source has grown, so that streams groups can refuse it. */
-@Tag("slow")
 final class MirroredGrowthTest extends MirrorTestBase {
     private static final String ACCEPTED = "streams.accepted.grown.topics";
 

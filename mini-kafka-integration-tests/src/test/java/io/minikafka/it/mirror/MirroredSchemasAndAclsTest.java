@@ -28,14 +28,12 @@ import java.util.Map;
 import org.awaitility.core.ThrowingRunnable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Mirrors that copy more than records, from a broker with logins and ACLs. */
 @Timeout(240)
-@Tag("slow")
 final class MirroredSchemasAndAclsTest {
     private static final String PASSWORD = "correct horse battery";
     private static final Map<String, String> LOGIN = Map.of(

@@ -9,7 +9,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Each side of a mirror decides for itself whether a topic is tiered. */
@@ -58,7 +57,6 @@ final class MirroredTieringConfigsTest extends MirrorTestBase {
     }
 
     @Test
-    @Tag("slow")
     void oldRecordsAreCopiedAndATieredCopyKeepsItsLastBatchOnDisk() throws Throwable {
         String tiered = "'remote.storage.enable':'true','local.retention.ms':'1'";
         set(there, tiered);

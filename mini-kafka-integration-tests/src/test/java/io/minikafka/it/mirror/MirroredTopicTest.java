@@ -36,11 +36,9 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.PolicyViolationException;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What clients can do with a mirrored topic, whose source has an open transaction of a producer with the same id as ours. */
-@Tag("slow")
 final class MirroredTopicTest extends BrokerTestBase {
     private static final TopicPartition JOBS = new TopicPartition("jobs", 0);
 

@@ -13,7 +13,6 @@ import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -77,7 +76,6 @@ final class SourcePasswordTest {
     }
 
     @Test
-    @Tag("slow")
     void withAKeyOnlyBrokersGetItAlthoughClientsNeedNoLogin() throws IOException {
         Path key = folder.resolve("cluster.p12");
         ClusterKey.make(key, folder.resolve("cluster.pem"));

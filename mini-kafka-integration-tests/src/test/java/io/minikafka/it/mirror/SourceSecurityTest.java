@@ -26,7 +26,6 @@ import org.apache.kafka.common.message.SaslAuthenticateResponseData;
 import org.apache.kafka.common.message.SaslHandshakeResponseData;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -36,7 +35,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A mirror's source with TLS, logins and permissions. */
 @Timeout(60)
-@Tag("slow")
 final class SourceSecurityTest {
     private static final String PASSWORD = "correct horse battery";
     private static final String WITH_PASSWORD = "password=" + PASSWORD;

@@ -46,7 +46,6 @@ import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -56,7 +55,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a mirror reads from a source without logins, and what it says about one that fails. */
 @Timeout(60)
-@Tag("slow")
 final class SourceTest {
     private static final TopicPartition ORDERS = new TopicPartition("orders", 0);
     private static final long WRITTEN_MS = System.currentTimeMillis();

@@ -15,14 +15,12 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The configs of queues in a cluster. */
 @Timeout(180)
-@Tag("slow")
 final class ClusterQueueConfigsTest {
     @TempDir
     private Path folder;

@@ -29,13 +29,11 @@ import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.ShareFetchRequestData.AcknowledgementBatch;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A job at which workers end takes no other job with it, although each of three brokers leads one partition of the queue. */
-@Tag("slow")
 @Timeout(240)
 final class CrashingWorkersTest {
     private static final Duration LIMIT = Duration.ofSeconds(40);

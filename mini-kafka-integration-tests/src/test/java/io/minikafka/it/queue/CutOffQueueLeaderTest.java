@@ -13,13 +13,11 @@ import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A leader that reaches neither controller nor coordinator cannot know whether workers have finished its records elsewhere. */
-@Tag("slow")
 @Timeout(120)
 final class CutOffQueueLeaderTest {
     private static final Duration LIMIT = Duration.ofSeconds(40);

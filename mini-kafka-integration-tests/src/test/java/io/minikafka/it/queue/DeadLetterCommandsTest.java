@@ -25,11 +25,9 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Each queue has the name of its topic. The tests write dead letters as the broker does. */
-@Tag("slow")
 final class DeadLetterCommandsTest extends CliTestBase {
     @Test
     void aQueueCountsRetriesAndDiscardsOnlyItsOwnDeadLetters() {

@@ -17,12 +17,10 @@ import java.time.Duration;
 import java.util.Base64;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A user who names a dead-letter topic gets no record through it of a topic that the group begins to read later. */
-@Tag("slow")
 final class DeadLetterExposureTest {
     private static final String PASSWORD = "correct horse battery";
     private static final String NAMING =

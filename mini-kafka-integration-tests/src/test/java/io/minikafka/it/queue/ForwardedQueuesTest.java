@@ -27,7 +27,6 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
@@ -37,7 +36,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Workers that know one broker of a cluster, and the admin client. A queue has the name of its topic. */
 @Timeout(120)
-@Tag("slow")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 final class ForwardedQueuesTest {
     @TempDir

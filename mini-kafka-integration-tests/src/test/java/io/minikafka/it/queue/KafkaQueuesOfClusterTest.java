@@ -23,13 +23,11 @@ import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Share groups on three brokers, each of which leads one partition. */
-@Tag("slow")
 @Timeout(120)
 final class KafkaQueuesOfClusterTest {
     @TempDir

@@ -26,11 +26,9 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.header.internals.RecordHeader;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** An unchanged {@code KafkaShareConsumer} gets through configs what Apache Kafka's share groups lack. */
-@Tag("slow")
 final class KafkaQueuesTest extends KafkaTestBase {
     private static final Duration LIMIT = Duration.ofSeconds(40);
 

@@ -6,12 +6,10 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Another broker leads the dead-letter topic, so each dead letter is sent to it in a request. */
-@Tag("slow")
 final class LargeDeadLetterTest {
     @TempDir
     private Path folder;

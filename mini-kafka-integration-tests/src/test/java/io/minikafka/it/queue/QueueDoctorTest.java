@@ -8,11 +8,9 @@ import io.minikafka.it.cli.CliTestBase;
 import io.minikafka.it.cli.Ran;
 import java.time.Duration;
 import java.util.Objects;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** {@code doctor} and a queue that has all problems at once. */
-@Tag("slow")
 final class QueueDoctorTest extends CliTestBase {
     private static final Duration PATIENCE = Duration.ofMinutes(1);
     private static final String RECEIVE = "{'group':'printers','topics':['prints'],'maxWaitMs':100}";

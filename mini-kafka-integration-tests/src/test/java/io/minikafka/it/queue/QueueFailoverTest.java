@@ -11,13 +11,11 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A queue whose leader or coordinator goes. */
-@Tag("slow")
 @Timeout(120)
 final class QueueFailoverTest {
     private QueueCluster cluster;

@@ -27,13 +27,11 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Queues of one broker that restarts, loses its power or its disk, lacks memory, or whose clock jumps. */
-@Tag("slow")
 @Timeout(90)
 final class QueueFailuresTest {
     @TempDir

@@ -26,8 +26,8 @@ import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 
 /** {@code queues work}: its topics, its time limit, decoded values, and the reasons of dead letters. */
-@Tag("slow")
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "the jobs are scripts for sh")
+@Tag("process")
 final class QueueWorkerTest extends CliTestBase {
     private static final Duration LONG = Duration.ofSeconds(60);
     private static final String PASSWORD = "correct horse battery";

@@ -26,6 +26,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "the jobs are scripts for sh")
+@Tag("quick")
 final class QueuesCommandsTest extends CliTestBase {
     private static final Duration LONG = Duration.ofSeconds(60);
 

@@ -7,10 +7,8 @@ import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 
-@Tag("slow")
 final class QueuesOfOneBrokerTest extends QueueScenarios {
     private static Broker broker;
     private static int queues;

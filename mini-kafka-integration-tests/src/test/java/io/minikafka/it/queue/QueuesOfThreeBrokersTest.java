@@ -4,11 +4,9 @@ import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 
 /** One broker leads the queue, a second coordinates its group, and the third leads its dead-letter topic. */
-@Tag("slow")
 final class QueuesOfThreeBrokersTest extends QueueScenarios {
     private static QueueCluster cluster;
     private static int queues;

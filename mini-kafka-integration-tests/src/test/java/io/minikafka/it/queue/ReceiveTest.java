@@ -13,11 +13,9 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** {@code receive} and {@code acknowledge} on one broker, over sockets and over HTTP. */
-@Tag("slow")
 final class ReceiveTest extends HttpTestBase {
     private static final String JSON = "application/json";
     private static final String JOBS = "group:'g',topics:['jobs']";

@@ -24,13 +24,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A share consumer of three brokers, of which one stops. */
-@Tag("slow")
 @Timeout(120)
 final class ShareConsumerClusterTest {
     private static final int PARTITIONS = 3;

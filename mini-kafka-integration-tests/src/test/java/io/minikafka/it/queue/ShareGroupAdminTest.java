@@ -40,11 +40,9 @@ import org.apache.kafka.common.requests.ShareGroupHeartbeatResponse;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Share groups as Kafka's admin client and JSON-RPC see and change them. */
-@Tag("slow")
 final class ShareGroupAdminTest extends KafkaTestBase {
     private static final String GROUP = "mailers";
     private static final TopicPartition FIRST = new TopicPartition("jobs", 0);

@@ -17,13 +17,11 @@ import org.apache.kafka.clients.admin.ListShareGroupOffsetsSpec;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.SharePartitionOffsetInfo;
 import org.apache.kafka.common.TopicPartition;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A share group whose coordinator is not the leader of its partition. */
-@Tag("slow")
 @Timeout(120)
 final class ShareGroupsOfClusterTest {
     private static final Duration LIMIT = Duration.ofSeconds(40);

@@ -28,7 +28,6 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
@@ -36,7 +35,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Each broker of a cluster is the same registry. The tests share the cluster, and the last one stops a broker. */
 @Timeout(120)
-@Tag("slow")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 final class ForwardedSchemasTest {
     private static final Duration PATIENCE = Duration.ofSeconds(60);

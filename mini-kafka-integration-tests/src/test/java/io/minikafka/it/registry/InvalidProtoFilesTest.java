@@ -4,12 +4,10 @@ import io.minikafka.broker.Broker;
 import io.minikafka.it.TestBroker;
 import java.io.IOException;
 import java.nio.file.Path;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The registry imports a file that protoc would refuse, and refuses a new one. */
-@Tag("slow")
 final class InvalidProtoFilesTest {
     private static final String FILE =
             "schemaType:'PROTOBUF',schema:'syntax = \"proto3\"; import \"gogo.proto\"; message M { int32 a = 1 [(gogo.x) = 1]; %s}'";

@@ -26,14 +26,12 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Each client gets an id under which the message indexes that it writes name its messages. */
-@Tag("slow")
 final class MessageIndexesOfIdsTest {
     private static final Schema TEXT = new Schema(
             SchemaType.PROTOBUF,

@@ -11,14 +11,12 @@ import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The registry obeys or refuses each field and parameter of a request. */
 @Timeout(120)
-@Tag("slow")
 final class RegistryFieldsTest {
     private static final String ENUM = "{\"type\":\"enum\",\"name\":\"E\",\"symbols\":[\"A\"]}";
 

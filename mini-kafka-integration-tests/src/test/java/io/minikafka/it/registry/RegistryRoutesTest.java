@@ -18,14 +18,12 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The REST API of the schema registry on one broker, as the clients of Confluent's registry use it. */
 @Timeout(60)
-@Tag("slow")
 final class RegistryRoutesTest {
     private static final String INT = "{\"schema\":\"\\\"int\\\"\"}";
 

@@ -25,7 +25,6 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -90,7 +89,6 @@ final class SchemaCopyTest {
     }
 
     @Test
-    @Tag("slow")
     void eachBrokerOfAClusterCopiesThroughTheLeaderOfTheRegistry() throws IOException {
         try (TestCluster cluster = TestCluster.start(folder.resolve("cluster"), 3)) {
             for (int id = 1; id <= 3; id++) {
@@ -160,7 +158,6 @@ final class SchemaCopyTest {
     }
 
     @Test
-    @Tag("slow")
     void theLevelOfASubjectWithoutVersionsIsCopiedUnlessThatSubjectHasVersionsHere() throws IOException {
         try (Broker source = TestBroker.start(folder.resolve("source"))) {
             new RegistryScript(source.address()).run("""
@@ -180,7 +177,6 @@ final class SchemaCopyTest {
     }
 
     @Test
-    @Tag("slow")
     void aSourceWithoutSuchAListIsAskedForTheSubjectsOfItsTopicsAndALevelComesBeforeTheFirstVersion()
             throws IOException {
         String level = "{\"compatibilityLevel\":\"FULL\"}";
@@ -214,7 +210,6 @@ final class SchemaCopyTest {
     }
 
     @Test
-    @Tag("slow")
     void whatClashesIsNamedAndStaysAndTheRestIsCopiedAlsoIfClientsMayNotRegister() throws IOException {
         try (Broker source = TestBroker.start(folder.resolve("source"))) {
             new RegistryScript(source.address()).run("""
@@ -248,7 +243,6 @@ final class SchemaCopyTest {
     }
 
     @Test
-    @Tag("slow")
     void aProtobufSchemaKeepsTheRuleForIndexesOfItsSource() throws IOException {
         String url = serve(exchange -> {
             String path = exchange.getRequestURI().getPath();
@@ -274,7 +268,6 @@ final class SchemaCopyTest {
     }
 
     @Test
-    @Tag("slow")
     void contractsContextsAndUnknownSettingsAreNamed() throws IOException {
         Map<String, String> bodies = Map.of(
                 "/api/subjects", "[\":.dev:a\",\"b\"]",
@@ -295,7 +288,6 @@ final class SchemaCopyTest {
     }
 
     @Test
-    @Tag("slow")
     void aReferenceMayNameTheDefaultContextUnlessTheSourceHasThatNameItself() throws IOException {
         String referring = "{'id':%d,'schema':'\\'int\\'','references':[{'name':'n','subject':'%s','version':1}]}";
         Map<String, String> versions = Map.of(
@@ -325,7 +317,6 @@ final class SchemaCopyTest {
     }
 
     @Test
-    @Tag("slow")
     void normalizeIsCopiedAndOtherConfigsAreNamed() throws IOException {
         Map<String, String> bodies = Map.of(
                 "/config", "{\"compatibilityLevel\":\"FULL\",\"normalize\":true,\"validateFields\":false}",
@@ -349,7 +340,6 @@ final class SchemaCopyTest {
     }
 
     @Test
-    @Tag("slow")
     void eachVersionThatIsNotCopiedIsNamedAfterTheTotal() throws IOException {
         List<Integer> numbers = IntStream.rangeClosed(1, 30).boxed().toList();
         String url = serve(exchange -> {
@@ -370,7 +360,6 @@ final class SchemaCopyTest {
     }
 
     @Test
-    @Tag("slow")
     void whatTheSourceListsButDoesNotReturnIsNamedAndAnInvalidProtoFileIsCopied() throws IOException {
         Map<String, String> bodies = Map.of(
                 "/subjects", "[\"a/b\",\"c\"]",
@@ -389,7 +378,6 @@ final class SchemaCopyTest {
     }
 
     @Test
-    @Tag("slow")
     void theLoginComesFromTheSourceConfig() throws IOException {
         String url = serve(exchange -> {
             String login = String.valueOf(exchange.getRequestHeaders().getFirst("Authorization"));
@@ -408,7 +396,6 @@ final class SchemaCopyTest {
     }
 
     @Test
-    @Tag("slow")
     void whatIsNoRegistryIsToldWithoutASecretOrItsResponse() throws IOException {
         String url = serve(exchange -> {
             exchange.getResponseHeaders().add("Location", "/elsewhere");
@@ -433,7 +420,6 @@ final class SchemaCopyTest {
     }
 
     @Test
-    @Tag("slow")
     void aCertificateIsTrustedIfTheSourceConfigHasIt() throws IOException {
         try (Broker source = TestBroker.start(folder.resolve("source"), "tls=auto")) {
             String url = "https://" + TestBroker.addressOf(source);

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 @Timeout(120)
-@Tag("slow")
+@Tag("quick")
 final class SchemasOfSingleBrokerTest {
     /** The restore of a cluster takes this way, too. */
     @Test

@@ -13,11 +13,9 @@ import io.minikafka.it.Dump;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The topic {@code __schemas} of a single broker, and the real formats behind the registry's methods. */
-@Tag("slow")
 final class SchemasTopicTest extends BrokerTestBase {
     private static final String WRITE = "{partitions:[{topic:'__schemas',partition:0,records:[{key:'k',value:'v'}]}]}";
 

@@ -20,14 +20,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Real ACLs, and the subjects of all name strategies. A user {@code w-T} may write to the topic T, and {@code r-T} may read it. */
 @Timeout(120)
-@Tag("slow")
 final class SubjectPermissionsTest {
     private static final List<String> TOPICS = List.of("pay", "pay-eu", "my", "shop");
     private static final String ROOT = "root";

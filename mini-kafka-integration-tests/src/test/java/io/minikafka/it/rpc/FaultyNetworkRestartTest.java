@@ -34,7 +34,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** As {@link FaultyNetworkTest}, while the broker, a process of its own, is killed and stopped and started again. */
 @Timeout(300)
-@Tag("slow")
+@Tag("process")
 final class FaultyNetworkRestartTest {
     private static final int RESTARTS = 3;
     private static final int COLLECTORS = 3;

@@ -17,7 +17,6 @@ import java.util.Random;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -27,7 +26,6 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Producers write through a network that loses, repeats and delays requests and answers and cuts connections.
  */
 @Timeout(300)
-@Tag("slow")
 final class FaultyNetworkTest {
     private static final int RECORDS = 40;
     private static final int REQUEST_TIMEOUT_MS = SendingProducers.REQUEST_TIMEOUT_MS;

@@ -10,12 +10,10 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A group need not exist to have configs, so only a limit keeps a short request from getting a huge response. */
-@Tag("slow")
 final class ManyGroupConfigsTest {
     @Test
     void groupsBeyondTheLimitGetAnError(@TempDir Path folder) throws IOException {

@@ -12,11 +12,9 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Many requests are under way on a connection, and none of them is in foreign way. */
-@Tag("slow")
 final class PipeliningTest extends BrokerTestBase {
     private static final String WAIT =
             "{maxWaitMs:%d,minBytes:%d,format:'json',partitions:[{topic:'orders',partition:%d,offset:%d}]}";

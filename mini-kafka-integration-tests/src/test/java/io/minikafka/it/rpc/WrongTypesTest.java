@@ -13,13 +13,11 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Each field of each method in turn gets values that it cannot have. */
-@Tag("slow")
 final class WrongTypesTest extends BrokerTestBase {
     private static final Set<String> INT64 = Set.of("offset", "timestamp", "producerId", "openForMs");
     /** Methods that fail also with valid params, until there is a coordinator of transactions. */

@@ -38,7 +38,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The program as somebody runs it. */
 @Timeout(value = 120, unit = TimeUnit.SECONDS)
-@Tag("slow")
+@Tag("process")
 final class BrokerProcessTest {
     private static final int TERMINATED = 143;
 

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The demo as a user runs it: real processes, real sockets, one of them killed. */
 @Timeout(180)
+@Tag("process")
 final class DemoTest {
     private static final String CLASS_PATH = System.getProperty("java.class.path");
     private static final Pattern ADDRESS = Pattern.compile("(?:broker 1 is|3 brokers are) up at (\\S+),");
@@ -59,7 +60,6 @@ final class DemoTest {
     }
 
     @Test
-    @Tag("slow")
     void aClusterLosesNothingWithABrokerWhateverTheText() throws Exception {
         StringBuilder text = new StringBuilder();
         for (int i = 0; i < 2000; i++) {
@@ -87,7 +87,6 @@ final class DemoTest {
     }
 
     @Test
-    @Tag("slow")
     void aQueueLosesNoJobWithAWorkerAndEndsWithADeadLetter() throws Exception {
         start("--queue");
 
@@ -102,7 +101,6 @@ final class DemoTest {
     }
 
     @Test
-    @Tag("slow")
     void whoEndsItFindsNothingLeft() throws Exception {
         start();
         awaitTraffic();
@@ -115,7 +113,6 @@ final class DemoTest {
     }
 
     @Test
-    @Tag("slow")
     void aProcessThatDiesUnaskedIsNamedWithItsLastWords() throws Exception {
         start();
         awaitTraffic();

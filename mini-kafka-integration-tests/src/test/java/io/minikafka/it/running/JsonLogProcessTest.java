@@ -9,12 +9,14 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** With {@code log.format=json}, each line that the process prints is JSON. */
 @Timeout(180)
+@Tag("process")
 final class JsonLogProcessTest {
     @TempDir
     private Path folder;

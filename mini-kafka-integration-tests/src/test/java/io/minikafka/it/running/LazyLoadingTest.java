@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The start of a broker pays only for what is used: classes of other features are loaded when somebody needs them. */
 @Timeout(60)
-@Tag("slow")
+@Tag("process")
 final class LazyLoadingTest {
     private static final List<String> HTTP = List.of(
             "io.netty.handler.codec.http.", "io.minikafka.broker.http.HttpServer", "io.minikafka.broker.http.Router");

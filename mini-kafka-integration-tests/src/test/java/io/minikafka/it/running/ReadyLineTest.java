@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The line that a broker prints when it is ready tells a person more than a script. */
 @Timeout(120)
 @EnabledOnOs(value = OS.LINUX, disabledReason = "it needs the script command of util-linux")
-@Tag("slow")
+@Tag("process")
 final class ReadyLineTest {
     @TempDir
     Path folder;

@@ -20,12 +20,14 @@ import java.util.stream.Collectors;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What {@code java -jar mini-kafka-broker.jar} runs. */
 @Timeout(value = 120, unit = TimeUnit.SECONDS)
+@Tag("quick")
 final class RunnableJarTest {
     private static final String CODECS = "io/netty/handler/codec/";
 

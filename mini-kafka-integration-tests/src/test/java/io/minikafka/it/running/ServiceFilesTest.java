@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The systemd unit starts a broker with words that it takes. */
 @Timeout(value = 120, unit = TimeUnit.SECONDS)
-@Tag("slow")
+@Tag("process")
 final class ServiceFilesTest {
     private static final Path CONFIG = Path.of("..", "config");
 

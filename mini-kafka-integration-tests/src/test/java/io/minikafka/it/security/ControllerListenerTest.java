@@ -24,7 +24,6 @@ import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.protocol.ApiKeys;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -155,7 +154,6 @@ final class ControllerListenerTest {
     }
 
     @Test
-    @Tag("slow")
     void inAClusterWithoutAKeyNobodyPosesAsAFollowerOrAVoterThere() throws IOException {
         try (Broker broker = startBeside("INSIDE", "cluster.joinable=true");
                 RawClient inside = new RawClient(broker.address())) {
@@ -171,7 +169,6 @@ final class ControllerListenerTest {
     }
 
     @Test
-    @Tag("slow")
     void aNodeThatIsOnlyAControllerAlsoServesTheOtherNodes() throws IOException {
         try (Broker node = start(controllerListener, "process.roles=controller")) {
             assertThat(node.address()).isEqualTo(controller);

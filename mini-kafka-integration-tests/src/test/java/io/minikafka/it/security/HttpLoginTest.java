@@ -25,7 +25,6 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -165,7 +164,6 @@ final class HttpLoginTest {
                 "Cookie: a=b",
                 "Cookie: mini-kafka=YWRtaW4.1.99999999999999.abc",
             })
-    @Tag("slow")
     void whatProvesNothingIsRefusedAndTheNextRequestServed(String header) throws IOException {
         assertThat(http.get("/metrics", header).status()).isEqualTo(401);
 
@@ -297,7 +295,6 @@ final class HttpLoginTest {
     }
 
     @Test
-    @Tag("slow")
     void onlyWhoLogsInCanKeepAConnection() throws IOException {
         assertThat(http.get("/session", ADMIN).status()).isEqualTo(200);
         try (RawHttp stranger = new RawHttp(broker.address())) {

@@ -25,6 +25,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -33,6 +34,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Logins over JSON-RPC: of native clients, and of one that somebody wrote in twenty lines. */
 @Timeout(value = 120, unit = TimeUnit.SECONDS)
+@Tag("quick")
 final class LoginTest {
     private static final String PASSWORD = "correct horse, \"battery\" = staple";
 

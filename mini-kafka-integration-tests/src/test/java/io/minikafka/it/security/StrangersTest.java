@@ -23,7 +23,6 @@ import java.util.Random;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -33,7 +32,6 @@ import org.junit.jupiter.api.io.TempDir;
  * cut or no text at all. Each has an address of its own, so that none is slowed down. See {@code LoginFuzzTest} for Kafka's protocol.
  */
 @Timeout(120)
-@Tag("slow")
 final class StrangersTest {
     private static final String PASSWORD = "correct horse battery";
     private static final String HIDDEN = "salaries";

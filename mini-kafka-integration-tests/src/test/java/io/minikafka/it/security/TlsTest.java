@@ -55,7 +55,6 @@ import javax.net.ssl.SSLSocket;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -63,7 +62,6 @@ import org.slf4j.LoggerFactory;
 
 /** TLS on the port that all protocols share, with the certificate that the broker makes for itself. */
 @Timeout(value = 120, unit = TimeUnit.SECONDS)
-@Tag("slow")
 final class TlsTest {
     private static final int RECORD_BYTES = 100_000; // a fetch needs many pieces
 

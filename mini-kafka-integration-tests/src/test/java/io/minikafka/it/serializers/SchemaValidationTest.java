@@ -46,7 +46,6 @@ import org.apache.kafka.common.InvalidRecordException;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -55,7 +54,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Topics that take only records with a schema of their subjects. */
 @Timeout(120)
-@Tag("slow")
 final class SchemaValidationTest {
     private static final String KEYS = "confluent.key.schema.validation";
     private static final String VALUES = "confluent.value.schema.validation";

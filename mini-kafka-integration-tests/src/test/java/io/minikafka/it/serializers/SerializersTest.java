@@ -56,7 +56,6 @@ import org.apache.avro.generic.GenericRecordBuilder;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -66,7 +65,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The serializers with a broker that demands a login. */
 @Timeout(120)
-@Tag("slow")
 final class SerializersTest {
     private static final String PASSWORD = "correct horse battery";
     private static final String NAME = "{'name':'name','type':'string'}";

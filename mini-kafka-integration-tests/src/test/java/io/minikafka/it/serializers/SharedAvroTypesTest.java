@@ -21,14 +21,12 @@ import java.util.Map;
 import java.util.OptionalInt;
 import org.apache.avro.generic.GenericDatumReader;
 import org.apache.avro.io.DecoderFactory;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The serializers with a union of A and B, which use the versions 1 and 2 of the type T. */
-@Tag("slow")
 final class SharedAvroTypesTest {
     private static String json(String text) {
         return text.replace('\'', '"');

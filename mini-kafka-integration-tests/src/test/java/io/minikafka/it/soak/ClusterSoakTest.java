@@ -9,12 +9,14 @@ import java.time.Duration;
 import java.util.Iterator;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A short run of {@link ClusterSoak}; {@code soak.sh --cluster} is a long one. Only root can cut the network, with ip and nft. */
 @Timeout(300)
+@Tag("soak")
 final class ClusterSoakTest {
     private static final int BROKERS = 3;
 

@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -25,6 +26,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * it. It is no part of the build, because it measures and takes long.
  */
 @EnabledIfSystemProperty(named = "minikafka.kills", matches = "\\d+")
+@Tag("soak")
 final class FailoverPauseTest {
     private static final int ROUNDS = Integer.getInteger("minikafka.kills", 0);
     private static final String TOPIC = "orders";

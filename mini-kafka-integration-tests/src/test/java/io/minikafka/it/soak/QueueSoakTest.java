@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.minikafka.testing.Seeds;
 import java.nio.file.Path;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
@@ -13,6 +14,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** A short run of {@link QueueSoak} in each setup; {@code soak.sh --queues} is a long one. */
 @Timeout(400)
+@Tag("soak")
 final class QueueSoakTest {
     private static final int FAILURES = 3;
 

@@ -6,12 +6,15 @@ import io.minikafka.it.clients.RestartedBroker;
 import io.minikafka.testing.Seeds;
 import java.nio.file.Path;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A short run of {@link Copies}; {@code soak.sh --transactions} is a long one. */
 @Timeout(400)
+@Tag("soak")
+@Tag("representative")
 final class TransactionSoakTest {
     private static final int RECORDS = 3000;
     private static final int KILLS = 2;

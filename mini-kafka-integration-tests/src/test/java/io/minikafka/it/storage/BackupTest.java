@@ -32,6 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** What docs/operate/durability.md promises of {@code config/backup.sh}. */
 @Timeout(value = 180, unit = TimeUnit.SECONDS)
+@Tag("process")
 final class BackupTest {
     private static final Path SCRIPT = Path.of("..", "config", "backup.sh").toAbsolutePath();
 
@@ -44,7 +45,6 @@ final class BackupTest {
     private volatile boolean enough;
 
     @Test
-    @Tag("slow")
     void aCopyOfARunningBrokerHasAllThatWasAcknowledgedBefore() throws Exception {
         Path data = folder.resolve("data");
         try (BrokerProcess broker = BrokerProcess.start(
@@ -75,7 +75,6 @@ final class BackupTest {
     }
 
     @Test
-    @Tag("slow")
     void aCopyHasEachTransactionWholeOrNotAtAll() throws Exception {
         Path data = folder.resolve("data");
         List<Path> copies = List.of(folder.resolve("copy-1"), folder.resolve("copy-2"), folder.resolve("copy-3"));
@@ -177,7 +176,6 @@ final class BackupTest {
     }
 
     @Test
-    @Tag("slow")
     void aSecondBackupWaitsInsteadOfDeletingTheLinksOfTheFirst() throws Exception {
         Path data = stoppedBroker();
         String second = "[ -n \"${SECOND:-}\" ] || [ $1 != -a ] || SECOND=yes timeout 1 %s %s %s/second || true";

@@ -26,6 +26,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Compacted topics as clients see them. */
+@Tag("quick")
 final class CompactionTest extends BrokerTestBase {
     private static final String COMPACT = "{'cleanup.policy':'compact','segment.bytes':'4096',"
             + "'min.cleanable.dirty.ratio':'0.001','delete.retention.ms':'0'}";

@@ -21,14 +21,12 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Compressed batches at the broker: kept as they came or compressed anew, and never inflated without bound. */
-@Tag("slow")
 final class CompressionTest extends BrokerTestBase {
     private static final String[] VALUES =
             IntStream.range(0, 100).mapToObj(i -> "order number " + i).toArray(String[]::new);

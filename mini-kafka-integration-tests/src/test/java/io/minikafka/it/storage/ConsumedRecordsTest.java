@@ -11,11 +11,9 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** {@code retention.consumed.by} on a single broker. */
-@Tag("slow")
 final class ConsumedRecordsTest extends BrokerTestBase {
     private RawClient client;
 

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** {@code dump-log} as a process of its own, on what a broker left behind and on what one is writing. */
 @Timeout(value = 120, unit = TimeUnit.SECONDS)
-@Tag("slow")
+@Tag("process")
 final class DumpLogProcessTest {
     @TempDir
     private Path folder;

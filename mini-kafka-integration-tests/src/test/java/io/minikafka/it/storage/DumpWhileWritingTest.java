@@ -29,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
  * retention, compaction, topics that come and go.
  */
 @Timeout(value = 120, unit = TimeUnit.SECONDS)
-@Tag("slow")
+@Tag("process")
 final class DumpWhileWritingTest {
     private static final long SEED = 20_260_103;
     private static final int LOOKS = 12;

@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -19,6 +20,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * What clients notice of flush policies: which answers wait for the disk, and what happens to a partition whose disk
  * fails.
  */
+@Tag("quick")
 final class FlushPolicyTest extends BrokerTestBase {
     private static final String COMMIT = "{'flush.policy':'commit'}";
     private static final String NO_CHECKPOINT = "log.flush.offset.checkpoint.interval.ms=3600000";

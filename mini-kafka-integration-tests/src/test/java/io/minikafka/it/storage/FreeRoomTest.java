@@ -15,11 +15,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Records fill the disk to its last byte. Whatever frees room has to work then, although it writes something first. */
-@Tag("slow")
 final class FreeRoomTest extends BrokerTestBase {
     private RawClient client;
     private int kept;

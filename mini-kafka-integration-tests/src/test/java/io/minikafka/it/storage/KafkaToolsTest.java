@@ -56,7 +56,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * of batches that Kafka's own builder made.
  */
 @Timeout(value = 60, unit = TimeUnit.SECONDS)
-@Tag("slow")
+@Tag("process")
 final class KafkaToolsTest {
     private static final long SEED = 20_260_101;
     private static final long PRODUCER_ID = 4000;

@@ -28,7 +28,6 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -37,7 +36,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Kafka's own clients on a broker whose clock a test moves. Records and offsets are kept for seven days. */
 @Timeout(60)
-@Tag("slow")
 final class MovedClockTest {
     private static final Duration EIGHT_DAYS = Duration.ofDays(8);
 

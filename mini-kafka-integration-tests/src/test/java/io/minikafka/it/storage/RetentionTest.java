@@ -12,9 +12,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Records that the broker deletes because of their age or size, and those that a client deletes. */
+@Tag("quick")
 final class RetentionTest extends BrokerTestBase {
     private RawClient client;
 

@@ -9,8 +9,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** In a cluster of three processes, the group coordinator is killed while an application with {@code exactly_once_v2} works. */
-@Tag("slow")
 @Timeout(300)
+@Tag("process")
 final class KilledCoordinatorTest {
     private static final String EXACTLY_ONCE = "processing.guarantee=exactly_once_v2";
 

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** An instance with {@code exactly_once_v2} is killed inside a transaction, and another one takes its tasks. */
-@Tag("slow")
+@Tag("process")
 final class KilledInstanceTest extends StreamsTestBase {
     private static final String EXACTLY_ONCE = "processing.guarantee=exactly_once_v2";
     private static final String LAST_SUM = sumUpTo(15);

@@ -38,14 +38,12 @@ import org.apache.kafka.streams.KafkaStreams;
 import org.apache.kafka.streams.errors.StreamsUncaughtExceptionHandler.StreamThreadExceptionResponse;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.LoggerFactory;
 
 /** An application logs in as ann, who may read and write its topics but may not create any. */
-@Tag("slow")
 @Timeout(180)
 final class StreamsPermissionsTest {
     private static final Logger AUDIT = (Logger) LoggerFactory.getLogger("io.minikafka.audit");

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The broker creates the internal topics that a topology needs, with partition counts that bring equal keys together. */
+@Tag("quick")
 final class TopologiesTest extends StreamsTestBase {
     @Test
     void anApplicationRepartitionsAndAggregates() throws Exception {

@@ -24,9 +24,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The clients have all that they had in the last release. */
+@Tag("quick")
 final class ClientsApiTest {
     /** One class of each package for applications. */
     private static final List<Class<?>> PACKAGES = List.of(

@@ -19,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Programs for release 7656b21 work with today's jars, and its clients with today's broker. */
 @Timeout(120)
+@Tag("process")
 final class OldProgramsTest {
     private static final String PROGRAM = "src/test/resources/io/minikafka/it/upgrade/OldProgram.java";
 
@@ -26,7 +27,6 @@ final class OldProgramsTest {
     Path folder;
 
     @Test
-    @Tag("slow")
     void aProgramInTheDeprecatedFormsCompilesAndRuns() throws IOException {
         List<String> lines = new CopyOnWriteArrayList<>();
         Path errors = folder.resolve("errors");

@@ -43,6 +43,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** An upgrade: data folders that earlier versions have written, among the resources of this class. */
 @Timeout(180)
+@Tag("quick")
 final class OlderFoldersTest extends BrokerTestBase {
     private static final Duration LIMIT = Duration.ofSeconds(60);
     private static final String[] WITHOUT_RETENTION = {

@@ -12,7 +12,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Breaks one rule of the bucket at a time. The simulation must find each, by a broken promise. */
-@Tag("slow")
+@Tag("mutant")
 final class BucketMutantsTest {
     private static final int SEEDS = 500;
 

@@ -8,6 +8,7 @@ import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 final class BucketSimulationTest {
     /** These seeds together reach every situation. A change of the model or the core may need other ones. */
     private static final List<Long> QUICK_SEEDS = List.of(19L, 21L, 25L, 40L);
@@ -20,7 +21,6 @@ final class BucketSimulationTest {
     }
 
     @Test
-    @Tag("slow")
     void everyRestorePointRestoresAStateOfTheCluster() {
         Seeds.range(SEEDS).forEach(new BucketSimulation()::accept);
     }

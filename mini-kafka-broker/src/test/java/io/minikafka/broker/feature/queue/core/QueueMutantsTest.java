@@ -11,7 +11,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Breaks one rule of queues at a time. The simulation must find each, by an invariant. */
-@Tag("slow")
+@Tag("mutant")
 final class QueueMutantsTest {
     private static final int SEEDS = 2_000;
 
