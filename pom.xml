@@ -108,6 +108,7 @@
             <!-- Leaves out the runnable jars and the archive. .ci/run runs Maven for each suite, and makes them only once. -->
             <id>no-packaging</id>
             <properties>
+                <minikafka.shade>false</minikafka.shade>
                 <minikafka.skipShade>true</minikafka.skipShade>
                 <assembly.skipAssembly>true</assembly.skipAssembly>
                 <maven.source.skip>true</maven.source.skip>
@@ -155,6 +156,8 @@
         <spotless.phase>none</spotless.phase>
         <!-- A regular expression for the paths of the files that Error Prone and Spotless check. -->
         <minikafka.linted>.*</minikafka.linted>
+        <!-- Both forms are needed, because Maven cannot negate a property. -->
+        <minikafka.shade>true</minikafka.shade>
         <minikafka.skipShade>false</minikafka.skipShade>
         <!-- JUnit tag expressions: the tests of all suites, those of "mvn verify", and those that this build runs.
              docs/internals/how-it-is-tested.md explains the tags. -->

@@ -16,8 +16,6 @@
     <properties>
         <!-- As Spring Boot 3.5 has it: what is compiled with the older one runs with both. -->
         <spring.version>6.2.19</spring.version>
-        <!-- The shaded jar is this module's only jar. -->
-        <minikafka.skipShade>false</minikafka.skipShade>
     </properties>
 
     <dependencies>
@@ -162,7 +160,7 @@
                 <artifactId>maven-jar-plugin</artifactId>
                 <configuration>
                     <!-- The jar of the last build has the libraries in it already. -->
-                    <forceCreation>true</forceCreation>
+                    <forceCreation>${minikafka.shade}</forceCreation>
                 </configuration>
             </plugin>
             <plugin>

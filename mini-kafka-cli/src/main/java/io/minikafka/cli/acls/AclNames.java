@@ -31,7 +31,11 @@ public final class AclNames {
         this.session = session;
     }
 
-    /** @throws CliException if the ACL {@link #matchesNothing} */
+    /**
+     * Checks the names of new ACLs.
+     *
+     * @throws CliException if the ACL {@link #matchesNothing}
+     */
     public void check(Acl acl) {
         if (matchesNothing(acl)) {
             throw CliException.usage(

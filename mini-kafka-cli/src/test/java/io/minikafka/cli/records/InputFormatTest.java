@@ -30,6 +30,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 
+@Tag("slow")
 final class InputFormatTest {
     private static final Header ALWAYS = new Header("source", "cli".getBytes(UTF_8));
     private static final String JSON = "--json";
@@ -259,7 +260,6 @@ final class InputFormatTest {
     }
 
     @Test
-    @Tag("slow")
     void eachMixOfFormsGivesTheRecordsOfTheCleanFile() throws IOException {
         long seed = Seeds.one();
         Random random = new Random(seed);
