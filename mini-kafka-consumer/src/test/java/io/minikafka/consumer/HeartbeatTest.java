@@ -17,6 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** The content of heartbeats, and what happens if they fail or the application is slow. */
+@Tag("slow")
 final class HeartbeatTest extends GroupTestBase {
     @Test
     void theHeartbeatSaysWhatTheSettingsSay() {
@@ -58,7 +59,6 @@ final class HeartbeatTest extends GroupTestBase {
     @EnumSource(
             value = Verdict.class,
             names = {"CUT", "SERVE_AND_CUT", "SERVE_SILENTLY", "DROP"})
-    @Tag("slow")
     void aLostHeartbeatIsRepeatedUnderTheSameEpochAndMovesNothing(Verdict verdict) {
         broker.run(() -> broker.group.heartbeatIntervalMs = 20);
         var consumer = member("session.timeout.ms", "4000");

@@ -20,11 +20,13 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Random operations on a compacted log, compared with everything that was ever appended to it. */
+@Tag("slow")
 final class CompactionModelTest {
     private static final long DELETE_RETENTION_MS = 300_000;
     private static final LogConfig CONFIG = new LogConfig(4096, 100_000, 300, 1 << 20, TimestampType.CREATE_TIME)

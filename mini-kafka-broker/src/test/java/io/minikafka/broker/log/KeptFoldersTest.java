@@ -23,12 +23,14 @@ import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The broker deletes no folder that it has not proved to be a leftover. */
 @Timeout(120)
+@Tag("slow")
 final class KeptFoldersTest {
     private static final String SEGMENT = "00000000000000000000.log";
 

@@ -19,9 +19,11 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("slow")
 final class LogRecoveryTest {
     private static final LogConfig CONFIG = new LogConfig(1024, 600_000, 100, 1 << 20, TimestampType.CREATE_TIME);
 

@@ -30,10 +30,12 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Broker 1 leads many partitions, and the test fetches them as broker 2. */
+@Tag("slow")
 final class FollowerSessionTest {
     private static final int PARTITIONS = 5 * FollowerSession.SWEPT_PARTITIONS;
     private static final int MAX_BYTES = 1 << 20;

@@ -37,6 +37,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.xerial.snappy.Snappy;
 
 /** Compares the compressed bytes with those of Kafka's streams and of other implementations. */
+@Tag("slow")
 final class CodecTest {
     private static final int[] SIZES = {0, 1, 100, 32_767, 32_768, 32_769, 65_536, 65_537, 200_000};
 
@@ -57,7 +58,6 @@ final class CodecTest {
 
     @ParameterizedTest
     @MethodSource("everyLevel")
-    @Tag("slow")
     void kafkaReadsWhatWeCompressAndWeReadWhatKafkaCompresses(Compression compression, int level) throws IOException {
         byte[] content = text(70_000);
 
@@ -72,7 +72,6 @@ final class CodecTest {
 
     /** Otherwise, a client that writes a large batch could stop the whole broker. */
     @Test
-    @Tag("slow")
     void garbageIsCollectedWhileALargeBatchIsCompressed() throws InterruptedException {
         byte[] content = text(3_000_000);
         CountDownLatch begun = new CountDownLatch(1);

@@ -6,9 +6,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Measures in a process of its own, where nothing else allocates. */
+@Tag("slow")
 final class QueueHeapTest {
     private static final int RECORDS = 100_000;
 
