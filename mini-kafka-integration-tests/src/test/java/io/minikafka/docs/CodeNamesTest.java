@@ -31,7 +31,7 @@ final class CodeNamesTest {
 
     @BeforeAll
     static void findSources() throws IOException {
-        try (Stream<Path> modules = Files.list(Papers.file("."))) {
+        try (Stream<Path> modules = Stream.concat(Files.list(Papers.file(".")), Files.list(Papers.file("dev")))) {
             for (Path sources : modules.flatMap(module -> Stream.of("src", "target/generated-sources/messages")
                             .map(module::resolve))
                     .filter(Files::isDirectory)
