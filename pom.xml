@@ -800,6 +800,9 @@
                                 <ignoredUsedUndeclaredDependencies>
                                     <dependency>org.junit.jupiter:*</dependency>
                                 </ignoredUsedUndeclaredDependencies>
+                                <ignoredNonTestScopedDependencies>
+                                    <dependency>org.junit.jupiter:*</dependency>
+                                </ignoredNonTestScopedDependencies>
                                 <!-- The test kit that every module has, whether it needs each of them or not. -->
                                 <ignoredUnusedDeclaredDependencies>
                                     <dependency>org.junit.jupiter:junit-jupiter</dependency>

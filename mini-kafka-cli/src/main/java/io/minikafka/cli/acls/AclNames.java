@@ -32,7 +32,7 @@ public final class AclNames {
     }
 
     /**
-     * Checks the names of new ACLs.
+     * Checks the name of a new ACL.
      *
      * @throws CliException if the ACL {@link #matchesNothing}
      */
