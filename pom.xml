@@ -766,7 +766,6 @@
                     <artifactId>spotless-maven-plugin</artifactId>
                     <version>3.11.0</version>
                     <configuration>
-                        <filePatterns>${minikafka.linted}</filePatterns>
                         <java>
                             <palantirJavaFormat>
                                 <version>${palantir.version}</version>
@@ -782,6 +781,9 @@
                                 <goal>check</goal>
                             </goals>
                             <phase>${spotless.phase}</phase>
+                            <configuration>
+                                <filePatterns>${minikafka.linted}</filePatterns>
+                            </configuration>
                         </execution>
                     </executions>
                 </plugin>

@@ -14,7 +14,8 @@
     <description>Tests across modules: real sockets, real processes, crashes.</description>
 
     <properties>
-        <minikafka.forks>3</minikafka.forks>
+        <minikafka.integrationForks>3</minikafka.integrationForks>
+        <minikafka.forks>${minikafka.integrationForks}</minikafka.forks>
         <minikafka.quick>quick &amp; !(slow | ${minikafka.suites})</minikafka.quick>
     </properties>
 
