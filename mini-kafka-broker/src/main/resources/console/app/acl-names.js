@@ -11,10 +11,21 @@ const TOPIC = /^[\w.-]{1,249}$/;
 const IMPORT_PATH = /^[\w.:-]*\/[\w.:/-]*$/;
 
 /** @param {Acl} acl */
-export function matchesNoTopic({ type, pattern, name }) {
+function matchesNoTopic({ type, pattern, name }) {
     if (type !== 'TOPIC') return false;
     if (pattern === 'PREFIXED') return !TOPIC.test(name);
     return name !== '*' && (!TOPIC.test(name) || name === '.' || name === '..');
+}
+
+/**
+ * Says what a topic ACL matches if it applies to no possible topic and no import path. Otherwise the result is empty.
+ *
+ * @param {Acl} acl
+ */
+export function nameWarning(acl) {
+    if (!matchesNoTopic(acl)) return '';
+    if (acl.operation === 'READ' && acl.permission === 'DENY') return 'matches no topic'; // and no subject needs READ
+    return IMPORT_PATH.test(acl.name) ? '' : 'only for a schema subject';
 }
 
 /**
@@ -23,7 +34,7 @@ export function matchesNoTopic({ type, pattern, name }) {
  * @param {Acl} acl allows an operation on a literal name
  */
 export async function checkName(acl) {
-    if (!matchesNoTopic(acl) || (acl.operation !== 'READ' && IMPORT_PATH.test(acl.name)) || await namesSubject(acl.name)) return;
+    if (!nameWarning(acl) || await namesSubject(acl.name)) return;
     throw new Error(`The name "${acl.name}" can match no topic; allowed: 1 to 249 of the characters a-z, A-Z, 0-9, '.', '_' and '-'. `
         + 'For a schema subject that does not exist yet, use mini-kafka acls add --force.');
 }

@@ -1,5 +1,5 @@
 // @ts-check
-import { checkName, matchesNoTopic } from '../acl-names.js';
+import { checkName, nameWarning } from '../acl-names.js';
 import { BrokerError, call } from '../api.js';
 import { errorBox } from '../components/errors.js';
 import { formDialog } from '../components/form-dialog.js';
@@ -91,8 +91,8 @@ export function accessPage({ root, signal, title }) {
             { title: 'Who', text: who, sort: who },
             { title: 'From', text: (a) => a.host === ANY ? 'everywhere' : a.host, sort: (a) => a.host },
             {
-                title: 'Rule', create: (a) => matchesNoTopic(a)
-                    ? h('span', { class: 'badge', 'data-kind': 'warn' }, `${words(a.permission)}: matches no topic`)
+                title: 'Rule', create: (a) => nameWarning(a)
+                    ? h('span', { class: 'badge', 'data-kind': 'warn' }, `${words(a.permission)}: ${nameWarning(a)}`)
                     : h('span', { class: 'badge', 'data-kind': a.permission === 'DENY' ? 'bad' : 'good' },
                         a.permission === 'DENY' ? 'must not' : 'may'),
             },

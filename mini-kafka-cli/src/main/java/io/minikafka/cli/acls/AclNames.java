@@ -42,29 +42,35 @@ public final class AclNames {
                     "the name is \"" + AclText.name(acl) + "\", which can match no topic; allowed: one name of 1 to "
                             + TopicName.MAX_LENGTH
                             + " of the characters a-z, A-Z, 0-9, '.', '_' and '-', with * only at its end",
-                    "for a schema subject that does not exist yet, use mini-kafka acls add --force");
+                    "for a schema subject that does not exist yet, add --force");
         }
     }
 
     /** Whether a topic ACL applies to no possible topic, no import path and no existing subject. */
     public boolean matchesNothing(Acl acl) {
-        if (!matchesNoTopic(acl)) {
-            return false;
-        }
-        if (acl.operation == AclOperation.READ) { // no subject needs READ, but allowing it implies DESCRIBE
-            return acl.permission == AclPermission.DENY || !matchesSubject(acl);
-        }
-        return !IMPORT_PATH.matcher(acl.name).matches() && !matchesSubject(acl);
+        return isDoubtful(acl) && (deniesRead(acl) || !matchesSubject(acl));
     }
 
     /** Warns of a name that probably matches less than its author expects. Groups and transactional ids may have any character. */
     public static void warn(Streams streams, Acl acl) {
         String name = "the " + Permission.text(acl.pattern) + " name \"" + acl.name + "\"";
-        if (matchesNoTopic(acl)) {
-            streams.err().println(SafeText.of(name + " can match no topic, only a schema subject"));
+        if (isDoubtful(acl)) {
+            String effect = deniesRead(acl) ? "so its ACL protects nothing" : "only a schema subject";
+            streams.err().println(SafeText.of(name + " can match no topic, " + effect));
         } else if (!matchesAll(acl) && (acl.name.contains("*") || acl.name.contains(","))) {
             streams.err().println(SafeText.of(name + " is no pattern or list: its * or comma matches only itself"));
         }
+    }
+
+    /** Whether a topic ACL applies to no possible topic and no import path. */
+    private static boolean isDoubtful(Acl acl) {
+        return matchesNoTopic(acl)
+                && (deniesRead(acl) || !IMPORT_PATH.matcher(acl.name).matches());
+    }
+
+    /** Such an ACL affects no subject, because none needs READ. An allow ACL does, because it implies DESCRIBE. */
+    private static boolean deniesRead(Acl acl) {
+        return acl.operation == AclOperation.READ && acl.permission == AclPermission.DENY;
     }
 
     private static boolean matchesAll(Acl acl) {

@@ -45,6 +45,10 @@ public final class AclsRemove implements Callable<Integer> {
             description = "Takes a final * as a part of the name. Kafka's tools can add such ACLs.")
     private boolean literal;
 
+    @Option(names = "--force", hidden = true)
+    @SuppressWarnings("unused") // accepted so that the arguments of acls add work here
+    private boolean force;
+
     public AclsRemove(Streams streams) {
         this.streams = streams;
     }

@@ -56,6 +56,9 @@ public final class UsersAdd implements Callable<Integer> {
     @Option(names = "--admin", description = "Grants the user all permissions.")
     private boolean admin;
 
+    @Option(names = "--force", description = "Accepts a name that can match no topic, for a future schema subject.")
+    private boolean force;
+
     @Parameters(paramLabel = "USER", description = "The user name.")
     private String name;
 
@@ -67,7 +70,9 @@ public final class UsersAdd implements Callable<Integer> {
     public Integer call() {
         try (Session session = new Session(common)) {
             List<Acl> grants = grants();
-            grants.forEach(new AclNames(session)::check);
+            if (!force) {
+                grants.forEach(new AclNames(session)::check);
+            }
             Optional<Namesake> namesake = Namesake.find(session, name);
             NewPassword result = session.call(new CreateUser.Request(
                     name, admin, new CreateUser.Grants(read, write, groups), password.read(streams)));

@@ -99,16 +99,25 @@ final class AccessCommandsTest extends CliTestBase {
                 "Order Event",
                 Files.writeString(files.resolve("a.avsc"), "\"int\"").toString()));
 
-        for (String name : List.of("*", ".*", "a.B_0-", "x".repeat(249) + "*")) {
+        for (String name : List.of("*", ".*", "a.B_0-", "acme/common.proto", "acme/*", "x".repeat(249) + "*")) {
             assertThat(ok(call("acls", "add", "ann", "read", name)).err()).isEmpty();
         }
-        for (String name : List.of("acme/common.proto", "acme/*", "Order Event", "Order E*")) {
+        for (String name : List.of("Order Event", "Order E*")) {
             assertThat(warned(call("acls", "add", "ann", "write", name)).err()).contains("only a schema subject");
         }
         assertThat(warned(call("acls", "add", "ann", "read", "--group", "a*-b")).err())
                 .contains("is no pattern or list");
 
         assertThat(call("doctor").out()).contains("exposure").doesNotContain("ACL");
+    }
+
+    @Test
+    void forceAcceptsTheNameOfAFutureSubject() {
+        warned(call("users", "add", "ann", "--write", "Order Created", "--force"));
+
+        assertThat(ok(call("acls", "remove", "ann", "write", "Order Created", "--force"))
+                        .out())
+                .contains("Order Created");
     }
 
     @Test
@@ -132,7 +141,9 @@ final class AccessCommandsTest extends CliTestBase {
         String findings = call("doctor").out();
 
         assertThat(listed.out()).hasLineCount(5);
-        assertThat(listed.err()).hasLineCount(3).contains("the literal name \"orders*\" can match no topic");
+        assertThat(listed.err())
+                .hasLineCount(3)
+                .contains("the literal name \"orders*\" can match no topic, so its ACL protects nothing");
         assertThat(findings)
                 .contains("a deny ACL of User:ann protects nothing: no topic can have the name \"orders*-secret\"")
                 .contains("an allow ACL of User:* grants nothing: no topic can begin with \"a,b\"");

@@ -24,6 +24,7 @@ final class ConsoleAclNamesTest extends ConsoleTestBase {
                     .join();
             admin.rpc("createAcls", """
                     {"acls":[{"type":"TOPIC","name":"*","principal":"User:*","operation":"DESCRIBE"},
+                    {"type":"TOPIC","name":"acme/b.proto","principal":"User:ann","operation":"WRITE","permission":"DENY"},
                     {"type":"TOPIC","name":"a*-secret","principal":"User:ann","operation":"READ","permission":"DENY"}]}""").join();
             for (String subject : List.of("a,b", "acme/common.proto", "Order Event")) {
                 assertThat(admin.rpc("deleteSchemas", "{\"subject\":\"" + subject + "\"}")
@@ -34,6 +35,7 @@ final class ConsoleAclNamesTest extends ConsoleTestBase {
             browser.open("http://" + TestBroker.addressOf(secure) + "/#/access");
 
             browser.awaitText("#acls", "deny: matches no topic");
+            browser.awaitText("#acls", "must not");
             browser.click("#acls button[aria-label$='a*-secret']");
             browser.clickText("dialog", "Remove");
             browser.awaitGone("#acls button[aria-label$='a*-secret']");
@@ -41,12 +43,13 @@ final class ConsoleAclNamesTest extends ConsoleTestBase {
                 allow(subject);
                 browser.awaitText("#acls", subject);
             }
+            browser.awaitText("#acls", "allow: only for a schema subject");
             allow("a,b");
             browser.awaitText("dialog", "The name \"a,b\" can match no topic");
 
             assertThat(admin.listAcls(AclFilter.ALL).join())
                     .extracting(acl -> acl.name)
-                    .containsExactlyInAnyOrder("*", "acme/common.proto", "Order Event");
+                    .containsExactlyInAnyOrder("*", "acme/b.proto", "acme/common.proto", "Order Event");
             browser.open("about:blank");
             browser.assertNoComplaints();
         }
