@@ -24,6 +24,11 @@
             <artifactId>mini-kafka-common</artifactId>
         </dependency>
         <dependency>
+            <groupId>io.minikafka</groupId>
+            <artifactId>mini-kafka-test-support</artifactId>
+            <scope>compile</scope>
+        </dependency>
+        <dependency>
             <groupId>io.netty</groupId>
             <artifactId>netty-common</artifactId>
         </dependency>

@@ -1,7 +1,6 @@
 package io.minikafka.docs;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assumptions.assumeThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -14,6 +13,7 @@ import io.minikafka.it.TestBroker;
 import io.minikafka.it.clients.Clients;
 import io.minikafka.producer.MiniKafkaProducer;
 import io.minikafka.producer.ProducerRecord;
+import io.minikafka.testing.Prerequisite;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -209,8 +209,7 @@ final class MetricsDocTest {
     @Test
     @Tag("foreign")
     void promtoolFindsNothingWrong() throws Exception {
-        boolean required = System.getProperty("minikafka.tools", "").equals("required");
-        assumeThat(required || isThere("promtool")).as("promtool is installed").isTrue();
+        Prerequisite.require(isThere("promtool"), "promtool is not installed");
         Path text = Files.writeString(folder.resolve("metrics.txt"), scrape());
 
         Process promtool = new ProcessBuilder("promtool", "check", "metrics")

@@ -2,10 +2,9 @@ package io.minikafka.doubles;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assertions.fail;
-import static org.junit.jupiter.api.Assumptions.abort;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
+import io.minikafka.testing.Prerequisite;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.net.InetAddress;
@@ -80,8 +79,7 @@ public final class SeaweedFs implements AutoCloseable {
         try {
             store = new SeaweedFs(builder.start(), ports);
         } catch (IOException e) {
-            String message = weed + " cannot be used: " + e.getMessage();
-            return System.getProperty("minikafka.tools", "").equals("required") ? fail(message) : abort(message);
+            return Prerequisite.missing(weed + " cannot be used: " + e.getMessage());
         }
         try {
             store.awaitBucket(log);

@@ -27,14 +27,15 @@ public final class Summary {
     private record TestClass(String suite, String name, double seconds, int passed, int failed, int skipped) {}
 
     private record Suite(String name, boolean commandFailed, long seconds, String command, List<TestClass> classes) {
-        /** One command for each failed class, or one for the whole suite if it failed outside a test. */
+        /** One command for each failed class, or one for the whole suite if it failed outside a test or skipped all its tests. */
         List<String> repeats() {
             List<String> ofClasses = classes.stream()
                     .filter(test -> test.failed() > 0)
                     .map(test -> command + " --test " + test.name())
                     .distinct()
                     .toList();
-            return ofClasses.isEmpty() && commandFailed ? List.of(command) : ofClasses;
+            boolean nonePassed = !classes.isEmpty() && sum(classes, TestClass::passed) == 0;
+            return ofClasses.isEmpty() && (commandFailed || nonePassed) ? List.of(command) : ofClasses;
         }
     }
 
@@ -55,6 +56,13 @@ public final class Summary {
         List<String> repeats =
                 suites.stream().flatMap(suite -> suite.repeats().stream()).toList();
 
+        printSection(
+                out,
+                "Classes with skipped tests:",
+                classes.stream()
+                        .filter(test -> test.skipped() > 0)
+                        .map(test -> test.name() + " (" + test.skipped() + " in " + test.suite() + ")")
+                        .toList());
         printSection(
                 out,
                 "The slowest classes (minutes:seconds):",

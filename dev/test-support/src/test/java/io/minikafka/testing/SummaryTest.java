@@ -33,7 +33,7 @@ final class SummaryTest {
                 .containsSubsequence(
                         "0:21  quick       a.Of21Test", "a.Of2Test", "1:05  lint", "2:00  quick", "3:05  total")
                 .contains("21 passed, 0 failed, 21 skipped")
-                .doesNotContain("a.Of1Test", ".ci/run");
+                .doesNotContain("quick       a.Of1Test", ".ci/run");
     }
 
     @Test
@@ -60,6 +60,16 @@ final class SummaryTest {
         assertThat(passes()).isFalse();
 
         assertThat(output.toString(UTF_8).lines()).contains("    0:01  demo        FAILED", "  .ci/run --seed 7 demo");
+    }
+
+    @Test
+    void aSuiteThatSkipsAllItsTestsFails() throws IOException {
+        suite("container", "passed", 1);
+        report("container", "a.ImageTest", 1, "<testcase><skipped/></testcase>");
+
+        assertThat(passes()).isFalse();
+
+        assertThat(output.toString(UTF_8)).contains("a.ImageTest (1 in container)");
     }
 
     private boolean passes() throws IOException {

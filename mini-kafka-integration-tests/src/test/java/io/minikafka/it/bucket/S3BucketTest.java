@@ -2,7 +2,6 @@ package io.minikafka.it.bucket;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.sun.net.httpserver.Headers;
 import com.sun.net.httpserver.HttpExchange;
@@ -11,6 +10,7 @@ import io.minikafka.doubles.BrokerProcess;
 import io.minikafka.doubles.RawClient;
 import io.minikafka.doubles.SeaweedFs;
 import io.minikafka.it.BrokerTestBase;
+import io.minikafka.testing.Prerequisite;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -51,7 +51,7 @@ final class S3BucketTest {
 
     @BeforeAll
     static void startStore(@TempDir Path storeFolder) throws IOException {
-        assumeTrue(Files.exists(JAR), "mini-kafka-broker.jar is not built yet");
+        Prerequisite.require(Files.exists(JAR), "mini-kafka-broker.jar is not built yet");
         store = SeaweedFs.start(storeFolder);
     }
 

@@ -2,9 +2,8 @@ package io.minikafka.it.compatibility;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.fail;
-import static org.junit.jupiter.api.Assumptions.abort;
 
+import io.minikafka.testing.Prerequisite;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -42,8 +41,7 @@ final class Program {
     }
 
     private Program missing(String why) {
-        String message = command.get(0) + " cannot be used: " + why;
-        return System.getProperty("minikafka.tools", "").equals("required") ? fail(message) : abort(message);
+        return Prerequisite.missing(command.get(0) + " cannot be used: " + why);
     }
 
     /** Its standard output, line by line. It has a minute, and has to end with 0. */

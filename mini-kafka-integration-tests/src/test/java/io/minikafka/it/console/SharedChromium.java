@@ -1,8 +1,7 @@
 package io.minikafka.it.console;
 
-import static org.assertj.core.api.Assertions.fail;
-import static org.junit.jupiter.api.Assumptions.abort;
 
+import io.minikafka.testing.Prerequisite;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -72,8 +71,7 @@ final class SharedChromium implements BeforeAllCallback {
     }
 
     private static Programs without() {
-        String missing = "there is no chromium and chromedriver on the PATH";
-        return System.getProperty("minikafka.tools", "").equals("required") ? fail(missing) : abort(missing);
+        return Prerequisite.missing("there is no chromium and chromedriver on the PATH");
     }
 
     private static Running start(Programs programs) {

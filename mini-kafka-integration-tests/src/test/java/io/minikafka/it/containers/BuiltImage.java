@@ -3,12 +3,11 @@ package io.minikafka.it.containers;
 import static java.util.concurrent.TimeUnit.MINUTES;
 import static java.util.stream.Collectors.toMap;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.fail;
-import static org.junit.jupiter.api.Assumptions.abort;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.minikafka.common.SoftwareVersion;
 import io.minikafka.doubles.RawClient;
+import io.minikafka.testing.Prerequisite;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -155,9 +154,6 @@ final class BuiltImage implements BeforeAllCallback, AfterAllCallback {
         String message =
                 "the tests of the image need the archive, buildah, debootstrap, ip, curl, and either root or a user"
                         + " with ranges in /etc/subuid and /etc/subgid: " + reason;
-        if (System.getProperty("minikafka.tools", "").equals("required")) {
-            fail(message);
-        }
-        abort(message);
+        Prerequisite.missing(message);
     }
 }

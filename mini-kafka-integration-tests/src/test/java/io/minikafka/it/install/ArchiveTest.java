@@ -2,10 +2,10 @@ package io.minikafka.it.install;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.minikafka.common.SoftwareVersion;
 import io.minikafka.docs.ShownCommands;
+import io.minikafka.testing.Prerequisite;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -54,7 +54,7 @@ final class ArchiveTest {
 
     private static Path unpackInto(Path parent) throws Exception {
         Path archive = Path.of("../mini-kafka-distribution/target/mini-kafka-" + SoftwareVersion.CURRENT + ".tar.gz");
-        assumeTrue(Files.exists(archive), "the archive is not built yet");
+        Prerequisite.require(Files.exists(archive), "the archive is not built yet");
         Path unpacked = Files.createDirectory(parent.resolve("mini kafka"));
         new Shell(unpacked, parent).run("tar", "-xzf", archive.toAbsolutePath().toString(), "--strip-components=1");
         return unpacked;

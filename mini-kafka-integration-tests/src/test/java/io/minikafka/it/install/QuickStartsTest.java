@@ -1,9 +1,8 @@
 package io.minikafka.it.install;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.fail;
-import static org.junit.jupiter.api.Assumptions.abort;
 
+import io.minikafka.testing.Prerequisite;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -103,8 +102,7 @@ final class QuickStartsTest {
                 }
             }
         }
-        String missing = "there is no Java 25 in " + all;
-        return System.getProperty("minikafka.tools", "").equals("required") ? fail(missing) : abort(missing);
+        return Prerequisite.missing("there is no Java 25 in " + all);
     }
 
     private void copy(String from, String to) throws IOException {

@@ -1,13 +1,13 @@
 package io.minikafka.it.running;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.minikafka.broker.Main;
 import io.minikafka.broker.cluster.FreePorts;
 import io.minikafka.doubles.BrokerProcess;
 import io.minikafka.doubles.RawClient;
 import io.minikafka.it.BrokerTestBase;
+import io.minikafka.testing.Prerequisite;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URISyntaxException;
@@ -39,7 +39,7 @@ final class RunnableJarTest {
         URI classes =
                 Main.class.getProtectionDomain().getCodeSource().getLocation().toURI();
         jar = Path.of(classes).resolveSibling("mini-kafka-broker.jar");
-        assumeTrue(Files.exists(jar), "mini-kafka-broker.jar is not built yet");
+        Prerequisite.require(Files.exists(jar), "mini-kafka-broker.jar is not built yet");
     }
 
     @Test
