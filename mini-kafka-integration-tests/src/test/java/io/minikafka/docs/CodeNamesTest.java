@@ -31,8 +31,10 @@ final class CodeNamesTest {
 
     @BeforeAll
     static void findSources() throws IOException {
-        try (Stream<Path> modules = Stream.concat(Files.list(Papers.file(".")), Files.list(Papers.file("dev")))) {
-            for (Path sources : modules.flatMap(module -> Stream.of("src", "target/generated-sources/messages")
+        try (Stream<Path> modules = Files.list(Papers.file("."));
+                Stream<Path> inDev = Files.list(Papers.file("dev"))) {
+            for (Path sources : Stream.concat(modules, inDev)
+                    .flatMap(module -> Stream.of("src", "target/generated-sources/messages")
                             .map(module::resolve))
                     .filter(Files::isDirectory)
                     .toList()) {
