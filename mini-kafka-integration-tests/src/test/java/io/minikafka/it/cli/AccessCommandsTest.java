@@ -112,15 +112,6 @@ final class AccessCommandsTest extends CliTestBase {
     }
 
     @Test
-    void forceAcceptsTheNameOfAFutureSubject() {
-        warned(call("users", "add", "ann", "--write", "Order Created", "--force"));
-
-        assertThat(ok(call("acls", "remove", "ann", "write", "Order Created", "--force"))
-                        .out())
-                .contains("Order Created");
-    }
-
-    @Test
     void doctorSaysNothingAboutAclsIfTheBrokerHasNone() throws IOException {
         secure.close();
         secure = TestBroker.start(data);

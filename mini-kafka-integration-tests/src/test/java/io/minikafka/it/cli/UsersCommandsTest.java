@@ -95,6 +95,15 @@ final class UsersCommandsTest extends CliTestBase {
     }
 
     @Test
+    void forceAcceptsTheNameOfAFutureSubject() throws IOException {
+        Ran added = admin("users", "add", "ann", "--write", "Order Created", "--force");
+        Ran removed = admin("acls", "remove", "ann", "write", "Order Created", "--force");
+
+        assertThat(added.status()).as(added.err()).isZero();
+        assertThat(ok(removed).out()).contains("Order Created");
+    }
+
+    @Test
     void aRefusalNamesWhatIsMissingAndTheCommandThatAllowsIt() throws IOException {
         ok(admin("topics", "create", "orders"));
         ok(as("admin", PASSWORD, PASSWORD, "users", "add", "ann", "--password-stdin", "--read", "orders"));
