@@ -75,6 +75,18 @@ final class PowerLossTest {
             boolean endsEmpty =
                     last > 0 && view.bytesOf(last) == 0 && view.bytesOf(last - 1) == RecordBatch.HEADER_BYTES;
             recordsEnd = endsEmpty ? view.segment(last - 1).baseOffset() : Long.MAX_VALUE;
+            if (nextStart == 0 && promised == 0 && log.logStartOffset() > 0) {
+                forgetFirstSegments();
+            }
+        }
+
+        /** The directory of a new log is synced with its first records. Until then, it can lose any of its files. */
+        private void forgetFirstSegments() {
+            start = log.logStartOffset();
+            nextStart = start;
+            ByteBuffer all = Batches.together(batches.toArray(ByteBuffer[]::new));
+            batches = new ArrayList<>(
+                    List.of(all.position(bytesBefore(all, start)).slice()));
         }
 
         void append() {
@@ -175,6 +187,7 @@ final class PowerLossTest {
                     .isEqualTo(-1);
             batches = new ArrayList<>(List.of(ByteBuffer.wrap(left)));
             recordsEnd = Long.MAX_VALUE;
+            promised = Math.min(promised, log.logEndOffset()); // a truncation removes the whole batch around its offset
         }
     }
 
