@@ -167,6 +167,8 @@ final class SetAsideSegments {
 
     /** This comes before any segment is set aside: from then on, its name says where the log goes on. */
     private Segment createActive(Path folder, long baseOffset) throws IOException {
+        // A segment of this name may have lost its batches. Its list of aborted transactions would hide new records.
+        files.delete(SegmentFiles.path(folder, baseOffset, SegmentFiles.TRANSACTION_INDEX));
         Segment active = Segment.create(files, folder, baseOffset, config);
         files.syncFolder(folder);
         return active;

@@ -318,6 +318,27 @@ final class LogTransactionsTest {
     }
 
     @Test
+    void anAbortThatAPowerCutHasTakenHidesNoCommittedRecords() throws IOException {
+        write(7, 0, 0, "committed");
+        test.log.append(batch(5, "x".repeat(900)), 0); // fills the second segment, so the marker is in the third
+        test.end(7, 1, false);
+        test.log.flush();
+        test.log.close();
+        assertThat(test.files(".log")).hasSize(3);
+        Files.write(test.lastFile(".log"), new byte[0]);
+        Files.delete(test.files(".log").get(1));
+        test.open(LastStop.UNCLEAN, 0);
+
+        test.end(7, 1, true);
+        test.log.append(batch(5, "plain"), 0);
+        test.log.flush();
+        test.log.close();
+        test.open(LastStop.CLEAN, test.log.recoveryPoint());
+
+        assertThat(committedFrom(0)).containsExactly("committed", "plain");
+    }
+
+    @Test
     void deletedRecordsDoNotHoldBackCommittedReaders() {
         write(7, 0, 0, "a", "b");
         test.log.append(batch(5, "plain"), 0);
