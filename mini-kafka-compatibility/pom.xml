@@ -340,6 +340,7 @@
                 <kafkaTests>quick</kafkaTests>
                 <!-- How many processes run them. Without a number, there is one for each core. -->
                 <processes/>
+                <skipKafkaTests>false</skipKafkaTests>
             </properties>
             <build>
                 <plugins>
@@ -374,6 +375,7 @@
                                 </goals>
                                 <phase>test</phase>
                                 <configuration>
+                                    <skip>${skipKafkaTests}</skip>
                                     <executable>${java.home}/bin/java</executable>
                                     <classpathScope>test</classpathScope>
                                     <arguments>

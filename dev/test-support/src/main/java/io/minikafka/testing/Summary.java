@@ -19,15 +19,16 @@ import org.xml.sax.SAXException;
  * this source file, so that it also works after a failed build, and therefore uses only the JDK.
  *
  * <p>The argument is a directory with the file {@code suites.tsv}, and a subdirectory of Surefire's reports for each suite. A line of
- * that file has a suite's name, "passed" or "failed", its seconds, and the command that repeats it.
+ * that file has a suite's name, its result, its seconds, and the command that repeats it. The result is "passed", "tests-failed",
+ * or "failed" if the build itself has failed.
  */
 public final class Summary {
     private static final int SLOWEST_CLASSES = 20;
 
     private record TestClass(String suite, String name, double seconds, int passed, int failed, int skipped) {}
 
-    private record Suite(String name, boolean commandFailed, long seconds, String command, List<TestClass> classes) {
-        /** One command for each failed class, or one for the whole suite if it failed outside a test or skipped all its tests. */
+    private record Suite(String name, String result, long seconds, String command, List<TestClass> classes) {
+        /** One command for each failed class, and one for the whole suite if it failed outside a test or skipped all its tests. */
         List<String> repeats() {
             List<String> ofClasses = classes.stream()
                     .filter(test -> test.failed() > 0)
@@ -35,7 +36,8 @@ public final class Summary {
                     .distinct()
                     .toList();
             boolean nonePassed = !classes.isEmpty() && sum(classes, TestClass::passed) == 0;
-            return ofClasses.isEmpty() && (commandFailed || nonePassed) ? List.of(command) : ofClasses;
+            boolean whole = ofClasses.isEmpty() ? !result.equals("passed") || nonePassed : result.equals("failed");
+            return whole ? Stream.concat(ofClasses.stream(), Stream.of(command)).toList() : ofClasses;
         }
     }
 
@@ -101,7 +103,7 @@ public final class Summary {
                 }
             }
         }
-        return new Suite(fields[0], !fields[1].equals("passed"), Long.parseLong(fields[2]), fields[3], classes);
+        return new Suite(fields[0], fields[1], Long.parseLong(fields[2]), fields[3], classes);
     }
 
     private static TestClass readClass(String suite, Path file) throws IOException {

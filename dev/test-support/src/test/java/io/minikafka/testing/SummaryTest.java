@@ -72,6 +72,17 @@ final class SummaryTest {
         assertThat(output.toString(UTF_8)).contains("a.ImageTest (1 in container)");
     }
 
+    @Test
+    void aFailedTestDoesNotHideAFailedBuild() throws IOException {
+        suite("standard", "failed", 1);
+        report("standard", "a.WrongTest", 1, "<testcase><failure/></testcase>");
+
+        assertThat(passes()).isFalse();
+
+        assertThat(output.toString(UTF_8).lines())
+                .contains("  .ci/run --seed 7 standard --test a.WrongTest", "  .ci/run --seed 7 standard");
+    }
+
     private boolean passes() throws IOException {
         return Summary.print(results, new PrintStream(output, true, UTF_8));
     }
