@@ -25,7 +25,8 @@ function matchesNoTopic({ type, pattern, name }) {
 export function nameWarning(acl) {
     if (!matchesNoTopic(acl)) return '';
     if (acl.operation === 'READ' && acl.permission === 'DENY') return 'matches no topic'; // and no subject needs READ
-    return IMPORT_PATH.test(acl.name) ? '' : 'only for a schema subject';
+    const deniesAll = acl.operation === 'ALL' && acl.permission === 'DENY';
+    return IMPORT_PATH.test(acl.name) && !deniesAll ? '' : 'only for a schema subject';
 }
 
 /**

@@ -42,7 +42,9 @@ public final class AclNames {
                     "the name is \"" + AclText.name(acl) + "\", which can match no topic; allowed: one name of 1 to "
                             + TopicName.MAX_LENGTH
                             + " of the characters a-z, A-Z, 0-9, '.', '_' and '-', with * only at its end",
-                    "for a schema subject that does not exist yet, add --force");
+                    deniesRead(acl)
+                            ? "deny each topic or prefix separately"
+                            : "for a schema subject that does not exist yet, add --force");
         }
     }
 
@@ -65,12 +67,19 @@ public final class AclNames {
     /** Whether a topic ACL applies to no possible topic and no import path. */
     private static boolean isDoubtful(Acl acl) {
         return matchesNoTopic(acl)
-                && (deniesRead(acl) || !IMPORT_PATH.matcher(acl.name).matches());
+                && (deniesAll(acl)
+                        || deniesRead(acl)
+                        || !IMPORT_PATH.matcher(acl.name).matches());
     }
 
     /** Such an ACL affects no subject, because none needs READ. An allow ACL does, because it implies DESCRIBE. */
     private static boolean deniesRead(Acl acl) {
         return acl.operation == AclOperation.READ && acl.permission == AclPermission.DENY;
+    }
+
+    /** With a path as its name, this is more likely meant for a topic than for a subject that does not exist yet. */
+    private static boolean deniesAll(Acl acl) {
+        return acl.operation == AclOperation.ALL && acl.permission == AclPermission.DENY;
     }
 
     private static boolean matchesAll(Acl acl) {

@@ -86,6 +86,7 @@ final class AccessCommandsTest extends CliTestBase {
             assertFails(call("users", "add", "ann", "--write", name), 2, "users add: " + problem);
         }
         assertFails(call("acls", "add", "ann", "read", "orders/*", "--deny"), 2, "acls add: the name ");
+        assertFails(call("acls", "add", "ann", "all", "orders/secret", "--deny"), 2, "acls add: the name ");
 
         assertThat(ok(call("acls", "list", "--json")).out()).isEmpty();
         assertThat(ok(call("users", "list")).out()).doesNotContain("ann");
