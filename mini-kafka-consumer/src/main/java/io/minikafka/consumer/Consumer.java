@@ -73,7 +73,7 @@ public interface Consumer<K, V> extends AutoCloseable {
     /** Commits the positions of all assigned partitions and does not wait. */
     void commitAsync();
 
-    /** {@code callback} runs in a later poll, commit or close. */
+    /** {@code callback} runs in a later poll, commit or close. If it is null, a failure is logged. */
     void commitAsync(OffsetCommitCallback callback);
 
     /** Sends the commit once: a retry could overwrite a newer commit. */

@@ -63,6 +63,7 @@ public final class MiniKafkaConsumer<K, V> implements Consumer<K, V> {
     private final Subscriber subscriber;
     private final Queries queries;
     private final PollLoop<K, V> pollLoop;
+    private boolean closing; // listeners and callbacks may still use the consumer
     private boolean closed;
 
     /**
@@ -222,7 +223,7 @@ public final class MiniKafkaConsumer<K, V> implements Consumer<K, V> {
 
     @Override
     public void commitAsync() {
-        commitAsync((offsets, failure) -> {});
+        commitAsync(null);
     }
 
     @Override
@@ -377,8 +378,9 @@ public final class MiniKafkaConsumer<K, V> implements Consumer<K, V> {
     public void close(Duration timeout) {
         guard.enter();
         try {
-            if (!closed) {
-                closed = true;
+            if (!closing) {
+                closing = true;
+                waits.ignoreWakeups();
                 closeInside(timeout);
             }
         } finally {
@@ -445,6 +447,7 @@ public final class MiniKafkaConsumer<K, V> implements Consumer<K, V> {
         } catch (BrokerException | InterruptException e) {
             calls.run(commits::runCallbacks); // the session expires on the broker
         } finally {
+            closed = true;
             network.close();
             mailbox.close();
             mailbox.runTasks();

@@ -71,14 +71,14 @@ final class OffsetClient {
     }
 
     /**
-     * The committed offsets of the group, -1 for partitions without one. Needs a group. With {@code read_committed}, this
-     * waits for transactions that may still change them.
+     * The committed offsets of the group, -1 for partitions without one. Needs a group. At any isolation level, this
+     * waits for transactions that may still change them, because their input would otherwise be processed twice.
      */
     CompletableFuture<Map<TopicPartition, OffsetFetch.Committed>> committed(
             Set<TopicPartition> partitions, long deadlineNanos) {
         Coordinator owner = coordinator.orElseThrow();
-        OffsetFetch.Request request = new OffsetFetch.Request(
-                owner.groupId(), Optional.of(List.copyOf(partitions)), isolationLevel == IsolationLevel.READ_COMMITTED);
+        OffsetFetch.Request request =
+                new OffsetFetch.Request(owner.groupId(), Optional.of(List.copyOf(partitions)), true);
         return retrier.run(
                 "asking for the committed offsets of " + partitions,
                 () -> owner.call(request, requestTimeout).thenApply(OffsetClient::byPartition),

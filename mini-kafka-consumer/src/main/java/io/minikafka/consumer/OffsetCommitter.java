@@ -75,11 +75,16 @@ final class OffsetCommitter {
             return;
         }
         OffsetClient.Commit commit = commit(offsets);
-        waits.await(send(commit, waits.deadline(timeout)), "the commit of " + offsets, timeout, wakeup);
+        CompletableFuture<Void> sent = send(commit, waits.deadline(timeout));
+        try {
+            waits.await(sent, "the commit of " + offsets, timeout, wakeup);
+        } finally {
+            sent.cancel(false); // once the application has moved on, a retry could overwrite a later commit
+        }
         remember(commit);
     }
 
-    /** Sends it once: a retry could overwrite a later commit. */
+    /** Sends it once: a retry could overwrite a later commit. Without a callback, a failure is logged. */
     void commitAsync(Map<TopicPartition, OffsetAndMetadata> offsets, OffsetCommitCallback callback) {
         if (asyncInFlight >= MAX_ASYNC) {
             waits.until(
@@ -97,7 +102,11 @@ final class OffsetCommitter {
                         remember(commit);
                     }
                     BrokerException cause = failure == null ? null : BrokerException.of(failure);
-                    callbacks.add(() -> callback.onComplete(offsets, cause));
+                    if (callback != null) {
+                        callbacks.add(() -> callback.onComplete(offsets, cause));
+                    } else if (cause != null) {
+                        LOG.error("the commit of {} failed: {}", offsets, cause.getMessage());
+                    }
                 }));
     }
 
@@ -126,7 +135,7 @@ final class OffsetCommitter {
             return;
         }
         nextAutoNanos = waits.nowNanos() + config.autoCommitInterval.toNanos();
-        Map<TopicPartition, OffsetAndMetadata> offsets = uncommitted();
+        Map<TopicPartition, OffsetAndMetadata> offsets = committable(); // also unchanged ones, which would expire
         if (offsets.isEmpty()) {
             return;
         }
@@ -189,14 +198,17 @@ final class OffsetCommitter {
         return network.offsets().commit(commit, deadlineNanos);
     }
 
-    private Map<TopicPartition, OffsetAndMetadata> uncommitted() {
+    private Map<TopicPartition, OffsetAndMetadata> committable() {
         Map<TopicPartition, OffsetAndMetadata> offsets = positions();
+        offsets.keySet().removeIf(partition -> partitions.get(partition).topicReplaced);
+        return offsets;
+    }
+
+    private Map<TopicPartition, OffsetAndMetadata> uncommitted() {
+        Map<TopicPartition, OffsetAndMetadata> offsets = committable();
         offsets.entrySet().removeIf(entry -> {
-            PartitionState state = partitions.get(entry.getKey());
-            OffsetAndMetadata committed = state.committed;
-            return state.topicReplaced
-                    || (committed != null
-                            && committed.offset() == entry.getValue().offset());
+            OffsetAndMetadata committed = partitions.get(entry.getKey()).committed;
+            return committed != null && committed.offset() == entry.getValue().offset();
         });
         return offsets;
     }

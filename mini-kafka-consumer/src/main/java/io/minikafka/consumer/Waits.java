@@ -21,6 +21,7 @@ final class Waits {
     private final PollActivity activity;
     private final LongSupplier nanoClock;
     private boolean awaitedCall;
+    private boolean ignoresWakeups;
 
     Waits(Mailbox mailbox, PollActivity activity, LongSupplier nanoClock) {
         this.mailbox = mailbox;
@@ -60,6 +61,11 @@ final class Waits {
         return awaited;
     }
 
+    /** For a consumer that closes: a wakeup that was meant for its last poll must not end its last commit. */
+    void ignoreWakeups() {
+        ignoresWakeups = true;
+    }
+
     long nowNanos() {
         return nanoClock.getAsLong();
     }
@@ -97,7 +103,7 @@ final class Waits {
                 throw new BrokerException(
                         ErrorCode.REQUEST_TIMED_OUT, what + " took longer than " + timeout.toMillis() + " ms");
             }
-            mailbox.await(left, wakeup == Wakeup.THROWN);
+            mailbox.await(left, wakeup == Wakeup.THROWN && !ignoresWakeups);
             mailbox.runTasks();
         }
     }

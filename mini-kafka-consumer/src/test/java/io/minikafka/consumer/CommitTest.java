@@ -237,17 +237,39 @@ final class CommitTest extends ConsumerTestBase {
     }
 
     @Test
-    void autoCommitDoesNotRepeatItselfWithoutNeed() {
+    void autoCommitRepeatsAnUnchangedOffsetSoThatItDoesNotExpire() {
         broker.appendNumbers("orders", 0, 0, 10);
-        var consumer = subscribed("auto.commit.interval.ms", "20");
+        var consumer = member("auto.commit.interval.ms", "20");
+        consumer.assign(List.of(partition(0)));
         pollValues(consumer, 10);
-        pollUntil(consumer, () -> broker.committed("orders", 0) == 10);
-        consumer.poll(Duration.ofMillis(100));
-        long before = broker.count(ApiMethod.OFFSET_COMMIT);
 
-        consumer.poll(Duration.ofMillis(200));
+        pollUntil(
+                consumer,
+                () -> broker.commits().stream()
+                                .filter(commit -> commit.offset == 10)
+                                .count()
+                        >= 3);
 
-        assertThat(broker.count(ApiMethod.OFFSET_COMMIT)).isEqualTo(before);
+        assertThat(broker.committed("orders", 0)).isEqualTo(10);
+    }
+
+    @Test
+    void aCommitThatAWakeupHasEndedDoesNotOverwriteALaterOne() {
+        var consumer = member("enable.auto.commit", "false", "retry.backoff.ms", "200", "retry.backoff.max.ms", "200");
+        consumer.assign(List.of(partition(0)));
+        broker.failNext(ApiMethod.OFFSET_COMMIT, ErrorCode.COORDINATOR_LOAD_IN_PROGRESS, Integer.MAX_VALUE);
+        consumer.wakeup();
+        assertThatThrownBy(() -> consumer.commitSync(Map.of(partition(0), new OffsetAndMetadata(5))))
+                .isInstanceOf(WakeupException.class);
+
+        assertThatThrownBy(() ->
+                        consumer.commitSync(Map.of(partition(0), new OffsetAndMetadata(10)), Duration.ofSeconds(1)))
+                .isInstanceOf(BrokerException.class);
+
+        await().untilAsserted(() -> assertThat(broker.requests(OffsetCommit.Request.class))
+                .extracting(request -> request.partitions.get(0).offset)
+                .contains(10L)
+                .isSorted());
     }
 
     @Test

@@ -35,7 +35,7 @@ public final class Retrier {
 
     /**
      * Repeats {@code attempt} until it succeeds, fails with an error that is not retriable, or the deadline has passed.
-     * Any thread may call it.
+     * Any thread may call it. Cancelling the future prevents further retries.
      *
      * @param what names the operation in the message "{what} took too long"
      * @param recover runs after each retriable failure
@@ -89,6 +89,12 @@ public final class Retrier {
             });
         }
 
+        private void retry() {
+            if (!result.isCancelled()) {
+                run();
+            }
+        }
+
         private void failed(BrokerException failure) {
             if (!failure.retriable()) {
                 result.completeExceptionally(failure);
@@ -103,7 +109,7 @@ public final class Retrier {
             boolean inTime = deadlineNanos == FOREVER
                     || nanoClock.getAsLong() + TimeUnit.MILLISECONDS.toNanos(delayMs) - deadlineNanos < 0;
             if (inTime) {
-                loop.schedule(this, delayMs, TimeUnit.MILLISECONDS);
+                loop.schedule(this::retry, delayMs, TimeUnit.MILLISECONDS);
             } else {
                 result.completeExceptionally(new BrokerException(
                         ErrorCode.REQUEST_TIMED_OUT,
