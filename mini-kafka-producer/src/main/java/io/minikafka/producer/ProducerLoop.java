@@ -148,6 +148,11 @@ final class ProducerLoop {
         return metadata.await(name);
     }
 
+    /** Asks the broker for a topic once, without waiting. Only on the event loop. */
+    void requestMetadata(String topic) {
+        metadata.requestUpdate(topic);
+    }
+
     /** The last error of a metadata request, for messages. */
     String lastMetadataError() {
         return metadata.lastError().map(e -> e.code() + ": " + e.getMessage()).orElse("no answer yet");
@@ -168,6 +173,9 @@ final class ProducerLoop {
      */
     CompletableFuture<Void> close(Duration timeout) {
         long timeoutNanos = Durations.nanos(timeout);
+        if (timeoutNanos <= 0) {
+            sender.halt(); // at once, because a callback may be running in the middle of a turn
+        }
         try {
             loop.execute(() -> beginClosing(timeoutNanos));
         } catch (RejectedExecutionException e) {
@@ -241,7 +249,7 @@ final class ProducerLoop {
     }
 
     private void finish() {
-        sender.abort("not sent: the producer was closed, and " + closeTimeoutMs + " ms had passed");
+        sender.abort("not acknowledged: the producer was closed, and " + closeTimeoutMs + " ms had passed");
         transactions.ifPresent(Transactions::close);
         cluster.close();
         compressor.close();

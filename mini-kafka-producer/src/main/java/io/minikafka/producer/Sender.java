@@ -40,6 +40,7 @@ final class Sender {
     private final Map<BrokerConnection, ProduceCall> open = new HashMap<>(); // the requests of this round
     private int firstInRound; // which active partition is first in the next round
     private long delayNanos; // until the next batch is due
+    private volatile boolean halted; // written by the thread that closes the producer
 
     Sender(
             ProducerConfig config,
@@ -76,6 +77,11 @@ final class Sender {
             delayNanos = Math.min(delayNanos, partition.untilExpiryNanos(nowNanos));
         }
         return delayNanos;
+    }
+
+    /** Sends no further batch. Any thread may call it. */
+    void halt() {
+        halted = true;
     }
 
     /** Whether nothing is queued or in flight. */
@@ -146,7 +152,7 @@ final class Sender {
 
     /** Adds the partition's next batch to the request for its leader. Returns whether the request was full and was sent. */
     private boolean addNextBatch(PartitionSender partition, long nowNanos) {
-        long readyIn = partition.queue().delayNanos(nowNanos);
+        long readyIn = halted ? PartitionQueue.NEVER : partition.queue().delayNanos(nowNanos);
         if (readyIn > 0) {
             delayNanos = Math.min(delayNanos, readyIn);
             return false;

@@ -32,6 +32,7 @@ final class TopicLookup {
     Cluster.Topic describe(String topic) {
         TopicName.check(topic);
         if (loop.isCallersThread()) {
+            loop.requestMetadata(topic); // for the next attempt
             throw new BrokerException(
                     ErrorCode.REQUEST_TIMED_OUT,
                     "the metadata of topic " + topic

@@ -104,7 +104,7 @@ final class TopicMetadata {
         return waiter.future;
     }
 
-    /** A partition with records has no leader, or not the right one. */
+    /** A partition with records has no leader, or not the right one, or a callback needs the topic. */
     void requestUpdate(String topic) {
         assert loop.inEventLoop();
         if (requested.add(topic)) {

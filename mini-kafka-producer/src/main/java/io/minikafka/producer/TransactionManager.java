@@ -98,8 +98,11 @@ final class TransactionManager implements ProducerEpochs {
         }
         if (now.state == TransactionState.FAILED) {
             BrokerException error = now.error.orElseThrow();
+            // REQUEST_TIMED_OUT would tell the application to call the method again.
+            ErrorCode code =
+                    error.code() == ErrorCode.REQUEST_TIMED_OUT ? ErrorCode.TRANSACTION_ABORTABLE : error.code();
             return new BrokerException(
-                    error.code(), "the transaction has failed and must be aborted: " + error.getMessage(), error);
+                    code, "the transaction has failed and must be aborted: " + error.getMessage(), error);
         }
         return new IllegalStateException(method + " is not possible: " + now.state.meaning);
     }

@@ -78,6 +78,47 @@ final class CloseTest extends ProducerTestBase {
     }
 
     @Test
+    void closeWithoutTimeSendsNothingMore() {
+        MiniKafkaProducer<String, String> producer = producer("linger.ms", 60_000);
+        producer.send(new ProducerRecord<>("orders", "first"));
+        producer.flush();
+        CompletableFuture<RecordMetadata> lingering = producer.send(new ProducerRecord<>("orders", "lingering"));
+
+        producer.close(Duration.ZERO);
+
+        assertThat(lingering).isCompletedExceptionally();
+        get(producer().send(new ProducerRecord<>("orders", "last")));
+        assertThat(values("orders", 0)).containsExactly("first", "last");
+    }
+
+    @Test
+    void closeWithoutTimeInTheCallbackOfAFailureKeepsTheNextRecordBack() {
+        broker.script(request -> new ScriptedBroker.Plan().failAll(ErrorCode.INVALID_RECORD));
+        MiniKafkaProducer<String, String> producer = producer(
+                "linger.ms",
+                1,
+                "batch.size",
+                0,
+                "enable.idempotence",
+                false,
+                "max.in.flight.requests.per.connection",
+                1);
+        CompletableFuture<Void> secondIsQueued = new CompletableFuture<>();
+        producer.send(new ProducerRecord<>("orders", "refused"), (metadata, exception) -> {
+            secondIsQueued.join();
+            broker.script(request -> new ScriptedBroker.Plan());
+            producer.close(Duration.ZERO);
+        });
+
+        CompletableFuture<RecordMetadata> second = producer.send(new ProducerRecord<>("orders", "second"));
+        secondIsQueued.complete(null);
+
+        assertThatThrownBy(() -> get(second)).hasMessageContaining("producer was closed");
+        get(producer().send(new ProducerRecord<>("orders", "last")));
+        assertThat(values("orders", 0)).containsExactly("last");
+    }
+
+    @Test
     void closeFailsWhatIsLeftAfterItsTime() {
         broker.script(request -> new ScriptedBroker.Plan().neverAnswer());
         MiniKafkaProducer<String, String> producer = producer("batch.size", 0);
