@@ -1,6 +1,5 @@
 package io.minikafka.it.console;
 
-
 import io.minikafka.testing.Prerequisite;
 import java.io.File;
 import java.io.IOException;
