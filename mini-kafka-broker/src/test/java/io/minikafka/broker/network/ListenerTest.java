@@ -12,6 +12,7 @@ import io.netty.channel.ServerChannel;
 import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import java.io.IOException;
+import java.net.BindException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
@@ -101,6 +102,9 @@ final class ListenerTest {
         heapIsFull.set(true);
         new Socket(address.getAddress(), address.getPort()).close();
         await().until(() -> !listening.get(0).isOpen());
+        // The port is free only when the selector has noticed that the channel is closed.
+        await().ignoreException(BindException.class)
+                .untilAsserted(() -> new ServerSocket(address.getPort(), 1, address.getAddress()).close());
         heapIsFull.set(false);
     }
 }
