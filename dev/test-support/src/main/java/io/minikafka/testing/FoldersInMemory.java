@@ -11,7 +11,7 @@ import org.junit.jupiter.api.io.TempDirFactory;
  * Gives tests their temporary folders in memory, where a broker does not wait for the disk: each start and each new topic
  * syncs files. Where there is too little memory, the folders are on the disk, as usual.
  *
- * <p>JUnit finds this class as it finds {@link ShortPolls}.
+ * <p>JUnit finds this class as it finds {@link LongWaits}.
  */
 public final class FoldersInMemory implements TempDirFactory {
     private static final Path MEMORY = Path.of("/dev/shm");
