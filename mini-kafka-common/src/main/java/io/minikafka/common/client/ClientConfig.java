@@ -3,6 +3,7 @@ package io.minikafka.common.client;
 import io.minikafka.common.config.Key;
 import io.minikafka.common.config.Parser;
 import io.minikafka.common.config.Settings;
+import io.minikafka.common.metrics.MetricsConfig;
 import io.minikafka.common.tls.ClientTls;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -55,7 +56,7 @@ public final class ClientConfig {
             "Maximum size of a frame that the client receives or sends, in bytes");
 
     /** In the order in which {@code docs/reference/settings.md} shows them. */
-    public static final List<Key<?>> KEYS = withSecurity(List.of(
+    public static final List<Key<?>> KEYS = withMetricsAndSecurity(List.of(
             BOOTSTRAP_SERVERS,
             CLIENT_ID,
             REQUEST_TIMEOUT_MS,
@@ -73,6 +74,7 @@ public final class ClientConfig {
     public final long metadataMaxAgeMs;
     public final Duration connectionSetupTimeout;
     public final int receiveMaxBytes;
+    public final MetricsConfig metrics;
     public final Optional<ClientTls> tls;
     final Optional<Credentials> credentials;
 
@@ -86,12 +88,14 @@ public final class ClientConfig {
         this.metadataMaxAgeMs = maxAgeMs == 0 ? Math.max(1, retryBackoffMs) : maxAgeMs;
         this.connectionSetupTimeout = Duration.ofMillis(settings.get(CONNECTION_SETUP_TIMEOUT_MS));
         this.receiveMaxBytes = settings.get(RECEIVE_MAX_BYTES);
+        this.metrics = new MetricsConfig(settings);
         this.tls = ClientTls.of(settings);
         this.credentials = Credentials.of(settings);
     }
 
-    private static List<Key<?>> withSecurity(List<Key<?>> own) {
+    private static List<Key<?>> withMetricsAndSecurity(List<Key<?>> own) {
         List<Key<?>> all = new ArrayList<>(own);
+        all.addAll(MetricsConfig.KEYS);
         all.addAll(ClientTls.KEYS);
         all.addAll(Credentials.KEYS);
         return List.copyOf(all);

@@ -1,6 +1,9 @@
 package io.minikafka.common.serialization;
 
+import io.minikafka.common.record.Headers;
 import java.util.Map;
+import org.jspecify.annotations.NonNull;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Turns keys or values into bytes. All sending threads share one instance, so it must be thread-safe. A class named in
@@ -20,6 +23,11 @@ public interface Serializer<T> extends AutoCloseable {
      * @throws SerializationException for data that cannot be serialized; the record is not sent
      */
     byte[] serialize(String topic, T data);
+
+    /** The same for a serializer that reads or changes the headers of the record. Producers call this one. */
+    default byte @Nullable [] serialize(@NonNull String topic, @NonNull Headers headers, @Nullable T data) {
+        return serialize(topic, data);
+    }
 
     @Override
     default void close() {}
