@@ -1,17 +1,15 @@
 package io.minikafka.admin;
 
 import io.minikafka.common.client.ClientConfig;
+import io.minikafka.common.config.ClientSettings;
 import io.minikafka.common.config.Key;
 import io.minikafka.common.config.Parser;
-import io.minikafka.common.config.References;
 import io.minikafka.common.config.Settings;
 import io.minikafka.common.text.UserText;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Properties;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -46,22 +44,8 @@ public final class AdminConfig {
      * @throws io.minikafka.common.config.ConfigException with one line for each wrong or missing setting
      */
     public static AdminConfig of(Map<?, ?> properties) {
-        Map<String, String> texts = new HashMap<>();
-        if (properties instanceof Properties) { // whose defaults are not among its entries
-            Properties given = (Properties) properties;
-            given.stringPropertyNames().forEach(name -> texts.put(name, given.getProperty(name)));
-        }
-        properties.forEach((name, value) -> {
-            if (value != null) {
-                texts.put(String.valueOf(name), value.toString());
-            }
-        });
-        References.resolve(texts);
-        Settings.unknown(KEYS, texts).forEach((name, problem) -> {
-            LOG.warn("{}; it is left out", problem);
-            texts.remove(name);
-        });
-        return new AdminConfig(Settings.parse(KEYS, texts));
+        return new AdminConfig(
+                ClientSettings.of(properties).parse(KEYS, (name, problem) -> LOG.warn("{}; it is left out", problem)));
     }
 
     /** Reads settings from a properties file. */

@@ -62,4 +62,10 @@ public final class Key<T> {
             throw new ConfigException(name + " is \"" + text + "\"; allowed: " + parser.allowed(), e);
         }
     }
+
+    /** The name, so that a key can stand for it. */
+    @Override
+    public String toString() {
+        return name;
+    }
 }
