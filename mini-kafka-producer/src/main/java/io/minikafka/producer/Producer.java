@@ -1,6 +1,8 @@
 package io.minikafka.producer;
 
 import io.minikafka.common.ConsumerGroupMetadata;
+import io.minikafka.common.Metric;
+import io.minikafka.common.MetricName;
 import io.minikafka.common.OffsetAndMetadata;
 import io.minikafka.common.PartitionInfo;
 import io.minikafka.common.TopicPartition;
@@ -10,6 +12,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.NullMarked;
 
 /**
  * Sends records. Services that take this interface can be tested with a {@link MockProducer}.
@@ -37,6 +40,21 @@ public interface Producer<K, V> extends AutoCloseable {
      * @throws InterruptException if the thread is interrupted while it waits
      */
     CompletableFuture<RecordMetadata> send(ProducerRecord<K, V> record, Callback callback);
+
+    /**
+     * As {@link #send(ProducerRecord)}, but waits neither for metadata nor for memory, so that an event loop may call it. The
+     * interceptors and serializers run on the calling thread. Records keep the order of the calls, also if both methods are used.
+     *
+     * <p>If the topic is not known yet, the record waits in the buffer for at most {@code delivery.timeout.ms}, and the partitioner
+     * runs later, on the producer's I/O thread. If {@code buffer.memory} is exhausted, the returned future has already failed with a
+     * {@link BufferExhaustedException}.
+     *
+     * <p>The default implementation calls {@code send}, which suits only producers that never wait.
+     */
+    @NullMarked
+    default CompletableFuture<RecordMetadata> sendAsync(ProducerRecord<K, V> record) {
+        return send(record);
+    }
 
     /**
      * Prepares a producer with a {@code transactional.id} for its first transaction: aborts what an earlier producer with
@@ -105,6 +123,12 @@ public interface Producer<K, V> extends AutoCloseable {
      * @throws BrokerException if the name is invalid, or there is no answer in time
      */
     List<PartitionInfo> partitionsFor(String topic);
+
+    /** The metrics of this producer under Kafka's names, as a read-only view. The default implementation has none. */
+    @NullMarked
+    default Map<MetricName, ? extends Metric> metrics() {
+        return Map.of();
+    }
 
     /** Closes and waits until all records are done, at most about {@code delivery.timeout.ms}. */
     @Override

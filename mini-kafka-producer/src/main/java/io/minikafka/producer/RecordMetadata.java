@@ -1,11 +1,14 @@
 package io.minikafka.producer;
 
 import io.minikafka.common.TopicPartition;
+import io.minikafka.common.record.RecordBatch;
 
 /** The partition and offset of a record that was sent. Immutable. */
 public final class RecordMetadata {
     /** The offset is unknown: with {@code acks=0}, or because the record was not written. */
     public static final long UNKNOWN_OFFSET = -1;
+    /** The record failed before a partition was chosen. */
+    public static final int UNKNOWN_PARTITION = -1;
 
     private final TopicPartition topicPartition;
     private final long offset;
@@ -42,6 +45,11 @@ public final class RecordMetadata {
     /** {@link #UNKNOWN_OFFSET} if the broker did not tell it. */
     public long offset() {
         return offset;
+    }
+
+    /** False if the record failed before it got a timestamp. */
+    public boolean hasTimestamp() {
+        return timestamp != RecordBatch.NO_TIMESTAMP;
     }
 
     /** In ms since the epoch: the record's own time, or the broker's if the topic has {@code LogAppendTime}. */
