@@ -83,6 +83,16 @@
             <artifactId>mini-kafka-broker</artifactId>
             <scope>test</scope>
         </dependency>
+        <dependency>
+            <groupId>io.minikafka</groupId>
+            <artifactId>mini-kafka-producer</artifactId>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
+            <groupId>io.minikafka</groupId>
+            <artifactId>mini-kafka-consumer</artifactId>
+            <scope>test</scope>
+        </dependency>
         <!-- Mirrors of Apache Kafka are made with the command line, also in a cluster. -->
         <dependency>
             <groupId>io.minikafka</groupId>
@@ -298,6 +308,16 @@
                 </configuration>
                 <executions>
                     <execution>
+                        <id>default-test</id>
+                        <configuration>
+                            <excludes>
+                                <!-- The profile kafka-tests runs them. -->
+                                <exclude>**/contracts/*</exclude>
+                                <exclude>**/*$*</exclude>
+                            </excludes>
+                        </configuration>
+                    </execution>
+                    <execution>
                         <!-- The tests that our broker has passed in the other module: they must not ask for more than Kafka does. -->
                         <id>apache-kafka</id>
                         <goals>
@@ -349,7 +369,7 @@
                         <artifactId>maven-surefire-plugin</artifactId>
                         <executions>
                             <execution>
-                                <!-- The tests of the code that runs Kafka's tests and judges their results, and one with Kafka's tools. -->
+                                <!-- The tests of the code that runs Kafka's tests and judges their results, the contracts of the clients, and one with Kafka's tools. -->
                                 <id>suite</id>
                                 <goals>
                                     <goal>test</goal>
@@ -358,6 +378,7 @@
                                     <skipTests>false</skipTests>
                                     <includes>
                                         <include>**/suite/*Test.java</include>
+                                        <include>**/contracts/*Test.java</include>
                                         <include>**/OffsetsFormatterTest.java</include>
                                     </includes>
                                 </configuration>

@@ -1,0 +1,5 @@
+/**
+ * Kafka's client interfaces on our clients, so that one test can run on both. The adapters convert types, plugins and exceptions. They
+ * add no behaviour: they check no argument and repeat no call, and they pass {@code null} on.
+ */
+package io.minikafka.compatibility.adapters;
