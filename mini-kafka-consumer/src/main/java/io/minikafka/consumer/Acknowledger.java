@@ -3,78 +3,134 @@ package io.minikafka.consumer;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.api.Acknowledge;
 import io.minikafka.common.error.BrokerException;
-import io.minikafka.common.rpc.RpcError;
+import io.minikafka.common.error.ErrorCode;
+import io.minikafka.common.rpc.Connection;
 import io.minikafka.consumer.Delivery.State;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import java.util.stream.Collectors;
 
 /**
  * Sends the decisions of a share consumer as ranges, and reports their outcome. It does not wait for a response before
  * the next request; the broker's lock limit bounds those in flight. On the polling thread.
  */
 final class Acknowledger<K, V> {
-    private static final Logger LOG = LoggerFactory.getLogger(Acknowledger.class);
     /** Keeps a request small, also if each range has a reason. */
     private static final int MAX_RANGES = 500;
 
     private final String groupId;
     private final ShareNetwork network;
     private final Mailbox mailbox;
-    private AcknowledgementCommitCallback callback; // null if there is none
-    private boolean inCallback;
-    private int inFlight;
+    private final Waits waits;
+    private final AcknowledgementReports reports;
+    private final Set<Sent<K, V>> inFlight = new HashSet<>();
     private int renewalsInFlight;
+    private Optional<Integer> renewedLockMs = Optional.empty();
 
     /** The decisions about one partition in one request. */
     static final class Sent<K, V> {
         final TopicPartition partition;
+        private final Connection connection;
         private final List<Delivery<K, V>> renewed = new ArrayList<>();
         private final List<Acknowledge.Range> ranges = new ArrayList<>();
-        boolean done;
         Optional<BrokerException> failure = Optional.empty();
 
-        private Sent(TopicPartition partition) {
+        private Sent(TopicPartition partition, Connection connection) {
             this.partition = partition;
+            this.connection = connection;
+        }
+
+        Set<Long> offsets() {
+            Set<Long> offsets = new TreeSet<>();
+            for (Acknowledge.Range range : ranges) {
+                for (long offset = range.first; offset <= range.last; offset++) {
+                    offsets.add(offset);
+                }
+            }
+            return offsets;
         }
     }
 
-    Acknowledger(String groupId, ShareNetwork network, Mailbox mailbox) {
+    Acknowledger(String groupId, ShareNetwork network, Mailbox mailbox, Waits waits, AcknowledgementReports reports) {
         this.groupId = groupId;
         this.network = network;
         this.mailbox = mailbox;
-    }
-
-    void setCallback(AcknowledgementCommitCallback newCallback) {
-        callback = newCallback;
-    }
-
-    boolean isInCallback() {
-        return inCallback;
+        this.waits = waits;
+        this.reports = reports;
     }
 
     boolean isIdle() {
-        return inFlight == 0;
+        return inFlight.isEmpty();
     }
 
     boolean isRenewing() {
         return renewalsInFlight > 0;
     }
 
+    /** How long renewed locks last, if one was renewed since the last call. */
+    Optional<Integer> takeRenewedLockMs() {
+        Optional<Integer> lockMs = renewedLockMs;
+        renewedLockMs = Optional.empty();
+        return lockMs;
+    }
+
+    /** Reads the responses that have arrived, and tells the application. */
+    void report() {
+        mailbox.runTasks();
+        reports.deliver();
+    }
+
+    /** Waits for the outcome of a commit, and for that of earlier commits to the same brokers. */
+    Map<TopicPartition, Optional<BrokerException>> await(List<Sent<K, V>> commit, Duration timeout) {
+        Set<Connection> connections =
+                commit.stream().map(sent -> sent.connection).collect(Collectors.toSet());
+        Optional<BrokerException> late = Optional.empty();
+        try {
+            if (!commit.isEmpty()) {
+                mailbox.throwIfWoken();
+            }
+            waits.until(
+                    () -> inFlight.stream().noneMatch(sent -> connections.contains(sent.connection)),
+                    "the commit",
+                    timeout,
+                    Waits.Wakeup.THROWN);
+        } catch (BrokerException timedOut) {
+            late = Optional.of(timedOut);
+        } finally {
+            report();
+        }
+        Map<TopicPartition, Optional<BrokerException>> outcomes = new HashMap<>();
+        for (Sent<K, V> sent : commit) {
+            outcomes.merge(
+                    sent.partition,
+                    inFlight.contains(sent) ? late : sent.failure,
+                    (first, next) -> first.or(() -> next));
+        }
+        return outcomes;
+    }
+
     /** Sends all decisions that were not sent yet. */
-    List<Sent<K, V>> send(HeldRecords<K, V> held) {
+    List<Sent<K, V>> send(HeldResponses<K, V> held) {
+        List<Sent<K, V>> all = new ArrayList<>();
+        held.forEach(response -> all.addAll(send(response)));
+        return all;
+    }
+
+    private List<Sent<K, V>> send(HeldRecords<K, V> held) {
         List<Sent<K, V>> all = new ArrayList<>();
         Map<Sent<K, V>, Acknowledge.Partition> request = new LinkedHashMap<>();
         int room = MAX_RANGES;
         for (HeldRecords.Part<K, V> part : held.parts()) {
             for (int from = 0; from < part.deliveries.size(); ) {
-                Sent<K, V> sent = new Sent<>(part.id.partition);
+                Sent<K, V> sent = new Sent<>(part.id.partition, held.connection);
                 from = collect(part.deliveries, from, room, sent);
                 if (!sent.ranges.isEmpty()) {
                     all.add(sent);
@@ -122,58 +178,44 @@ final class Acknowledger<K, V> {
     /** Sends the request and empties it. */
     private void send(HeldRecords<K, V> held, Map<Sent<K, V>, Acknowledge.Partition> request) {
         List<Sent<K, V>> elements = List.copyOf(request.keySet());
-        inFlight += elements.size();
+        inFlight.addAll(elements);
         elements.forEach(sent -> renewalsInFlight += sent.renewed.size());
         network.acknowledge(held.connection, new Acknowledge.Request(groupId, List.copyOf(request.values())))
-                .thenApply(result -> result.partitions.subList(0, elements.size()))
-                .whenComplete((outcomes, thrown) -> mailbox.post(() -> {
+                .whenComplete((result, thrown) -> mailbox.post(() -> {
                     for (int i = 0; i < elements.size(); i++) {
-                        complete(
-                                elements.get(i),
-                                thrown == null
-                                        ? outcomes.get(i).error.map(RpcError::exception)
-                                        : Optional.of(BrokerException.of(thrown)));
+                        Sent<K, V> sent = elements.get(i);
+                        complete(sent, thrown == null ? failure(result, i) : Optional.of(BrokerException.of(thrown)));
+                        if (sent.failure.isEmpty() && !sent.renewed.isEmpty()) {
+                            renewedLockMs = Optional.of(result.lockMs);
+                        }
                     }
                 }));
         request.clear();
     }
 
+    /** A deleted topic has Kafka's code, whether or not a new topic has its name. */
+    private static Optional<BrokerException> failure(Acknowledge.Result result, int index) {
+        if (index >= result.partitions.size()) {
+            return Optional.of(BrokerException.of(new IllegalStateException("the response has no partition " + index)));
+        }
+        return result.partitions
+                .get(index)
+                .error
+                .map(error -> error.code == ErrorCode.UNKNOWN_TOPIC_OR_PARTITION
+                                || error.code == ErrorCode.INCONSISTENT_TOPIC_ID
+                        ? new BrokerException(ErrorCode.UNKNOWN_TOPIC_ID, error.message)
+                        : error.exception());
+    }
+
     private void complete(Sent<K, V> sent, Optional<BrokerException> failure) {
-        sent.done = true;
         sent.failure = failure;
-        inFlight--;
+        inFlight.remove(sent);
         renewalsInFlight -= sent.renewed.size();
         if (failure.isPresent()) {
             sent.renewed.stream()
                     .filter(delivery -> delivery.state == State.RENEWED)
                     .forEach(delivery -> delivery.state = State.LAPSED);
         }
-        if (callback != null) {
-            report(sent);
-        } else if (failure.isPresent()) {
-            LOG.warn(
-                    "acknowledged records of {} may come again: {}",
-                    sent.partition,
-                    failure.get().toString());
-        }
-    }
-
-    private void report(Sent<K, V> sent) {
-        Set<Long> offsets = new TreeSet<>();
-        for (Acknowledge.Range range : sent.ranges) {
-            for (long offset = range.first; offset <= range.last && range.type != Acknowledge.Type.GAP; offset++) {
-                offsets.add(offset);
-            }
-        }
-        inCallback = true;
-        try {
-            if (!offsets.isEmpty()) {
-                callback.onComplete(Map.of(sent.partition, offsets), sent.failure.orElse(null));
-            }
-        } catch (RuntimeException e) {
-            LOG.error("the acknowledgement callback has failed", e);
-        } finally {
-            inCallback = false;
-        }
+        reports.add(sent);
     }
 }

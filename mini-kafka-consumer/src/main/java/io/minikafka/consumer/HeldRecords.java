@@ -12,11 +12,14 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 
 /** The records of one response, and what the application has decided about them. On the polling thread. */
 final class HeldRecords<K, V> {
     final Connection connection;
+    private final long lockEndNanos; // of the records that were not renewed
     private final Map<TopicPartition, Part<K, V>> parts = new LinkedHashMap<>();
 
     /** The deliveries of one partition, ascending. */
@@ -30,13 +33,14 @@ final class HeldRecords<K, V> {
         }
     }
 
-    private HeldRecords(Connection connection) {
-        this.connection = connection;
+    private HeldRecords(ShareResponse response) {
+        this.connection = response.connection;
+        this.lockEndNanos = response.arrivedNanos + TimeUnit.MILLISECONDS.toNanos(response.reply.result().lockMs);
     }
 
     /** Deserializes all records of the response, which it only borrows. */
     static <K, V> HeldRecords<K, V> read(ShareResponse response, RecordParser<K, V> parser, boolean checkCrcs) {
-        HeldRecords<K, V> held = new HeldRecords<>(response.connection);
+        HeldRecords<K, V> held = new HeldRecords<>(response);
         ByteBuf attachment = response.reply.attachment();
         for (Receive.Partition element : response.reply.result().partitions) {
             ByteBuf batches = attachment.readSlice(Math.min(element.size, attachment.readableBytes()));
@@ -51,13 +55,12 @@ final class HeldRecords<K, V> {
         return parts.values();
     }
 
-    /** The new and the renewed records, up to the first one that cannot be read. If that is the next one, throws why. */
-    ConsumerRecords<K, V> take() {
-        Map<TopicPartition, List<ConsumerRecord<K, V>>> taken = new LinkedHashMap<>();
+    /** Adds the records in these states to {@code taken}, up to one that cannot be read. If that would be the first, throws why. */
+    void take(Set<State> states, Map<TopicPartition, List<ConsumerRecord<K, V>>> taken) {
         for (Part<K, V> part : parts.values()) {
-            List<ConsumerRecord<K, V>> records = new ArrayList<>(part.deliveries.size());
+            List<ConsumerRecord<K, V>> records = new ArrayList<>();
             for (Delivery<K, V> delivery : part.deliveries) {
-                if (delivery.state != State.NEW && delivery.state != State.RENEWED) {
+                if (!states.contains(delivery.state)) {
                     continue;
                 }
                 if (delivery.failure != null && !(taken.isEmpty() && records.isEmpty())) {
@@ -71,10 +74,20 @@ final class HeldRecords<K, V> {
                 records.add(delivery.record);
             }
             if (!records.isEmpty()) {
-                taken.put(part.id.partition, records);
+                taken.computeIfAbsent(part.id.partition, partition -> new ArrayList<>())
+                        .addAll(records);
             }
         }
-        return new ConsumerRecords<>(taken, Map.of());
+    }
+
+    /** A later response has delivered this record again. */
+    void forget(ConsumerRecord<K, V> record) {
+        find(record.topicPartition(), record.offset()).ifPresent(delivery -> delivery.state = State.GONE);
+    }
+
+    boolean isFinished() {
+        return parts.values().stream()
+                .allMatch(part -> part.deliveries.stream().allMatch(delivery -> delivery.state == State.GONE));
     }
 
     /** The delivery of this offset, if the application has got it and it is still held. */
@@ -115,20 +128,22 @@ final class HeldRecords<K, V> {
                 }));
     }
 
-    /** Releases the records of these topics that have no final decision. */
-    void release(Predicate<String> topics) {
+    /** Releases the records of these topics that are in these states, and have no final decision. */
+    void release(Predicate<String> topics, Set<State> states) {
         parts.forEach((partition, part) -> {
             if (topics.test(partition.topic())) {
                 part.deliveries.stream()
-                        .filter(delivery -> delivery.state != State.GONE && delivery.state != State.LAPSED)
+                        .filter(delivery -> states.contains(delivery.state))
                         .filter(delivery -> delivery.decision == null || delivery.decision == Acknowledge.Type.RENEW)
                         .forEach(delivery -> delivery.decision = Acknowledge.Type.RELEASE);
             }
         });
     }
 
-    /** Forgets the records that no poll has returned: their locks have ended, and another worker may have them. */
-    void dropNew() {
-        parts.values().forEach(part -> part.deliveries.removeIf(delivery -> delivery.state == State.NEW));
+    /** Forgets the records that no poll has returned if their locks have ended: another worker may have them. */
+    void dropExpired(long nowNanos) {
+        if (!connection.isOpen() || nowNanos - lockEndNanos > 0) {
+            parts.values().forEach(part -> part.deliveries.removeIf(delivery -> delivery.state == State.NEW));
+        }
     }
 }

@@ -8,7 +8,7 @@ import io.minikafka.common.serialization.Deserializer;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collection;
-import java.util.HashMap;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -16,7 +16,6 @@ import java.util.Optional;
 import java.util.Properties;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
 /**
@@ -35,7 +34,7 @@ public final class MiniKafkaShareConsumer<K, V> implements ShareConsumer<K, V> {
     private final ThreadGuard guard = new ThreadGuard();
     private final Mailbox mailbox = new Mailbox(guard, Optional.empty());
     private final RecordParser<K, V> parser;
-    private final Waits waits;
+    private final AcknowledgementReports reports = new AcknowledgementReports();
     private final ShareNetwork network;
     private final Acknowledger<K, V> acknowledger;
     private final SharePollLoop<K, V> pollLoop;
@@ -84,9 +83,9 @@ public final class MiniKafkaShareConsumer<K, V> implements ShareConsumer<K, V> {
         this.config = config;
         this.parser = parser;
         PollActivity activity = new PollActivity(System::nanoTime);
-        this.waits = new Waits(mailbox, activity, System::nanoTime);
+        Waits waits = new Waits(mailbox, activity, System::nanoTime);
         this.network = ShareNetwork.start(config, activity);
-        this.acknowledger = new Acknowledger<>(config.groupId, network, mailbox);
+        this.acknowledger = new Acknowledger<>(config.groupId, network, mailbox, waits, reports);
         this.pollLoop = new SharePollLoop<>(config, network, mailbox, waits, parser, acknowledger);
     }
 
@@ -104,13 +103,7 @@ public final class MiniKafkaShareConsumer<K, V> implements ShareConsumer<K, V> {
 
     @Override
     public void unsubscribe() {
-        inside(() -> {
-            long deadline = waits.deadline(config.defaultApiTimeout);
-            leave(config.defaultApiTimeout);
-            Duration left = Duration.ofNanos(deadline - waits.nowNanos());
-            waits.until(() -> !pollLoop.isFetching(), "unsubscribing", left, Waits.Wakeup.KEPT);
-            pollLoop.releaseUnsubscribed(); // what the last request has brought
-        });
+        inside(() -> pollLoop.unsubscribe(config.defaultApiTimeout));
     }
 
     @Override
@@ -120,18 +113,33 @@ public final class MiniKafkaShareConsumer<K, V> implements ShareConsumer<K, V> {
 
     @Override
     public ConsumerRecords<K, V> poll(Duration timeout) {
+        requireNotNegative(timeout);
         return inside(() -> {
-            if (pollLoop.topics().isEmpty()) {
-                throw new IllegalStateException("the consumer has no subscription");
-            }
+            requireSubscription();
             if (config.explicit) {
-                pollLoop.held().flatMap(HeldRecords::undecided).ifPresent(record -> {
-                    throw new IllegalStateException(record.topicPartition() + " at offset " + record.offset()
-                            + " is not acknowledged; in explicit mode, all records must be before the next poll");
-                });
+                pollLoop.held()
+                        .forEach(held -> held.undecided().ifPresent(record -> {
+                            throw new IllegalStateException(
+                                    record.topicPartition() + " at offset " + record.offset()
+                                            + " is not acknowledged; in explicit mode, all records must be before the next poll");
+                        }));
             }
             commit();
             return pollLoop.poll(timeout);
+        });
+    }
+
+    @Override
+    public ConsumerRecords<K, V> acquire(int maxRecords, Duration timeout) {
+        requireNotNegative(timeout);
+        if (maxRecords < 0) {
+            throw new IllegalArgumentException("maxRecords is " + maxRecords + "; allowed: 0 and above");
+        }
+        return inside(() -> {
+            requireExplicit("acquire");
+            requireSubscription();
+            commit();
+            return pollLoop.acquire(maxRecords, timeout);
         });
     }
 
@@ -175,33 +183,21 @@ public final class MiniKafkaShareConsumer<K, V> implements ShareConsumer<K, V> {
 
     @Override
     public Map<TopicPartition, Optional<BrokerException>> commitSync(Duration timeout) {
-        return inside(() -> {
-            List<Acknowledger.Sent<K, V>> sent = commit();
-            Optional<BrokerException> late = Optional.empty();
-            try {
-                waits.until(() -> sent.stream().allMatch(one -> one.done), "the commit", timeout, Waits.Wakeup.THROWN);
-            } catch (BrokerException timedOut) {
-                late = Optional.of(timedOut);
-            }
-            Map<TopicPartition, Optional<BrokerException>> outcomes = new HashMap<>();
-            for (Acknowledger.Sent<K, V> one : sent) {
-                outcomes.merge(one.partition, one.done ? one.failure : late, (first, next) -> first.or(() -> next));
-            }
-            return outcomes;
-        });
+        requireNotNegative(timeout);
+        return inside(() -> acknowledger.await(commit(), timeout));
     }
 
     @Override
     public void commitAsync() {
         inside(() -> {
             commit();
-            mailbox.runTasks();
+            acknowledger.report();
         });
     }
 
     @Override
     public void setAcknowledgementCommitCallback(AcknowledgementCommitCallback callback) {
-        inside(() -> acknowledger.setCallback(callback));
+        inside(() -> reports.setCallback(callback));
     }
 
     @Override
@@ -211,6 +207,9 @@ public final class MiniKafkaShareConsumer<K, V> implements ShareConsumer<K, V> {
 
     @Override
     public void wakeup() {
+        if (guard.isHeldByCaller()) { // the callback: as in Kafka, the next poll throws, not the one that runs it
+            pollLoop.endPoll();
+        }
         mailbox.wakeup();
     }
 
@@ -221,9 +220,7 @@ public final class MiniKafkaShareConsumer<K, V> implements ShareConsumer<K, V> {
 
     @Override
     public void close(Duration timeout) {
-        if (timeout.isNegative()) {
-            throw new IllegalArgumentException("the timeout is " + timeout + "; allowed: 0 and above");
-        }
+        requireNotNegative(timeout);
         guard.enter();
         try {
             if (!closed) {
@@ -236,34 +233,22 @@ public final class MiniKafkaShareConsumer<K, V> implements ShareConsumer<K, V> {
 
     private void closeInside(Duration timeout) {
         closed = true;
-        try {
-            leave(timeout);
-        } catch (BrokerException | InterruptException e) {
-            // the locks end with the connections, and the session expires
-        } finally {
-            network.close();
-            mailbox.close();
-            mailbox.runTasks();
-            pollLoop.close();
-            parser.close();
+        try (parser) {
+            try (network) {
+                pollLoop.leave(Collections.min(List.of(timeout, config.client.requestTimeout)));
+            } catch (BrokerException | InterruptException e) {
+                // the locks end with the connections, and the session expires
+            } finally {
+                pollLoop.close();
+            }
         }
-    }
-
-    private void leave(Duration timeout) {
-        long deadline = waits.deadline(timeout);
-        mailbox.runTasks();
-        pollLoop.subscribe(List.of());
-        pollLoop.releaseUnsubscribed();
-        waits.until(acknowledger::isIdle, "the last commit", timeout, Waits.Wakeup.KEPT);
-        CompletableFuture<Void> left = network.leave();
-        waits.await(left, "leaving the group", Duration.ofNanos(deadline - waits.nowNanos()), Waits.Wakeup.KEPT);
     }
 
     private List<Acknowledger.Sent<K, V>> commit() {
         if (!config.explicit) {
-            pollLoop.held().ifPresent(HeldRecords::acceptReturned);
+            pollLoop.held().forEach(HeldRecords::acceptReturned);
         }
-        return pollLoop.held().map(acknowledger::send).orElse(List.of());
+        return acknowledger.send(pollLoop.held());
     }
 
     private void fail(ConsumerRecord<K, V> record, AcknowledgeType type, String reason) {
@@ -273,15 +258,31 @@ public final class MiniKafkaShareConsumer<K, V> implements ShareConsumer<K, V> {
 
     private void decide(TopicPartition partition, long offset, AcknowledgeType type, long delayMs, String reason) {
         inside(() -> {
-            if (!config.explicit) {
-                throw new IllegalStateException("acknowledging a record needs share.acknowledgement.mode=explicit");
-            }
+            requireExplicit("acknowledging a record");
             pollLoop.held()
-                    .flatMap(held -> held.find(partition, offset))
+                    .find(partition, offset)
                     .orElseThrow(() -> new IllegalStateException(
                             "the consumer does not hold " + partition + " at offset " + offset))
                     .decide(Acknowledge.Type.valueOf(type.name()), delayMs, reason);
         });
+    }
+
+    private void requireExplicit(String what) {
+        if (!config.explicit) {
+            throw new IllegalStateException(what + " needs share.acknowledgement.mode=explicit");
+        }
+    }
+
+    private void requireSubscription() {
+        if (pollLoop.topics().isEmpty()) {
+            throw new IllegalStateException("the consumer has no subscription");
+        }
+    }
+
+    private static void requireNotNegative(Duration timeout) {
+        if (timeout.isNegative()) {
+            throw new IllegalArgumentException("the timeout is " + timeout + "; allowed: 0 and above");
+        }
     }
 
     private void inside(Runnable action) {
@@ -297,7 +298,7 @@ public final class MiniKafkaShareConsumer<K, V> implements ShareConsumer<K, V> {
             if (closed) {
                 throw new IllegalStateException("the consumer is closed");
             }
-            if (acknowledger.isInCallback()) {
+            if (reports.isInCallback()) {
                 throw new IllegalStateException("the acknowledgement callback must not call the consumer");
             }
             return action.get();

@@ -1,5 +1,7 @@
 package io.minikafka.consumer;
 
+import io.minikafka.common.Metric;
+import io.minikafka.common.MetricName;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.error.BrokerException;
 import java.time.Duration;
@@ -7,6 +9,7 @@ import java.util.Collection;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.jspecify.annotations.NullMarked;
 
 /** A worker of a queue, with the methods of Kafka's share consumer. {@link MiniKafkaShareConsumer} describes threads. */
 public interface ShareConsumer<K, V> extends AutoCloseable {
@@ -26,8 +29,25 @@ public interface ShareConsumer<K, V> extends AutoCloseable {
      *     acknowledged
      * @throws RecordDeserializationException or {@link CorruptRecordException} for a record that cannot be read. It is
      *     released, unless the application acknowledges it in another way. The next poll goes on after it
+     * @throws IllegalArgumentException if the timeout is negative
+     * @throws InterruptException if the thread is interrupted before or during the call
      */
     ConsumerRecords<K, V> poll(Duration timeout);
+
+    /**
+     * As {@link #poll}, for a worker that takes further records while it processes others. Earlier records need not be
+     * acknowledged yet: the consumer keeps each one until the application accepts, releases or rejects it. Renewed records are
+     * not returned again. If a lock has ended and the record is delivered again, the new delivery replaces the old one.
+     *
+     * @param maxRecords lowers {@code max.poll.records} for the requests of this call; with 0 it sends none. The call also
+     *     returns all that the request of an earlier call brings
+     * @throws IllegalStateException in implicit mode, or without a subscription
+     * @throws UnsupportedOperationException in the default implementation
+     */
+    @NullMarked
+    default ConsumerRecords<K, V> acquire(int maxRecords, Duration timeout) {
+        throw new UnsupportedOperationException(getClass().getName() + " does not implement acquire");
+    }
 
     /** Accepts a record; see {@link #acknowledge(ConsumerRecord, AcknowledgeType)}. */
     void acknowledge(ConsumerRecord<K, V> record);
@@ -63,7 +83,9 @@ public interface ShareConsumer<K, V> extends AutoCloseable {
      * Sends the acknowledgements and waits for the broker. In implicit mode it accepts all records of the last poll.
      *
      * @return for each partition nothing, or why its records may come again: INVALID_RECORD_STATE if a lock has ended,
-     *     NOT_LEADER_OR_FOLLOWER or NETWORK_EXCEPTION if the locks were lost, REQUEST_TIMED_OUT if the outcome is unknown
+     *     NOT_LEADER_OR_FOLLOWER if the locks were lost, NETWORK_EXCEPTION or REQUEST_TIMED_OUT if the outcome is unknown.
+     *     A deleted topic has UNKNOWN_TOPIC_ID
+     * @throws IllegalArgumentException if the timeout is negative
      */
     Map<TopicPartition, Optional<BrokerException>> commitSync(Duration timeout);
 
@@ -76,6 +98,15 @@ public interface ShareConsumer<K, V> extends AutoCloseable {
     /** How long the broker locks records, in ms. Empty before the first records. */
     Optional<Integer> acquisitionLockTimeoutMs();
 
+    /**
+     * A read-only view of the metrics, which have the names of those of Kafka's share consumer. For any thread. The default
+     * implementation has none.
+     */
+    @NullMarked
+    default Map<MetricName, ? extends Metric> metrics() {
+        return Map.of();
+    }
+
     /** Lets the current or the next {@code poll} or {@code commitSync} throw a {@link WakeupException}. For any thread. */
     void wakeup();
 
@@ -83,6 +114,9 @@ public interface ShareConsumer<K, V> extends AutoCloseable {
     @Override
     void close();
 
-    /** As {@link #unsubscribe}, for at most {@code timeout}; then ends the consumer. It accepts nothing implicitly. */
+    /**
+     * As {@link #unsubscribe}, for at most {@code timeout} and {@code request.timeout.ms}; then ends the consumer. It accepts
+     * nothing implicitly.
+     */
     void close(Duration timeout);
 }

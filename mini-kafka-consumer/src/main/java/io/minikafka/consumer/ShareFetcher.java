@@ -59,7 +59,7 @@ final class ShareFetcher {
      * Sends one request. The result is empty if there are no records, and after a retriable failure and its backoff; the
      * caller owns any other. Call it again only after that.
      */
-    CompletableFuture<Optional<ShareResponse>> fetch(List<String> subscription) {
+    CompletableFuture<Optional<ShareResponse>> fetch(List<String> subscription, int maxRecords) {
         assert loop.inEventLoop();
         if (!subscription.equals(subscribed)) {
             subscribed = subscription;
@@ -68,13 +68,13 @@ final class ShareFetcher {
         readMetadata();
         CompletableFuture<Optional<ShareResponse>> response;
         if (leaders.isEmpty() || refusal.isPresent()) {
-            response = refresh().thenCompose(cluster -> ask());
+            response = refresh().thenCompose(cluster -> ask(maxRecords));
         } else {
             long maxAgeMs = Math.min(METADATA_AGE_MS, config.client.metadataMaxAgeMs);
             if (System.nanoTime() - refreshNanos > TimeUnit.MILLISECONDS.toNanos(maxAgeMs)) {
                 refresh();
             }
-            response = ask();
+            response = ask(maxRecords);
         }
         return response.handle((result, thrown) ->
                         thrown == null ? CompletableFuture.completedFuture(result) : failed(BrokerException.of(thrown)))
@@ -109,7 +109,7 @@ final class ShareFetcher {
         });
     }
 
-    private CompletableFuture<Optional<ShareResponse>> ask() {
+    private CompletableFuture<Optional<ShareResponse>> ask(int maxRecords) {
         readMetadata();
         if (refusal.isPresent()) {
             return CompletableFuture.failedFuture(refusal.get().exception());
@@ -122,7 +122,7 @@ final class ShareFetcher {
         Receive.Request request = new Receive.Request(
                 config.groupId,
                 List.copyOf(topics),
-                Math.min(config.maxPollRecords, Receive.MAX_RECORDS),
+                Math.min(maxRecords, Receive.MAX_RECORDS),
                 leaders.size() == 1 || emptyInARow >= leaders.size() ? config.fetchMaxWaitMs : 0,
                 config.fetchMaxBytes,
                 config.batchOptimized ? Receive.Format.WHOLE_BATCHES : Receive.Format.BATCHES,

@@ -4,12 +4,15 @@ import io.minikafka.common.api.Acknowledge;
 import io.minikafka.common.client.Backoff;
 import io.minikafka.common.client.ClientThread;
 import io.minikafka.common.client.ClusterClient;
+import io.minikafka.common.error.BrokerException;
+import io.minikafka.common.error.ErrorCode;
 import io.minikafka.common.rpc.Connection;
 import io.netty.channel.EventLoop;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
@@ -44,12 +47,17 @@ final class ShareNetwork implements AutoCloseable {
     }
 
     /** Joins the group if necessary; then as {@link ShareFetcher#fetch}. */
-    CompletableFuture<Optional<ShareResponse>> fetch(List<String> topics) {
-        return onLoop(() -> membership.join(topics).thenCompose(joined -> fetcher.fetch(topics)));
+    CompletableFuture<Optional<ShareResponse>> fetch(List<String> topics, int maxRecords) {
+        return onLoop(() -> membership.join(topics).thenCompose(joined -> fetcher.fetch(topics, maxRecords)));
     }
 
     /** Sends the request once: the locks belong to this connection, and end with it. */
     CompletableFuture<Acknowledge.Result> acknowledge(Connection connection, Acknowledge.Request request) {
+        if (!connection.isOpen()) {
+            return CompletableFuture.failedFuture(new BrokerException(
+                    ErrorCode.NOT_LEADER_OR_FOLLOWER,
+                    "the locks have ended with the connection to " + connection.remoteAddress()));
+        }
         return client.call(connection, request);
     }
 
@@ -65,6 +73,8 @@ final class ShareNetwork implements AutoCloseable {
     /** Closes the connections and waits for the end of the thread. Calls in flight fail. */
     @Override
     public void close() {
+        // The loop flushes the last requests in a task of its own, which has to come before the close.
+        thread.loop().submit(() -> {}).awaitUninterruptibly(1, TimeUnit.SECONDS);
         client.close();
         thread.close();
     }

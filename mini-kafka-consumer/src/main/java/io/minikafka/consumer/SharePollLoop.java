@@ -1,13 +1,17 @@
 package io.minikafka.consumer;
 
 import io.minikafka.common.error.BrokerException;
+import io.minikafka.consumer.Delivery.State;
 import java.time.Duration;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 
 /**
- * Gets the records of a share consumer. It asks only inside a poll and when it holds nothing, because the lock of a record
+ * Gets the records of a share consumer. It asks only when the application waits for records, because the lock of a record
  * runs from the moment when the broker sends it. On the polling thread.
  */
 final class SharePollLoop<K, V> {
@@ -17,12 +21,13 @@ final class SharePollLoop<K, V> {
     private final Waits waits;
     private final RecordParser<K, V> parser;
     private final Acknowledger<K, V> acknowledger;
+    private final HeldResponses<K, V> held = new HeldResponses<>();
     private List<String> topics = List.of();
+    private boolean mayHoldUnwanted; // gaps, or new records of topics that are not subscribed
+    private boolean endsPoll;
     private boolean fetching;
     private BrokerException refusal; // null unless the next poll throws it
     private ShareResponse response; // null unless one waits to be read
-    private HeldRecords<K, V> held; // null if the consumer holds nothing
-    private long lockEndNanos; // of the records in held that were not renewed
     private Optional<Integer> lockMs = Optional.empty();
 
     SharePollLoop(
@@ -46,69 +51,110 @@ final class SharePollLoop<K, V> {
 
     void subscribe(List<String> newTopics) {
         topics = newTopics;
+        mayHoldUnwanted = true;
         refusal = null;
     }
 
-    Optional<HeldRecords<K, V>> held() {
-        return Optional.ofNullable(held);
+    HeldResponses<K, V> held() {
+        return held;
     }
 
     Optional<Integer> lockMs() {
         return lockMs;
     }
 
-    boolean isFetching() {
-        return fetching;
+    /** The current poll returns without waiting again. */
+    void endPoll() {
+        endsPoll = true;
     }
 
     /** The caller has sent the decisions about all records of the last poll. */
     ConsumerRecords<K, V> poll(Duration timeout) {
+        return repeat(
+                () -> acknowledger.isRenewing()
+                        ? ConsumerRecords.empty()
+                        : takeOrFetch(held::takeNewAndRenewed, config.maxPollRecords),
+                timeout);
+    }
+
+    /** The caller has sent all decisions so far. */
+    ConsumerRecords<K, V> acquire(int maxRecords, Duration timeout) {
+        return repeat(() -> takeOrFetch(held::takeNew, Math.min(maxRecords, config.maxPollRecords)), timeout);
+    }
+
+    /** As {@link #leave}, and releases what the last request brings. */
+    void unsubscribe(Duration timeout) {
+        long deadline = waits.deadline(timeout);
+        try {
+            leave(timeout);
+            waits.until(() -> !fetching, "unsubscribing", until(deadline), Waits.Wakeup.KEPT);
+            releaseAll();
+        } finally {
+            acknowledger.report();
+        }
+    }
+
+    /** Sends all decisions, releases the other records, and leaves the group. */
+    void leave(Duration timeout) {
+        long deadline = waits.deadline(timeout);
+        mailbox.runTasks();
+        subscribe(List.of());
+        releaseAll();
+        CompletableFuture<Void> left;
+        try {
+            waits.until(acknowledger::isIdle, "the last commit", timeout, Waits.Wakeup.KEPT);
+        } finally {
+            left = network.leave();
+        }
+        waits.await(left, "leaving the group", until(deadline), Waits.Wakeup.KEPT);
+    }
+
+    private Duration until(long deadline) {
+        return Duration.ofNanos(Math.max(0, deadline - waits.nowNanos()));
+    }
+
+    private ConsumerRecords<K, V> repeat(Supplier<ConsumerRecords<K, V>> attempt, Duration timeout) {
         long deadline = waits.deadline(timeout);
         waits.pollBegins();
         mailbox.throwIfWoken();
+        if (Thread.currentThread().isInterrupted()) {
+            throw new InterruptException(new InterruptedException());
+        }
+        endsPoll = false;
         while (true) {
-            mailbox.runTasks();
-            if (!acknowledger.isRenewing()) {
-                ConsumerRecords<K, V> records = take();
-                if (!records.isEmpty()) {
-                    return records;
-                }
-                fetch();
-            }
+            acknowledger.report();
+            ConsumerRecords<K, V> records = attempt.get();
             long left = deadline - waits.nowNanos();
-            if (left <= 0) {
-                return ConsumerRecords.empty();
+            if (!records.isEmpty() || left <= 0 || endsPoll) {
+                return records;
             }
             waits.forMessages(left);
         }
     }
 
-    private ConsumerRecords<K, V> take() {
-        boolean isFresh = response != null;
+    private ConsumerRecords<K, V> takeOrFetch(Supplier<ConsumerRecords<K, V>> take, int maxRecords) {
+        lockMs = acknowledger.takeRenewedLockMs().or(this::lockMs);
         readResponse();
-        if (held == null) {
-            return ConsumerRecords.empty();
+        held.forEach(records -> records.dropExpired(waits.nowNanos()));
+        if (mayHoldUnwanted) {
+            mayHoldUnwanted = false;
+            releaseUnsubscribed(EnumSet.of(State.NEW));
         }
-        if (!held.connection.isOpen() || waits.nowNanos() - lockEndNanos > 0) {
-            held.dropNew();
-        }
-        if (isFresh) {
-            releaseUnsubscribed();
-        }
-        ConsumerRecords<K, V> records = held.take();
-        if (records.isEmpty()) {
-            held = null;
+        ConsumerRecords<K, V> records = take.get();
+        if (records.isEmpty() && maxRecords > 0) {
+            fetch(maxRecords);
         }
         return records;
     }
 
-    /** Sends all decisions, and gives back the records of topics that are not subscribed. */
-    void releaseUnsubscribed() {
+    private void releaseAll() {
         readResponse();
-        if (held != null) {
-            held.release(topic -> !topics.contains(topic));
-            acknowledger.send(held);
-        }
+        releaseUnsubscribed(EnumSet.of(State.NEW, State.RETURNED, State.RENEWED));
+    }
+
+    private void releaseUnsubscribed(Set<State> states) {
+        held.forEach(records -> records.release(topic -> !topics.contains(topic), states));
+        acknowledger.send(held);
     }
 
     private void readResponse() {
@@ -118,12 +164,12 @@ final class SharePollLoop<K, V> {
         try (ShareResponse arrived = response) {
             response = null;
             lockMs = Optional.of(arrived.reply.result().lockMs);
-            lockEndNanos = arrived.arrivedNanos + TimeUnit.MILLISECONDS.toNanos(lockMs.get());
-            held = HeldRecords.read(arrived, parser, config.checkCrcs);
+            held.add(HeldRecords.read(arrived, parser, config.checkCrcs));
+            mayHoldUnwanted = true;
         }
     }
 
-    private void fetch() {
+    private void fetch(int maxRecords) {
         if (refusal != null) {
             BrokerException thrown = refusal;
             refusal = null;
@@ -134,7 +180,7 @@ final class SharePollLoop<K, V> {
         }
         fetching = true;
         List<String> asked = topics;
-        network.fetch(asked).whenComplete((result, thrown) -> {
+        network.fetch(asked, maxRecords).whenComplete((result, thrown) -> {
             Runnable arrive = () -> {
                 fetching = false;
                 if (thrown == null) {
@@ -149,10 +195,13 @@ final class SharePollLoop<K, V> {
         });
     }
 
-    /** Call it after the last task of the mailbox. */
+    /** Call it after the network is closed. Reports the last outcomes. */
     void close() {
+        mailbox.close();
+        mailbox.runTasks();
         if (response != null) {
             response.close();
         }
+        acknowledger.report();
     }
 }

@@ -4,83 +4,22 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import io.minikafka.common.TopicPartition;
 import io.minikafka.common.api.Acknowledge;
 import io.minikafka.common.api.ApiMethod;
-import io.minikafka.common.api.ConsumerGroupHeartbeat;
-import io.minikafka.common.api.FindCoordinator;
-import io.minikafka.common.api.PartitionOutcomes;
 import io.minikafka.common.api.Receive;
-import io.minikafka.common.api.ShareGroupHeartbeat;
-import io.minikafka.common.api.TopicIdPartition;
 import io.minikafka.common.config.ConfigException;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import io.minikafka.common.rpc.RpcError;
-import io.minikafka.common.serialization.Deserializer;
 import io.minikafka.common.serialization.StringDeserializer;
-import io.minikafka.doubles.ScriptedCall;
-import io.minikafka.doubles.ScriptedServer;
-import io.minikafka.doubles.ScriptedTopics;
-import io.netty.buffer.Unpooled;
-import io.netty.util.LeakPresenceDetector;
-import java.nio.ByteBuffer;
 import java.time.Duration;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Queue;
-import java.util.concurrent.CopyOnWriteArrayList;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
-/** Against a server that hands out what the test has put in, and notes what it is told. */
-@Timeout(60)
-final class ShareConsumerTest {
-    private static final Duration LONG = Duration.ofSeconds(30);
-    private static final TopicPartition JOBS = new TopicPartition("jobs", 0);
-
-    private final ScriptedServer server = new ScriptedServer();
-    private final ScriptedTopics topics = new ScriptedTopics(server);
-    private final Queue<Receive.Range> ready = new ArrayDeque<>(); // on the server's thread
-    private final List<String> acknowledged = new CopyOnWriteArrayList<>();
-    private final List<Integer> epochs = new CopyOnWriteArrayList<>();
-    private final List<Receive.Request> receives = new CopyOnWriteArrayList<>();
-    private volatile Optional<RpcError> refusal = Optional.empty();
-    private volatile boolean silent;
-    private volatile int lockMs = 600_000;
-    private MiniKafkaShareConsumer<String, String> worker;
-
-    @BeforeEach
-    void startServer() {
-        server.answer(
-                ApiMethod.FIND_COORDINATOR,
-                FindCoordinator.Request.class,
-                request -> new FindCoordinator.Result(1, "127.0.0.1", server.port()));
-        server.answer(ApiMethod.SHARE_GROUP_HEARTBEAT, ShareGroupHeartbeat.Request.class, request -> {
-            epochs.add(request.memberEpoch);
-            return new ConsumerGroupHeartbeat.Result(request.memberId, 1, 10, Optional.empty());
-        });
-        server.serve(ApiMethod.RECEIVE, Receive.Request.class, this::receive);
-        server.serve(ApiMethod.ACKNOWLEDGE, Acknowledge.Request.class, this::acknowledge);
-        server.listen();
-        server.run(() -> topics.create("jobs", 1));
-    }
-
-    @AfterEach
-    void closeAndLookForLeaks() {
-        if (worker != null) {
-            worker.close(Duration.ZERO);
-        }
-        server.close();
-        LeakPresenceDetector.check();
-    }
-
+final class ShareConsumerTest extends ShareConsumerTestBase {
     @Test
     void theNextPollAcceptsInOneRangeAndDoesNotWaitForTheResponse() {
         silent = true;
@@ -203,7 +142,8 @@ final class ShareConsumerTest {
         start("implicit", 0, 0);
         poll();
 
-        server.cutConnections();
+        server.run(
+                () -> server.serve(ApiMethod.ACKNOWLEDGE, Acknowledge.Request.class, (request, call) -> call.hangUp()));
         offer(1, 1);
 
         assertThat(worker.commitSync().get(JOBS).map(BrokerException::code)).contains(ErrorCode.NETWORK_EXCEPTION);
@@ -236,7 +176,7 @@ final class ShareConsumerTest {
     }
 
     @Test
-    void aForbiddenTopicIsThrown() {
+    void aForbiddenTopicIsThrownUntilItIsAllowed() {
         server.run(() -> topics.fail(name -> Optional.of(ErrorCode.TOPIC_AUTHORIZATION_FAILED)));
         start("implicit", 0, 0);
 
@@ -244,6 +184,8 @@ final class ShareConsumerTest {
                 .isInstanceOfSatisfying(
                         BrokerException.class,
                         e -> assertThat(e.code()).isEqualTo(ErrorCode.TOPIC_AUTHORIZATION_FAILED));
+        server.run(() -> topics.fail(name -> Optional.empty()));
+        assertThat(poll()).hasSize(1);
     }
 
     @Test
@@ -268,59 +210,23 @@ final class ShareConsumerTest {
     }
 
     @Test
+    void recordsOfAnEarlierSubscriptionAreReleasedInsteadOfReturned() {
+        start(Map.of(), (topic, bytes) -> Integer.toString(1 / (bytes[4] - '0')));
+        offer(0, 2);
+        assertThatThrownBy(this::poll).isInstanceOf(RecordDeserializationException.class);
+
+        worker.subscribe(List.of("other"));
+
+        assertThat(worker.poll(Duration.ZERO)).isEmpty();
+        await().untilAsserted(() -> assertThat(acknowledged).containsExactly("0-0 release", "1-2 release"));
+    }
+
+    @Test
     void settingsOfOtherConsumersAreRefusedWithWhatToUse() {
         assertThatThrownBy(() -> start(Map.of("auto.offset.reset", "earliest"), new StringDeserializer()))
                 .isInstanceOf(ConfigException.class)
                 .hasMessageContaining("share.auto.offset.reset");
         assertThatThrownBy(() -> start(Map.of("group.id", ""), new StringDeserializer()))
                 .hasMessageContaining("group.id is missing");
-    }
-
-    private void start(String mode, long first, long last) {
-        start(Map.of("share.acknowledgement.mode", mode), new StringDeserializer());
-        offer(first, last);
-    }
-
-    private void start(Map<String, String> own, Deserializer<String> values) {
-        Map<String, String> settings =
-                new HashMap<>(Map.of("bootstrap.servers", server.address(), "group.id", "mailers"));
-        settings.putAll(own);
-        worker = new MiniKafkaShareConsumer<>(settings, new StringDeserializer(), values);
-        worker.subscribe(List.of("jobs"));
-    }
-
-    private void offer(long first, long last) {
-        server.on(() -> ready.add(new Receive.Range(first, last, 2)));
-    }
-
-    private List<ConsumerRecord<String, String>> poll() {
-        return worker.poll(LONG).records(JOBS);
-    }
-
-    private void receive(Receive.Request request, ScriptedCall call) {
-        receives.add(request);
-        Receive.Range range = ready.poll();
-        if (range == null) {
-            call.result(new Receive.Result(List.of(), List.of(), lockMs));
-            return;
-        }
-        ByteBuffer batch = DeliveryReaderTest.batch(range.first, (int) (range.last - range.first + 1), false);
-        Receive.Partition part = new Receive.Partition(
-                new TopicIdPartition(JOBS, topics.id("jobs").orElseThrow()),
-                batch.remaining(),
-                List.of(range),
-                Optional.empty());
-        call.result(new Receive.Result(List.of(), List.of(part), lockMs), Unpooled.wrappedBuffer(batch));
-    }
-
-    private void acknowledge(Acknowledge.Request request, ScriptedCall call) {
-        for (Acknowledge.Range range : request.partitions.get(0).ranges) {
-            String detail = range.delayMs == Acknowledge.BACKOFF ? range.reason : Long.toString(range.delayMs);
-            acknowledged.add((range.first + "-" + range.last + " " + range.type.wireName() + " " + detail).strip());
-        }
-        if (!silent) {
-            call.result(
-                    new Acknowledge.Result(List.of(), List.of(new PartitionOutcomes.Outcome(JOBS, refusal)), lockMs));
-        }
     }
 }
