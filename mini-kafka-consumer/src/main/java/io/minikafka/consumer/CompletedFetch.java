@@ -38,6 +38,7 @@ final class CompletedFetch implements AutoCloseable {
     private RecordBatch batch; // null between batches
     private RecordCursor cursor;
     private TimestampType timestampType;
+    private int batchEpoch;
     private int readOfBatch;
 
     /** Takes ownership of {@code records}, fetched from {@code startOffset} on. */
@@ -134,7 +135,7 @@ final class CompletedFetch implements AutoCloseable {
             readOfBatch++;
             long offset = records.offset();
             if (offset >= nextOffset) {
-                out.add(parser.parse(partition, records, timestampType));
+                out.add(parser.parse(partition, records, timestampType).inEpoch(batchEpoch));
                 nextOffset = offset + 1;
             }
         }
@@ -151,6 +152,7 @@ final class CompletedFetch implements AutoCloseable {
             boolean isAborted = aborted.isPresent() && aborted.get().isAborted(next); // must see markers, too
             if (next.nextOffset() > nextOffset && !next.isControl() && !isAborted) {
                 timestampType = next.timestampType();
+                batchEpoch = next.partitionLeaderEpoch();
                 readOfBatch = 0;
                 cursor = next.records();
                 return true;

@@ -1,6 +1,8 @@
 package io.minikafka.consumer;
 
 import io.minikafka.common.ConsumerGroupMetadata;
+import io.minikafka.common.Metric;
+import io.minikafka.common.MetricName;
 import io.minikafka.common.OffsetAndMetadata;
 import io.minikafka.common.PartitionInfo;
 import io.minikafka.common.TopicPartition;
@@ -9,8 +11,11 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads records. Services that take this interface can be tested with a {@link MockConsumer}.
@@ -28,6 +33,18 @@ public interface Consumer<K, V> extends AutoCloseable {
     void subscribe(Pattern pattern);
 
     void subscribe(Pattern pattern, ConsumerRebalanceListener listener);
+
+    /** As {@link #subscribe(Pattern)}, for an expression in RE2 syntax. */
+    @NullMarked
+    default void subscribe(SubscriptionPattern pattern) {
+        subscribe(pattern.compile());
+    }
+
+    /** As {@link #subscribe(Pattern, ConsumerRebalanceListener)}, for an expression in RE2 syntax. */
+    @NullMarked
+    default void subscribe(SubscriptionPattern pattern, ConsumerRebalanceListener listener) {
+        subscribe(pattern.compile(), listener);
+    }
 
     /** Revokes all partitions and leaves the group. */
     void unsubscribe();
@@ -47,7 +64,9 @@ public interface Consumer<K, V> extends AutoCloseable {
     /**
      * Waits for records, at most {@code timeout}. The records of earlier polls count as processed from now on.
      *
-     * @return at most {@code max.poll.records}; none if the time is over
+     * @return at most {@code max.poll.records}; none if the time is over, or if a position has only moved past
+     *     transaction markers or aborted records
+     * @throws IllegalArgumentException if the timeout is negative, as do all methods that take one
      * @throws OffsetOutOfRangeException with {@code auto.offset.reset=none}, as is {@link
      *     NoOffsetForPartitionException}
      * @throws CorruptRecordException naming partition and offset, as does {@link RecordDeserializationException}
@@ -131,7 +150,7 @@ public interface Consumer<K, V> extends AutoCloseable {
     /** Ends the call in which the consumer waits with a {@link WakeupException}, or else the next such call. */
     void wakeup();
 
-    /** Empty if the topic does not exist. */
+    /** Empty if the topic does not exist. Throws TOPIC_AUTHORIZATION_FAILED if the consumer may not see it. */
     List<PartitionInfo> partitionsFor(String topic);
 
     List<PartitionInfo> partitionsFor(String topic, Duration timeout);
@@ -150,14 +169,47 @@ public interface Consumer<K, V> extends AutoCloseable {
      */
     ConsumerGroupMetadata groupMetadata();
 
+    /**
+     * The distance from the position to the last known end of the partition. It never waits: the result is empty while
+     * either is unknown, and an unknown end is requested for a later call.
+     *
+     * @throws IllegalStateException if the partition is not assigned
+     */
+    @NullMarked
+    default OptionalLong currentLag(TopicPartition partition) {
+        return OptionalLong.empty();
+    }
+
+    /** A read-only view of the consumer's metrics, with Kafka's names. Any thread may call this and read them. */
+    @NullMarked
+    default Map<MetricName, ? extends Metric> metrics() {
+        return Map.of();
+    }
+
+    /** Has no effect, as with Kafka's {@code group.protocol=consumer}, because the broker computes the assignment. */
+    default void enforceRebalance() {
+        enforceRebalance(null);
+    }
+
+    /** As {@link #enforceRebalance()}. */
+    @NullMarked
+    default void enforceRebalance(@Nullable String reason) {}
+
     /** As {@link #close(Duration)} with 30 seconds. */
     @Override
     void close();
 
     /**
      * Commits what was processed (auto commit), calls the listener, leaves the group and closes the connections. It
-     * waits at most about {@code timeout} for the broker, and ignores wakeups. A static member does not leave: it keeps
-     * its place until its session expires. May be called again.
+     * waits for the broker at most {@code timeout} or {@code request.timeout.ms} in total, whichever is less, and ignores
+     * wakeups. The time of callbacks does not count. A static member does not leave: it keeps its place until its session
+     * expires. May be called again.
      */
     void close(Duration timeout);
+
+    /** As {@link #close(Duration)}, with the choice whether to leave the group. */
+    @NullMarked
+    default void close(CloseOptions options) {
+        options.timeout().ifPresentOrElse(this::close, this::close);
+    }
 }

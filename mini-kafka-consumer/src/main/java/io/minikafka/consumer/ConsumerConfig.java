@@ -1,11 +1,10 @@
 package io.minikafka.consumer;
 
 import io.minikafka.common.IsolationLevel;
-import io.minikafka.common.api.ListOffsets;
 import io.minikafka.common.client.ClientConfig;
+import io.minikafka.common.config.ClientSettings;
 import io.minikafka.common.config.Key;
 import io.minikafka.common.config.Parser;
-import io.minikafka.common.config.References;
 import io.minikafka.common.config.Settings;
 import io.minikafka.common.filter.Search;
 import io.minikafka.common.serialization.SchemaSettings;
@@ -14,12 +13,10 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Properties;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -41,9 +38,9 @@ public final class ConsumerConfig {
     public static final Key<String> AUTO_OFFSET_RESET = new Key<>(
             "auto.offset.reset",
             "latest",
-            Parser.oneOf("latest", "earliest", "none"),
+            OffsetReset.PARSER,
             "Where to start reading if there is no committed offset or the offset is out of range. With none, the"
-                    + " consumer throws an exception");
+                    + " consumer throws an exception. With by_duration, it starts at the first record that is not older than that");
     public static final Key<Boolean> ENABLE_AUTO_COMMIT = new Key<>(
             "enable.auto.commit",
             "true",
@@ -179,13 +176,11 @@ public final class ConsumerConfig {
 
     private static final Logger LOG = LoggerFactory.getLogger(ConsumerConfig.class);
 
+    final ClientSettings originals;
     final ClientConfig client;
     final Optional<String> groupId;
     final Optional<String> groupInstanceId;
-    /**
-     * The timestamp to reset to, {@link ListOffsets#EARLIEST} or {@link ListOffsets#LATEST}; empty for {@code none}.
-     */
-    final OptionalLong autoOffsetReset;
+    final OffsetReset autoOffsetReset;
 
     final boolean enableAutoCommit;
     final Duration autoCommitInterval;
@@ -197,8 +192,7 @@ public final class ConsumerConfig {
     final int fetchMaxBytes;
     final int maxPartitionFetchBytes;
     final int fetchMaxWaitMs;
-    final String keyDeserializer;
-    final String valueDeserializer;
+
     final boolean checkCrcs;
     final Duration defaultApiTimeout;
     final IsolationLevel isolationLevel;
@@ -206,11 +200,13 @@ public final class ConsumerConfig {
     final Optional<Search> search;
     final boolean allowAutoCreateTopics;
 
-    private ConsumerConfig(Settings settings) {
+    private ConsumerConfig(ClientSettings originals) {
+        Settings settings = parse(KEYS, originals);
+        this.originals = originals;
         this.client = ClientConfig.of(settings);
         this.groupId = given(settings.get(GROUP_ID));
         this.groupInstanceId = given(settings.get(GROUP_INSTANCE_ID));
-        this.autoOffsetReset = resetTo(settings.get(AUTO_OFFSET_RESET));
+        this.autoOffsetReset = new OffsetReset(settings.get(AUTO_OFFSET_RESET));
         this.enableAutoCommit = settings.get(ENABLE_AUTO_COMMIT);
         this.autoCommitInterval = Duration.ofMillis(settings.get(AUTO_COMMIT_INTERVAL_MS));
         this.maxPollRecords = settings.get(MAX_POLL_RECORDS);
@@ -221,8 +217,7 @@ public final class ConsumerConfig {
         this.fetchMaxBytes = settings.get(FETCH_MAX_BYTES);
         this.maxPartitionFetchBytes = settings.get(MAX_PARTITION_FETCH_BYTES);
         this.fetchMaxWaitMs = settings.get(FETCH_MAX_WAIT_MS);
-        this.keyDeserializer = settings.get(KEY_DESERIALIZER);
-        this.valueDeserializer = settings.get(VALUE_DESERIALIZER);
+
         this.checkCrcs = settings.get(CHECK_CRCS);
         this.defaultApiTimeout = Duration.ofMillis(settings.get(DEFAULT_API_TIMEOUT_MS));
         this.isolationLevel =
@@ -243,90 +238,47 @@ public final class ConsumerConfig {
      *
      * @throws io.minikafka.common.config.ConfigException naming every wrong or missing setting
      */
-    static ConsumerConfig of(Map<String, ?> properties) {
-        return new ConsumerConfig(parse(KEYS, properties));
+    static ConsumerConfig of(Map<?, ?> properties) {
+        return new ConsumerConfig(ClientSettings.of(properties, FETCH_SEARCH, FETCH_WHERE));
+    }
+
+    static Settings parse(List<Key<?>> keys, Map<String, ?> properties) {
+        return parse(keys, ClientSettings.of(properties));
     }
 
     /** As {@link #of}, for the settings of any kind of consumer. */
-    static Settings parse(List<Key<?>> keys, Map<String, ?> properties) {
-        Map<String, String> texts = texts(properties);
-        resolve(texts);
-        Settings.unknown(keys, texts).forEach((name, problem) -> {
-            texts.remove(name);
+    static Settings parse(List<Key<?>> keys, ClientSettings settings) {
+        return namedAfterGroup(settings).parse(keys, (name, problem) -> {
             if (!SchemaSettings.has(name)
                     && !name.startsWith(KEY_DESERIALIZER.name() + ".")
                     && !name.startsWith(VALUE_DESERIALIZER.name() + ".")) {
                 LOG.warn("consumer: {}", problem);
             }
         });
-        nameAfterGroup(texts);
-        return Settings.parse(keys, texts);
-    }
-
-    /** Resolves references to files and variables, except in a search: its text is data, and goes to the broker. */
-    static void resolve(Map<String, ? super String> settings) {
-        Map<String, String> searches = new HashMap<>();
-        for (Key<String> key : List.of(FETCH_SEARCH, FETCH_WHERE)) {
-            if (settings.get(key.name()) instanceof String) {
-                searches.put(key.name(), (String) settings.remove(key.name()));
-            }
-        }
-        References.resolve(settings);
-        settings.putAll(searches);
     }
 
     /** As Kafka's consumer. Otherwise people would see only the member id, which is a UUID. */
-    private static void nameAfterGroup(Map<String, String> texts) {
-        String group = texts.getOrDefault(GROUP_ID.name(), "");
-        if (!group.isEmpty()
-                && texts.getOrDefault(ClientConfig.CLIENT_ID.name(), "").isEmpty()) {
-            texts.put(ClientConfig.CLIENT_ID.name(), "consumer-" + group);
-        }
+    private static ClientSettings namedAfterGroup(ClientSettings settings) {
+        String group = settings.text(GROUP_ID);
+        return !group.isEmpty() && settings.text(ClientConfig.CLIENT_ID).isEmpty()
+                ? settings.with(ClientConfig.CLIENT_ID, "consumer-" + group)
+                : settings;
     }
 
     /** Reads the settings from a properties file. */
-    static Map<String, String> read(Path file) {
+    static Map<String, Object> read(Path file) {
         try {
-            return map(UserText.readSettings(file));
+            return ClientSettings.byName(UserText.readSettings(file));
         } catch (IOException e) {
             throw new UncheckedIOException("the consumer's settings cannot be read: " + e.getMessage(), e);
         }
     }
 
-    /** Includes the defaults of the properties. */
-    static Map<String, String> map(Properties properties) {
-        Map<String, String> map = new HashMap<>();
-        properties.forEach((name, value) -> map.put(String.valueOf(name), text(value)));
-        properties.stringPropertyNames().forEach(name -> map.put(name, properties.getProperty(name)));
-        return map;
-    }
-
-    private static Map<String, String> texts(Map<String, ?> properties) {
-        Map<String, String> texts = new HashMap<>();
-        properties.forEach((name, value) -> {
-            if (value != null) {
-                texts.put(name, text(value));
-            }
-        });
-        return texts;
-    }
-
-    private static String text(Object value) {
-        return value instanceof Class ? ((Class<?>) value).getName() : String.valueOf(value);
+    static Map<String, Object> map(Properties properties) {
+        return ClientSettings.byName(properties);
     }
 
     private static Optional<String> given(String text) {
         return text.isEmpty() ? Optional.empty() : Optional.of(text);
-    }
-
-    private static OptionalLong resetTo(String policy) {
-        switch (policy) {
-            case "earliest":
-                return OptionalLong.of(ListOffsets.EARLIEST);
-            case "latest":
-                return OptionalLong.of(ListOffsets.LATEST);
-            default:
-                return OptionalLong.empty();
-        }
     }
 }

@@ -1,11 +1,11 @@
 package io.minikafka.consumer;
 
 import io.minikafka.common.TopicPartition;
-import io.minikafka.common.record.Header;
 import io.minikafka.common.record.Headers;
 import io.minikafka.common.record.TimestampType;
-import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import org.jspecify.annotations.NullMarked;
 
 /** A record with its deserialized key and value. Immutable, except the headers. */
 public final class ConsumerRecord<K, V> {
@@ -18,9 +18,10 @@ public final class ConsumerRecord<K, V> {
     private final TimestampType timestampType;
     private final int serializedKeySize;
     private final int serializedValueSize;
-    private Headers headers; // null until it is needed
+    private final Headers headers;
     private final K key;
     private final V value;
+    private int leaderEpoch = -1; // set before the application gets the record
     private short deliveryCount; // set before the application gets the record; 0 outside a share group
 
     /** For tests: without timestamp, sizes and headers. */
@@ -37,9 +38,37 @@ public final class ConsumerRecord<K, V> {
                 TimestampType.CREATE_TIME,
                 NULL_SIZE,
                 NULL_SIZE,
-                List.of(),
+                new Headers(),
                 key,
                 value);
+    }
+
+    /** For interceptors that replace a record, and for tests. */
+    @NullMarked
+    @SuppressWarnings("TooManyParameters") // Kafka's signature
+    public ConsumerRecord(
+            String topic,
+            int partition,
+            long offset,
+            long timestamp,
+            TimestampType timestampType,
+            int serializedKeySize,
+            int serializedValueSize,
+            K key,
+            V value,
+            Headers headers,
+            Optional<Integer> leaderEpoch) {
+        this(
+                new TopicPartition(topic, partition),
+                offset,
+                timestamp,
+                timestampType,
+                serializedKeySize,
+                serializedValueSize,
+                Objects.requireNonNull(headers, "headers"),
+                key,
+                value);
+        this.leaderEpoch = leaderEpoch.orElse(-1);
     }
 
     @SuppressWarnings("TooManyParameters") // saves an object for each record
@@ -50,7 +79,7 @@ public final class ConsumerRecord<K, V> {
             TimestampType timestampType,
             int serializedKeySize,
             int serializedValueSize,
-            List<Header> headers,
+            Headers headers,
             K key,
             V value) {
         this.partition = partition;
@@ -59,7 +88,7 @@ public final class ConsumerRecord<K, V> {
         this.timestampType = timestampType;
         this.serializedKeySize = serializedKeySize;
         this.serializedValueSize = serializedValueSize;
-        this.headers = headers.isEmpty() ? null : new Headers(headers);
+        this.headers = headers;
         this.key = key;
         this.value = value;
     }
@@ -101,9 +130,7 @@ public final class ConsumerRecord<K, V> {
 
     /** The headers. Changes are only seen in this object. */
     public Headers headers() {
-        if (headers == null) {
-            headers = new Headers();
-        }
+
         return headers;
     }
 
@@ -115,6 +142,17 @@ public final class ConsumerRecord<K, V> {
     /** Null if the record has none: a tombstone. */
     public V value() {
         return value;
+    }
+
+    /** The epoch of the leader that appended this record, if it is known. */
+    @NullMarked
+    public Optional<Integer> leaderEpoch() {
+        return leaderEpoch < 0 ? Optional.empty() : Optional.of(leaderEpoch);
+    }
+
+    ConsumerRecord<K, V> inEpoch(int epoch) {
+        leaderEpoch = epoch;
+        return this;
     }
 
     /** How often a share group has delivered this record, this time included. Empty for other consumers. */

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.NoSuchElementException;
 import java.util.Set;
+import org.jspecify.annotations.NullMarked;
 
 /** The records of one poll, by partition and in the order of their offsets. Unmodifiable; any thread may read it. */
 public final class ConsumerRecords<K, V> implements Iterable<ConsumerRecord<K, V>> {
@@ -19,13 +20,14 @@ public final class ConsumerRecords<K, V> implements Iterable<ConsumerRecord<K, V
     private final Map<TopicPartition, OffsetAndMetadata> nextOffsets;
     private final int count;
 
-    /** For tests. Takes ownership of the map, which has no empty lists. */
+    /** For tests. Takes ownership of the map. */
     public ConsumerRecords(Map<TopicPartition, List<ConsumerRecord<K, V>>> byPartition) {
         this(byPartition, offsetsAfter(byPartition));
     }
 
-    /** Takes ownership of the maps. */
-    ConsumerRecords(
+    /** For interceptors and tests. Takes ownership of the maps. */
+    @NullMarked
+    public ConsumerRecords(
             Map<TopicPartition, List<ConsumerRecord<K, V>>> byPartition,
             Map<TopicPartition, OffsetAndMetadata> nextOffsets) {
         this.byPartition = byPartition;
@@ -40,8 +42,12 @@ public final class ConsumerRecords<K, V> implements Iterable<ConsumerRecord<K, V
     private static <K, V> Map<TopicPartition, OffsetAndMetadata> offsetsAfter(
             Map<TopicPartition, List<ConsumerRecord<K, V>>> byPartition) {
         Map<TopicPartition, OffsetAndMetadata> offsets = new HashMap<>();
-        byPartition.forEach((partition, records) -> offsets.put(
-                partition, new OffsetAndMetadata(records.get(records.size() - 1).offset() + 1)));
+        byPartition.forEach((partition, records) -> {
+            if (!records.isEmpty()) {
+                ConsumerRecord<K, V> last = records.get(records.size() - 1);
+                offsets.put(partition, new OffsetAndMetadata(last.offset() + 1, last.leaderEpoch(), ""));
+            }
+        });
         return offsets;
     }
 
@@ -71,7 +77,7 @@ public final class ConsumerRecords<K, V> implements Iterable<ConsumerRecord<K, V
         return Collections.unmodifiableSet(byPartition.keySet());
     }
 
-    /** What to commit when these records are processed: the positions of their partitions after the poll. */
+    /** What to commit when these records are processed: each position that the poll has moved, even without a record. */
     public Map<TopicPartition, OffsetAndMetadata> nextOffsets() {
         return Collections.unmodifiableMap(nextOffsets);
     }

@@ -6,6 +6,7 @@ import io.minikafka.common.PartitionInfo;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.api.ListOffsets;
 import io.minikafka.common.client.ClientLoop;
+import io.minikafka.common.config.ClientSettings;
 import io.minikafka.common.config.ConfigException;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
@@ -15,7 +16,6 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.Set;
@@ -72,12 +72,12 @@ public final class MiniKafkaConsumer<K, V> implements Consumer<K, V> {
      * @throws ConfigException naming every wrong or missing setting
      */
     public MiniKafkaConsumer(Properties properties) {
-        this(ConsumerConfig.map(properties));
+        this(properties, null, null);
     }
 
     /** As {@link #MiniKafkaConsumer(Properties)}. Values may have any type whose text is the setting's. */
     public MiniKafkaConsumer(Map<String, ?> properties) {
-        this(properties, ConsumerConfig.of(properties));
+        this(properties, null, null);
     }
 
     /** As {@link #MiniKafkaConsumer(Properties)}, with settings from a properties file. */
@@ -85,10 +85,10 @@ public final class MiniKafkaConsumer<K, V> implements Consumer<K, V> {
         this(ConsumerConfig.read(propertiesFile));
     }
 
-    /** Uses these deserializers without configuring them. The consumer closes them. */
+    /** Uses these deserializers without configuring them, and closes them. For null, the settings name the class. */
     public MiniKafkaConsumer(
             Properties properties, Deserializer<K> keyDeserializer, Deserializer<V> valueDeserializer) {
-        this(ConsumerConfig.map(properties), keyDeserializer, valueDeserializer);
+        this(ClientSettings.byName(properties), keyDeserializer, valueDeserializer);
     }
 
     /** Uses these deserializers without configuring them. The consumer closes them. */
@@ -102,25 +102,18 @@ public final class MiniKafkaConsumer<K, V> implements Consumer<K, V> {
         this(ConsumerConfig.read(propertiesFile), keyDeserializer, valueDeserializer);
     }
 
-    private MiniKafkaConsumer(Map<String, ?> properties, ConsumerConfig config) {
-        this(
-                config,
-                RecordParser.configured(config.keyDeserializer, config.valueDeserializer, properties),
-                System::nanoTime);
-    }
-
     /** With a clock for all times that the consumer measures. */
     MiniKafkaConsumer(
             Map<String, ?> properties,
             Deserializer<K> keyDeserializer,
             Deserializer<V> valueDeserializer,
             LongSupplier nanoClock) {
-        this(
-                ConsumerConfig.of(properties),
-                new RecordParser<>(
-                        Objects.requireNonNull(keyDeserializer, "keyDeserializer"),
-                        Objects.requireNonNull(valueDeserializer, "valueDeserializer")),
-                nanoClock);
+        this(ConsumerConfig.of(properties), keyDeserializer, valueDeserializer, nanoClock);
+    }
+
+    private MiniKafkaConsumer(
+            ConsumerConfig config, Deserializer<K> keys, Deserializer<V> values, LongSupplier nanoClock) {
+        this(config, RecordParser.of(config.originals, keys, values), nanoClock);
     }
 
     private MiniKafkaConsumer(ConsumerConfig config, RecordParser<K, V> parser, LongSupplier nanoClock) {

@@ -11,6 +11,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -316,6 +317,13 @@ public final class MockConsumer<K, V> implements Consumer<K, V> {
             }
         }
         return selected;
+    }
+
+    /** Empty unless the test has set the end offset. */
+    @Override
+    public OptionalLong currentLag(TopicPartition partition) {
+        checkOpen();
+        return partitions.lag(partition);
     }
 
     @Override

@@ -9,6 +9,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.Set;
 
 /** The assigned partitions of a {@link MockConsumer}, with the records and offsets that the test has set. */
@@ -144,6 +145,13 @@ final class MockPartitions<K, V> {
 
     long endOffset(TopicPartition partition) {
         return known(endOffsets, partition, "End");
+    }
+
+    OptionalLong lag(TopicPartition partition) {
+        requireAssigned(partition);
+        return endOffsets.containsKey(partition)
+                ? OptionalLong.of(Math.max(0, endOffset(partition) - position(partition)))
+                : OptionalLong.empty();
     }
 
     private static long known(Map<TopicPartition, Long> offsets, TopicPartition partition, String which) {

@@ -19,12 +19,15 @@ public final class OffsetAndMetadata extends io.minikafka.common.OffsetAndMetada
         super(offset, metadata);
     }
 
+    private OffsetAndMetadata(io.minikafka.common.OffsetAndMetadata original) {
+        super(original.offset(), original.leaderEpoch(), original.metadata());
+    }
+
     /** Copies offsets for an application. One that was compiled with this class casts each value to it. */
     static Map<TopicPartition, io.minikafka.common.OffsetAndMetadata> copies(
             Map<TopicPartition, io.minikafka.common.OffsetAndMetadata> offsets) {
         Map<TopicPartition, io.minikafka.common.OffsetAndMetadata> copies = new HashMap<>();
-        offsets.forEach((partition, offset) ->
-                copies.put(partition, new OffsetAndMetadata(offset.offset(), offset.metadata())));
+        offsets.forEach((partition, offset) -> copies.put(partition, new OffsetAndMetadata(offset)));
         return copies;
     }
 }

@@ -70,6 +70,19 @@ final class OffsetClient {
                 deadlineNanos);
     }
 
+    /** As {@link #list}, but finds the end if all records are older than the timestamp. */
+    CompletableFuture<Map<TopicPartition, ListOffsets.Found>> startingPoint(
+            ListOffsets.Partition asked, long deadlineNanos) {
+        if (asked.timestamp < 0) {
+            return list(List.of(asked), deadlineNanos);
+        }
+        // The end comes first, so that a record that is appended between the two requests is not skipped.
+        ListOffsets.Partition latest = new ListOffsets.Partition(asked.partition, asked.topicId, ListOffsets.LATEST);
+        return list(List.of(latest), deadlineNanos)
+                .thenCompose(end -> list(List.of(asked), deadlineNanos)
+                        .thenApply(found -> found.values().stream().anyMatch(one -> one.offset >= 0) ? found : end));
+    }
+
     /**
      * The committed offsets of the group, -1 for partitions without one. Needs a group. At any isolation level, this
      * waits for transactions that may still change them, because their input would otherwise be processed twice.

@@ -36,7 +36,7 @@ final class PositionResolver {
     private final Mailbox mailbox;
     private final Waits waits;
     private final boolean hasGroup;
-    private final OptionalLong resetTo;
+    private final OffsetReset policy;
     private final Duration timeout;
 
     PositionResolver(
@@ -52,7 +52,7 @@ final class PositionResolver {
         this.mailbox = mailbox;
         this.waits = waits;
         this.hasGroup = config.groupId.isPresent();
-        this.resetTo = config.autoOffsetReset;
+        this.policy = config.autoOffsetReset;
         this.timeout = config.defaultApiTimeout;
     }
 
@@ -111,12 +111,13 @@ final class PositionResolver {
 
     /** The position is outside the offsets of the partition. */
     void outOfRange(PartitionState state, FetchResult answer) {
+        OptionalLong resetTo = resetTimestamp();
         if (resetTo.isPresent()) {
             LOG.warn(
-                    "offset {} of {} is out of range and is reset to the {}: {}",
+                    "offset {} of {} is out of range and is reset to {}: {}",
                     state.position(),
                     state.partition(),
-                    resetTo.getAsLong() == ListOffsets.EARLIEST ? "earliest" : "latest",
+                    policy,
                     answer.error.get().message);
             state.reset(resetTo.getAsLong());
             partitions.positionsDue = true;
@@ -139,7 +140,7 @@ final class PositionResolver {
         OffsetAndMetadata next = new OffsetAndMetadata(to, Optional.of(common.epoch), "");
         if (state.isEpochGiven() && to == state.position()) {
             state.seek(next); // whoever has given it may have named a later epoch, in which nothing was written
-        } else if (resetTo.isPresent()) {
+        } else if (resetTimestamp().isPresent()) {
             LOG.warn(
                     "{} has lost records that were read: reading goes on at offset {} instead of {}",
                     state.partition(),
@@ -151,7 +152,12 @@ final class PositionResolver {
         }
     }
 
+    private OptionalLong resetTimestamp() {
+        return policy.timestamp(System.currentTimeMillis());
+    }
+
     private void resetByPolicy(PartitionState state, List<PartitionState> timed) {
+        OptionalLong resetTo = resetTimestamp();
         if (resetTo.isPresent()) {
             state.reset(resetTo.getAsLong());
             timed.add(state);
@@ -183,7 +189,7 @@ final class PositionResolver {
     private void askOffset(PartitionState state) {
         ListOffsets.Partition asked =
                 new ListOffsets.Partition(state.partition(), state.topicId(), state.resetTimestamp());
-        ask(List.of(state), network.offsets().list(List.of(asked), waits.deadline(timeout)), (answered, found) -> {
+        ask(List.of(state), network.offsets().startingPoint(asked, waits.deadline(timeout)), (answered, found) -> {
             if (found.error.isPresent()) {
                 topicReplaced(answered, found.error.get());
             } else if (found.offset >= 0) {

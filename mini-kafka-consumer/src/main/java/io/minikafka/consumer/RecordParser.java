@@ -4,10 +4,10 @@ import static io.minikafka.consumer.RecordDeserializationException.Deserializati
 import static io.minikafka.consumer.RecordDeserializationException.DeserializationExceptionOrigin.VALUE;
 
 import io.minikafka.common.TopicPartition;
+import io.minikafka.common.config.ClientSettings;
 import io.minikafka.common.config.ConfigException;
 import io.minikafka.common.config.Key;
 import io.minikafka.common.config.Plugin;
-import io.minikafka.common.record.Header;
 import io.minikafka.common.record.Headers;
 import io.minikafka.common.record.RecordCursor;
 import io.minikafka.common.record.TimestampType;
@@ -16,15 +16,12 @@ import io.minikafka.common.serialization.Deserializer;
 import io.minikafka.common.serialization.KafkaSerializers;
 import io.minikafka.consumer.RecordDeserializationException.DeserializationExceptionOrigin;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 
 /** Deserializes the current record of a cursor. On the polling thread. */
 final class RecordParser<K, V> implements AutoCloseable {
     private static final RecordParser<byte[], byte[]> AS_RECEIVED =
             new RecordParser<>(new ByteArrayDeserializer(), new ByteArrayDeserializer());
-
-    private static final Headers NO_HEADERS = new Headers().setReadOnly();
 
     private final Deserializer<K> keys;
     private final Deserializer<V> values;
@@ -35,20 +32,29 @@ final class RecordParser<K, V> implements AutoCloseable {
     }
 
     /**
-     * Creates the deserializers that the settings name, and configures them with {@code properties}.
+     * For a deserializer that is null, creates and configures the class that the settings name.
      *
      * @throws ConfigException naming the setting
      */
+    static <K, V> RecordParser<K, V> of(ClientSettings settings, Deserializer<K> keys, Deserializer<V> values) {
+        Deserializer<K> forKeys = keys != null ? keys : create(ConsumerConfig.KEY_DESERIALIZER, settings);
+        try {
+            return new RecordParser<>(
+                    forKeys, values != null ? values : create(ConsumerConfig.VALUE_DESERIALIZER, settings));
+        } catch (RuntimeException e) {
+            forKeys.close();
+            throw e;
+        }
+    }
+
     static <K, V> RecordParser<K, V> configured(String keyClass, String valueClass, Map<String, ?> properties) {
-        Map<String, Object> settings = new HashMap<>(properties);
-        ConsumerConfig.resolve(settings);
-        return new RecordParser<>(
-                RecordParser.<K>create(ConsumerConfig.KEY_DESERIALIZER, keyClass, settings),
-                RecordParser.<V>create(ConsumerConfig.VALUE_DESERIALIZER, valueClass, settings));
+        return of(ClientSettings.of(properties), null, null);
     }
 
     @SuppressWarnings("unchecked") // the application is responsible for the types of the class that it names
-    private static <T> Deserializer<T> create(Key<String> key, String className, Map<String, ?> properties) {
+    private static <T> Deserializer<T> create(Key<String> key, ClientSettings settings) {
+        String className = settings.text(key);
+        Map<String, Object> properties = new HashMap<>(settings.originals());
         if (className.isEmpty()) {
             throw new ConfigException(key.name() + " is missing; allowed: the name of a class that is a Deserializer");
         }
@@ -62,8 +68,7 @@ final class RecordParser<K, V> implements AutoCloseable {
     ConsumerRecord<K, V> parse(TopicPartition partition, RecordCursor cursor, TimestampType timestampType) {
         byte[] key = cursor.key();
         byte[] value = cursor.value();
-        List<Header> all = cursor.headers();
-        Headers headers = all.isEmpty() ? NO_HEADERS : new Headers(all).setReadOnly();
+        Headers headers = new Headers(cursor.headers());
         DeserializationExceptionOrigin part = KEY;
         try {
             K parsedKey = key == null ? null : keys.deserialize(partition.topic(), headers, key);
@@ -75,7 +80,7 @@ final class RecordParser<K, V> implements AutoCloseable {
                     timestampType,
                     key == null ? ConsumerRecord.NULL_SIZE : key.length,
                     value == null ? ConsumerRecord.NULL_SIZE : value.length,
-                    all,
+                    headers,
                     parsedKey,
                     value == null ? null : values.deserialize(partition.topic(), headers, value));
         } catch (RuntimeException e) {

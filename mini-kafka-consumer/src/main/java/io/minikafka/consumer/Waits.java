@@ -66,6 +66,13 @@ final class Waits {
         ignoresWakeups = true;
     }
 
+    /** Keeps the thread's interrupt flag. */
+    static void throwIfInterrupted() {
+        if (Thread.currentThread().isInterrupted()) {
+            throw new InterruptException(new InterruptedException());
+        }
+    }
+
     long nowNanos() {
         return nanoClock.getAsLong();
     }
@@ -80,6 +87,10 @@ final class Waits {
      * @param what names the operation in the message of a timeout
      */
     <T> T await(CompletableFuture<T> future, String what, Duration timeout, Wakeup wakeup) {
+        throwIfInterrupted();
+        if (wakeup == Wakeup.THROWN && !ignoresWakeups) {
+            mailbox.throwIfWoken();
+        }
         awaitedCall = true;
         future.whenComplete((value, failure) -> mailbox.signal());
         until(future::isDone, what, timeout, wakeup);

@@ -7,6 +7,7 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import io.minikafka.common.api.ListOffsets;
+import io.minikafka.common.config.ClientSettings;
 import io.minikafka.common.config.ConfigException;
 import io.minikafka.common.config.Key;
 import io.minikafka.common.serialization.ByteArrayDeserializer;
@@ -42,9 +43,16 @@ final class ConsumerConfigTest {
         String condition = "value == \"${file:no-such-file}\"";
         String reader = ByteArrayDeserializer.class.getName();
 
-        ConsumerConfig config = with("fetch.search", text, "fetch.where", condition);
-        RecordParser.configured(reader, reader, Map.of("fetch.search", text, "fetch.where", condition))
-                .close();
+        ConsumerConfig config = with(
+                "fetch.search",
+                text,
+                "fetch.where",
+                condition,
+                "key.deserializer",
+                reader,
+                "value.deserializer",
+                reader);
+        RecordParser.of(config.originals, null, null).close();
 
         assertThat(config.search.orElseThrow().text).isEqualTo(text);
         assertThat(config.search.orElseThrow().condition).isEqualTo(condition);
@@ -56,7 +64,7 @@ final class ConsumerConfigTest {
 
         assertThat(config.groupId).isEmpty();
         assertThat(config.groupInstanceId).isEmpty();
-        assertThat(config.autoOffsetReset).hasValue(ListOffsets.LATEST);
+        assertThat(config.autoOffsetReset.timestamp(0)).hasValue(ListOffsets.LATEST);
         assertThat(config.enableAutoCommit).isTrue();
         assertThat(config.autoCommitInterval).isEqualTo(Duration.ofSeconds(5));
         assertThat(config.maxPollRecords).isEqualTo(500);
@@ -104,7 +112,7 @@ final class ConsumerConfigTest {
 
         assertThat(config.groupId).hasValue("g");
         assertThat(config.groupInstanceId).hasValue("i");
-        assertThat(config.autoOffsetReset).isEmpty();
+        assertThat(config.autoOffsetReset.timestamp(0)).isEmpty();
         assertThat(config.enableAutoCommit).isFalse();
         assertThat(config.autoCommitInterval).isEqualTo(Duration.ofMillis(1));
         assertThat(config.maxPollRecords).isEqualTo(2);
@@ -115,8 +123,8 @@ final class ConsumerConfigTest {
         assertThat(config.fetchMaxBytes).isEqualTo(6);
         assertThat(config.maxPartitionFetchBytes).isEqualTo(7);
         assertThat(config.fetchMaxWaitMs).isEqualTo(8);
-        assertThat(config.keyDeserializer).isEqualTo("k");
-        assertThat(config.valueDeserializer).isEqualTo("v");
+        assertThat(config.originals.text(ConsumerConfig.KEY_DESERIALIZER)).isEqualTo("k");
+        assertThat(config.originals.text(ConsumerConfig.VALUE_DESERIALIZER)).isEqualTo("v");
         assertThat(config.checkCrcs).isFalse();
         assertThat(config.defaultApiTimeout).isEqualTo(Duration.ofMillis(9));
         assertThat(config.allowAutoCreateTopics).isFalse();
@@ -169,7 +177,7 @@ final class ConsumerConfigTest {
                         + "\nvalue.deserializer=" + StringDeserializer.class.getName() + "\n");
 
         new MiniKafkaConsumer<String, String>(properties).close();
-        new MiniKafkaConsumer<String, String>(ConsumerConfig.map(properties)).close();
+        new MiniKafkaConsumer<String, String>(ClientSettings.byName(properties)).close();
         new MiniKafkaConsumer<>(properties, new StringDeserializer(), new StringDeserializer()).close();
         try (var consumer = new MiniKafkaConsumer<String, String>(file)) {
             assertThat(consumer.memberId()).isNotEmpty();
