@@ -100,4 +100,17 @@ final class JsonRpcFaultsTest {
             client.call("produce", PRODUCE).result();
         }
     }
+
+    @Test
+    void aClientKeepsItsIdWhenItAsksForVersionsAgain() throws IOException {
+        kafka.faults().on("InitProducerId").client("me").fail(KafkaError.CLUSTER_AUTHORIZATION_FAILED);
+
+        try (RawClient client = connect()) {
+            client.call("apiVersions", "{client:{name:'mini-kafka-java (me)'}}").result();
+            client.call("apiVersions", "{}").result();
+
+            assertThat(client.call("initProducerId", "{}").code())
+                    .isEqualTo(KafkaError.CLUSTER_AUTHORIZATION_FAILED.code());
+        }
+    }
 }

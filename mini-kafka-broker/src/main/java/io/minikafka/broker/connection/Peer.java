@@ -173,10 +173,7 @@ public final class Peer {
 
     /** Whether it is another broker of the cluster, or says so where nobody has to prove it. */
     public boolean isBroker() {
-        return protocol == Protocol.RAFT
-                || initial.isBroker()
-                || (isTrusted()
-                        && client.name().filter(ClientName.BROKER::equals).isPresent());
+        return protocol == Protocol.RAFT || initial.isBroker() || (isTrusted() && client.claimsBroker());
     }
 
     /** Whether the peer has got an answer on this connection. */

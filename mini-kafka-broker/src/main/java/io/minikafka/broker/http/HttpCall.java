@@ -179,8 +179,7 @@ public final class HttpCall {
     /** Represents the client of this request. */
     public Client newClient() {
         Client client = connection.newClient();
-        header(HttpHeaderNames.USER_AGENT)
-                .ifPresent(agent -> client.named(ClientName.of(Optional.of(agent), Optional.empty())));
+        header(HttpHeaderNames.USER_AGENT).ifPresent(agent -> client.named(ClientName.ofId(agent)));
         if (sender != null) {
             client.loggedIn(sender.access());
         }

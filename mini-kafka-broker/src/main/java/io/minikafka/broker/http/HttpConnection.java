@@ -194,8 +194,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Serve
         deadline.begun();
         current = new HttpCall(this, head);
         peer.requested();
-        current.header(HttpHeaderNames.USER_AGENT)
-                .ifPresent(agent -> peer.named(ClientName.of(Optional.of(agent), Optional.empty())));
+        current.header(HttpHeaderNames.USER_AGENT).ifPresent(agent -> peer.named(ClientName.ofId(agent)));
         if (peer.scope() != ListenerScope.ALL && !isForMonitoring(current)) {
             throw new HttpRefusal(
                     HttpResponseStatus.FORBIDDEN, ListenerScope.refusal(HttpRefusal.shortened(current.path())));

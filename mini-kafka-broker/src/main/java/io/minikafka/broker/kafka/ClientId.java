@@ -1,5 +1,6 @@
 package io.minikafka.broker.kafka;
 
+import io.minikafka.broker.connection.ClientName;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import io.netty.buffer.ByteBuf;
@@ -9,9 +10,6 @@ import java.nio.charset.StandardCharsets;
  * The client id of a connection. Every request repeats it, so its text is only made when it changes. On the event loop.
  */
 final class ClientId {
-    /** The rest of a longer id is ignored: it could have 32 KB, on each of thousands of connections. */
-    private static final int MAX_BYTES = 500;
-
     private byte[] bytes = {};
     private String text = "";
 
@@ -25,7 +23,7 @@ final class ClientId {
             text = "";
             bytes = new byte[0];
         } else if (!isSame(frame, length)) {
-            bytes = new byte[Math.min(length, MAX_BYTES)];
+            bytes = new byte[Math.min(length, ClientName.MAX_ID_BYTES)];
             frame.readBytes(bytes).skipBytes(length - bytes.length);
             text = new String(bytes, StandardCharsets.UTF_8);
         }

@@ -23,7 +23,6 @@ import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.UnpooledByteBufAllocator;
 import io.netty.channel.Channel;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -216,7 +215,7 @@ final class KafkaConnection implements FrameService<ByteBuf> {
     /** By its client id, unless it has said which software it is, as newer clients do. */
     private void nameClient() {
         if (client.name().isEmpty() && !clientId.isEmpty()) {
-            client.named(ClientName.of(Optional.of(clientId.toString()), Optional.empty()));
+            client.named(ClientName.ofId(clientId.toString()));
         }
     }
 

@@ -181,10 +181,12 @@ public final class Client implements MemberConnection {
         mustLogIn = true;
     }
 
-    /** The client has told its name. */
+    /** The client has told its name. A request that tells nothing leaves the name as it is. */
     public void named(ClientName clientName) {
-        name = clientName;
-        named.accept(clientName);
+        if (!clientName.equals(ClientName.UNKNOWN)) {
+            name = clientName;
+            named.accept(clientName);
+        }
     }
 
     /** The name that the client has told; empty if it has not. */
@@ -194,7 +196,12 @@ public final class Client implements MemberConnection {
 
     /** By which quotas know it; empty if it has not told its name. */
     String id() {
-        return name.name().orElse("");
+        return name.id();
+    }
+
+    /** See {@link ClientName#alias}. */
+    Optional<String> alias() {
+        return name.alias();
     }
 
     /**
@@ -202,7 +209,7 @@ public final class Client implements MemberConnection {
      * open for everybody, nobody has to prove it.
      */
     public boolean isBroker() {
-        return provedBroker || (trustsNames && id().equals(ClientName.BROKER));
+        return provedBroker || (trustsNames && name.claimsBroker());
     }
 
     /** Runs {@code task} on the event loop, at once if that is the calling thread. */

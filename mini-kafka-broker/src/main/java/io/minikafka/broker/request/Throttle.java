@@ -104,7 +104,8 @@ final class Throttle {
     }
 
     private void update(String clientId) {
-        limits = quotas.of(limits, client.access().principal(), clientId);
+        limits = quotas.of(
+                limits, client.access().principal(), clientId, client.alias().orElse(clientId));
     }
 
     /** @param bucket null without a limit */

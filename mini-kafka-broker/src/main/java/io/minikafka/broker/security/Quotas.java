@@ -43,11 +43,13 @@ public final class Quotas {
         private final Rates rates;
         private final String user;
         private final String clientId;
+        private final String alias;
 
-        private Limits(Rates rates, String user, String clientId, long nowNanos) {
+        private Limits(Rates rates, String user, String clientId, String alias, long nowNanos) {
             this.rates = rates;
             this.user = user;
             this.clientId = clientId;
+            this.alias = alias;
             this.produced = bucket(QuotaEntity.PRODUCER_BYTE_RATE, 1, nowNanos);
             this.consumed = bucket(QuotaEntity.CONSUMER_BYTE_RATE, 1, nowNanos);
             this.loopNanos = bucket(QuotaEntity.REQUEST_PERCENTAGE, PERCENT_IN_NANOS, nowNanos);
@@ -55,12 +57,15 @@ public final class Quotas {
 
         private TokenBucket bucket(String quota, double unit, long nowNanos) {
             return Stream.of(
+                            new QuotaEntity(user, alias),
                             new QuotaEntity(user, clientId),
                             new QuotaEntity(user, DEFAULT),
                             new QuotaEntity(user, null),
+                            new QuotaEntity(DEFAULT, alias),
                             new QuotaEntity(DEFAULT, clientId),
                             new QuotaEntity(DEFAULT, DEFAULT),
                             new QuotaEntity(DEFAULT, null),
+                            new QuotaEntity(null, alias),
                             new QuotaEntity(null, clientId),
                             new QuotaEntity(null, DEFAULT))
                     .filter(entity -> entity.clientId() == null || !clientId.isEmpty()) // as in Apache Kafka
@@ -68,8 +73,9 @@ public final class Quotas {
                             rates.quotas.getOrDefault(entity, Map.of()).containsKey(quota))
                     .findFirst()
                     .map(entity -> {
+                        String id = alias.equals(entity.clientId()) ? alias : clientId;
                         QuotaEntity own = new QuotaEntity(
-                                entity.user() == null ? null : user, entity.clientId() == null ? null : clientId);
+                                entity.user() == null ? null : user, entity.clientId() == null ? null : id);
                         double rate = rates.quotas.get(entity).get(quota) * unit;
                         return rates.buckets.computeIfAbsent(
                                 new Key(quota, own), key -> new TokenBucket(rate, nowNanos));
@@ -110,19 +116,24 @@ public final class Quotas {
      *
      * @param known those that the client had before; null for a new client
      * @param principal such as {@code User:ann}
+     * @param alias another id of the client, whose quotas come first; {@code clientId} if it has no other
      */
     @SuppressWarnings("ReferenceEquality") // new rates for whatever changes the limits
-    public Limits of(Limits known, String principal, String clientId) {
+    public Limits of(Limits known, String principal, String clientId, String alias) {
         Rates rates = current.get();
         String user = principal.substring(Acl.USER.length());
-        if (known != null && known.rates == rates && known.user.equals(user) && known.clientId.equals(clientId)) {
+        if (known != null
+                && known.rates == rates
+                && known.user.equals(user)
+                && known.clientId.equals(clientId)
+                && known.alias.equals(alias)) {
             return known;
         }
         long now = nanos();
         if (rates.buckets.size() >= MAX_ALLOWANCES) {
             forgetUnused(rates, now);
         }
-        return new Limits(current.get(), user, clientId, now);
+        return new Limits(current.get(), user, clientId, alias, now);
     }
 
     /** All clients get their limits anew after that: whoever kept a forgotten one would have it beside the next of his user. */

@@ -23,7 +23,7 @@ final class QuotasTest {
     }
 
     private TokenBucket produced(String user, String clientId) {
-        return quotas.of(null, "User:" + user, clientId).produced;
+        return quotas.of(null, "User:" + user, clientId, clientId).produced;
     }
 
     /** A client that was quiet may use a second's worth at once. Twice that shows the rate. */
@@ -64,7 +64,7 @@ final class QuotasTest {
         assertThat(produced("ann", "one")).isSameAs(produced("ann", "two"));
         assertThat(produced("bob", "one")).isNotSameAs(produced("bob", "two"));
         assertThat(produced("bob", "one")).isNotSameAs(produced("eve", "one"));
-        assertThat(quotas.of(null, "User:ann", "one").consumed).isNull();
+        assertThat(quotas.of(null, "User:ann", "one", "one").consumed).isNull();
     }
 
     @Test
@@ -96,14 +96,14 @@ final class QuotasTest {
     @Test
     void whoWasQuietWhenUnusedIdsWereForgottenSharesAllTheSame() {
         set(null, DEFAULT, 1000);
-        Quotas.Limits quiet = quotas.of(null, "User:ann", "app");
+        Quotas.Limits quiet = quotas.of(null, "User:ann", "app", "app");
         for (int i = 0; i < 10_001; i++) {
             produced("ann", "id-" + i).take(1_000_000, nowNanos);
         }
         nowNanos += SECOND;
-        quotas.of(null, "User:ann", "next");
+        quotas.of(null, "User:ann", "next", "next");
 
-        assertThat(quotas.of(quiet, "User:ann", "app").produced).isSameAs(produced("ann", "app"));
+        assertThat(quotas.of(quiet, "User:ann", "app", "app").produced).isSameAs(produced("ann", "app"));
     }
 
     @Test
@@ -116,5 +116,17 @@ final class QuotasTest {
         }
 
         assertThat(quotas.buckets()).isLessThanOrEqualTo(10_000);
+    }
+
+    @Test
+    void aQuotaForAnAliasComesFirstAndIsNotSharedWithOtherClientsOfTheId() {
+        set(null, "app", 1000);
+        assertThat(quotas.of(null, "User:ann", "app", "old").produced).isSameAs(produced("ann", "app"));
+
+        set(null, "old", 2000);
+
+        assertThat(quotas.of(null, "User:ann", "app", "old").produced)
+                .isSameAs(produced("ann", "old"))
+                .isNotSameAs(produced("ann", "app"));
     }
 }

@@ -175,6 +175,7 @@ final class Connections {
                         + " advertised.port of its broker to an address under which clients reach it");
     }
 
+    /** The broker reads {@code client.id} from this name, so its form is a part of the protocol. */
     private static ApiVersions.Request introduction(ClientConfig config) {
         String name = config.clientId.isEmpty() ? NAME : NAME + " (" + config.clientId + ")";
         return new ApiVersions.Request(Optional.of(name), Optional.of(SoftwareVersion.CURRENT));
