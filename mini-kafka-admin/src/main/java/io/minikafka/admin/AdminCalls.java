@@ -161,7 +161,7 @@ final class AdminCalls {
         CompletableFuture<Void> idle = CompletableFuture.supplyAsync(() -> new ArrayList<>(underWay.values()), loop)
                 .thenCompose(calls -> CompletableFuture.allOf(calls.toArray(new CompletableFuture<?>[0])));
         try {
-            idle.get(timeout.toNanos(), TimeUnit.NANOSECONDS);
+            idle.get(TimeUnit.NANOSECONDS.convert(timeout), TimeUnit.NANOSECONDS);
         } catch (ExecutionException | TimeoutException e) {
             // The caller of each call gets its result; here only its end matters.
         } catch (InterruptedException e) {

@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Manages topics, configs, groups and logs of a cluster. One instance is best shared by the whole application. It
@@ -241,7 +242,7 @@ public final class MiniKafkaAdmin implements Admin {
 
     @Override
     public CompletableFuture<List<TransactionListing>> listTransactions(Duration openFor) {
-        return transactions.list(openFor.toMillis());
+        return transactions.list(TimeUnit.MILLISECONDS.convert(openFor));
     }
 
     @Override

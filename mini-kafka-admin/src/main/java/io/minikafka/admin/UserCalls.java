@@ -11,10 +11,14 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
 /** The requests about users. Any broker answers them. For any thread. */
 final class UserCalls {
+    /** The most that the broker accepts. */
+    private static final long MAX_LIFETIME_MS = Long.MAX_VALUE / 2;
+
     private final AdminCalls calls;
 
     UserCalls(AdminCalls calls) {
@@ -48,7 +52,8 @@ final class UserCalls {
         if (lifetime.isNegative()) {
             throw new IllegalArgumentException("the lifetime is " + lifetime + "; allowed: 0 for ever, or longer");
         }
-        long lifetimeMs = lifetime.isZero() ? 0 : Math.max(1, lifetime.toMillis()); // 0 ms would mean for ever
+        long limitedMs = Math.min(MAX_LIFETIME_MS, TimeUnit.MILLISECONDS.convert(lifetime));
+        long lifetimeMs = lifetime.isZero() ? 0 : Math.max(1, limitedMs); // 0 ms would mean for ever
         return calls.call("creating a token for " + user, new CreateToken.Request(user, lifetimeMs))
                 .thenApply(NewToken::new);
     }

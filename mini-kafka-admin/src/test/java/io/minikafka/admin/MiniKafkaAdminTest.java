@@ -15,6 +15,7 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -312,5 +313,16 @@ final class MiniKafkaAdminTest {
                         "describeProducers {\"partitions\":[{\"topic\":\"orders\",\"partition\":0}]}",
                         "abortTransaction {\"transactionalId\":\"a\"}",
                         "abortTransaction {\"producerId\":7,\"topic\":\"orders\",\"partition\":0}");
+    }
+
+    @Test
+    void theLongestDurationDoesNotOverflow() throws IOException {
+        Duration forever = ChronoUnit.FOREVER.getDuration();
+        start(Map.of("default.api.timeout.ms", "100", "request.timeout.ms", "100"));
+        List<CompletableFuture<?>> calls = List.of(admin.listTransactions(forever), admin.createToken("ann", forever));
+
+        admin.close(forever);
+
+        assertThat(calls).allMatch(CompletableFuture::isDone);
     }
 }

@@ -16,6 +16,7 @@ import org.slf4j.LoggerFactory;
 final class PendingCalls {
     private static final Logger LOG = LoggerFactory.getLogger(PendingCalls.class);
     private static final long SILENCE_NANOS = TimeUnit.SECONDS.toNanos(1);
+    private static final long MAX_TIMEOUT_NANOS = Long.MAX_VALUE / 2; // so that waits can be added
 
     private final Channel channel;
     private final Map<Long, PendingCall<?>> byId = new HashMap<>();
@@ -40,7 +41,8 @@ final class PendingCalls {
     void add(long id, PendingCall<?> call) {
         byId.put(id, call);
         long waitNanos = TimeUnit.MILLISECONDS.toNanos(call.request.maxWaitMs());
-        startTimer(call, id, waitNanos + SILENCE_NANOS, waitNanos + call.timeout.toNanos());
+        long timeoutNanos = Math.min(MAX_TIMEOUT_NANOS, TimeUnit.NANOSECONDS.convert(call.timeout));
+        startTimer(call, id, waitNanos + SILENCE_NANOS, waitNanos + timeoutNanos);
     }
 
     /** Ignores the answer if its call has failed. */
