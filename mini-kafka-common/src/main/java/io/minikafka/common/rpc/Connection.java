@@ -21,6 +21,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import javax.net.ssl.SSLException;
 
@@ -66,7 +67,7 @@ public final class Connection implements AutoCloseable {
     /**
      * Connects. {@code onNotification} gets the method and params of the broker's notifications, on the event loop.
      *
-     * @param timeout for the connection, and again for the handshake of TLS
+     * @param timeout for each address of the host, and again for the handshake of TLS
      * @param tls empty for a connection without TLS
      * @return fails with {@link ErrorCode#NETWORK_EXCEPTION} naming the address
      */
@@ -82,7 +83,6 @@ public final class Connection implements AutoCloseable {
                 .group(loop)
                 .channel(NioSocketChannel.class)
                 .resolver(HostLookup.GROUP)
-                .option(ChannelOption.TCP_NODELAY, true)
                 .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, (int) Math.min(timeout.toMillis(), Integer.MAX_VALUE))
                 .handler(new ChannelInitializer<>() {
                     @Override
@@ -95,9 +95,8 @@ public final class Connection implements AutoCloseable {
                         channel.pipeline().addLast(new FrameDecoder(maxFrameBytes, maxFrameBytes).readingWith(buffers));
                     }
                 });
-        ChannelFuture connecting = bootstrap.connect(address);
-        connecting.addListener(connected -> {
-            Channel channel = connecting.channel();
+        Consumer<ChannelFuture> onDone = connected -> {
+            Channel channel = connected.channel();
             Future<?> usable = connected.isSuccess() && tls.isPresent()
                     ? channel.pipeline().get(SslHandler.class).handshakeFuture()
                     : connected;
@@ -110,7 +109,8 @@ public final class Connection implements AutoCloseable {
                     channel.close();
                 }
             });
-        });
+        };
+        new Dialer(bootstrap, onDone).connect(address);
         return result;
     }
 
