@@ -3,6 +3,7 @@ package io.minikafka.serializers;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.ObjectReader;
+import io.minikafka.common.formats.JsonMappers;
 import io.minikafka.common.formats.SchemaType;
 import io.minikafka.common.schema.SchemaVersion;
 import java.util.Optional;
@@ -32,7 +33,7 @@ public final class JsonSchemaDeserializer<T> extends SchemaDeserializer<T> {
     }
 
     private static ObjectMapper lenientMapper() {
-        return new ObjectMapper().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
+        return JsonMappers.create().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
     }
 
     @Override

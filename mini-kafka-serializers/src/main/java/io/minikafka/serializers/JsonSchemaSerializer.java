@@ -5,6 +5,7 @@ import com.networknt.schema.InputFormat;
 import com.networknt.schema.Schema;
 import com.networknt.schema.SchemaRegistry;
 import com.networknt.schema.SpecificationVersion;
+import io.minikafka.common.formats.JsonMappers;
 import io.minikafka.common.formats.SchemaType;
 import io.minikafka.common.formats.WireFormat;
 import io.minikafka.common.schema.SchemaVersion;
@@ -27,7 +28,7 @@ public final class JsonSchemaSerializer<T> extends SchemaSerializer<T> {
 
     /** Needs {@link #configure}, which a producer calls if its settings name this class. */
     public JsonSchemaSerializer() {
-        this(new ObjectMapper());
+        this(JsonMappers.create());
     }
 
     /** @param mapper must not be reconfigured afterwards */

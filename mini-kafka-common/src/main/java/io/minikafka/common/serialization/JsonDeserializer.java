@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.ObjectReader;
 import io.minikafka.common.config.ConfigException;
 import io.minikafka.common.config.Plugin;
+import io.minikafka.common.formats.JsonMappers;
 import java.io.IOException;
 import java.util.Map;
 
@@ -21,11 +22,11 @@ public final class JsonDeserializer<T> implements Deserializer<T> {
 
     /** For settings that name this class. {@link #configure} sets the type. */
     public JsonDeserializer() {
-        this(new ObjectMapper(), Object.class);
+        this(JsonMappers.create(), Object.class);
     }
 
     public JsonDeserializer(Class<T> type) {
-        this(new ObjectMapper(), type);
+        this(JsonMappers.create(), type);
     }
 
     /** @param mapper must not be reconfigured afterwards */

@@ -2,14 +2,15 @@ package io.minikafka.common.serialization;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.minikafka.common.formats.JsonMappers;
 
 /** Writes JSON with Jackson: beans, maps, lists, {@code JsonNode}s and so on. */
 public final class JsonSerializer<T> implements Serializer<T> {
     private final ObjectMapper mapper;
 
-    /** Uses Jackson's default settings. */
+    /** Uses Jackson's default settings, and writes the types of {@code java.time} as ISO 8601 text. */
     public JsonSerializer() {
-        this(new ObjectMapper());
+        this(JsonMappers.create());
     }
 
     /** @param mapper must not be reconfigured afterwards */

@@ -45,6 +45,7 @@ import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -401,6 +402,17 @@ final class SerializersTest {
         assertThatThrownBy(() -> writing(new ProtobufSerializer<>(), "use.latest.version", "true")
                         .serialize("spans", Duration.getDefaultInstance()))
                 .hasMessageContaining("would misread google.protobuf.Duration.seconds");
+    }
+
+    @Test
+    void jsonHasTimesAsIsoText() {
+        Serializer<Instant> writer =
+                writing(new JsonSchemaSerializer<>(), "json.schema", json("{'const':'1970-01-01T00:00:00Z'}"));
+
+        byte[] written = writer.serialize("times", Instant.EPOCH);
+
+        assertThat(reading(new JsonSchemaDeserializer<>(Instant.class)).deserialize("times", written))
+                .isEqualTo(Instant.EPOCH);
     }
 
     @Test
