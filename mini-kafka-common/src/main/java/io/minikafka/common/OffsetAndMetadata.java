@@ -20,14 +20,14 @@ public class OffsetAndMetadata {
         this(offset, Optional.empty(), metadata);
     }
 
-    /** Creates an offset with its {@link #leaderEpoch}. */
+    /** Creates an offset with its {@link #leaderEpoch}. Null metadata counts as empty. */
     public OffsetAndMetadata(long offset, Optional<Integer> leaderEpoch, String metadata) {
         if (offset < 0) {
             throw new IllegalArgumentException("offset is " + offset + "; allowed: 0 and more");
         }
         this.offset = offset;
         this.leaderEpoch = leaderEpoch.orElse(-1);
-        this.metadata = Objects.requireNonNull(metadata, "metadata");
+        this.metadata = Objects.requireNonNullElse(metadata, "");
     }
 
     public final long offset() {

@@ -130,9 +130,16 @@ public final class Cluster {
 
     /** The names of all topics except internal ones, in order. */
     public Set<String> topicNames() {
+        Set<String> names = allTopicNames();
+        names.removeIf(name -> topics.get(name).internal);
+        return names;
+    }
+
+    /** The same with the internal ones. */
+    public Set<String> allTopicNames() {
         Set<String> names = new TreeSet<>();
         for (Topic topic : topics.values()) {
-            if (!topic.internal && topic.error == null) {
+            if (topic.error == null) {
                 names.add(topic.name);
             }
         }

@@ -19,7 +19,7 @@ public interface Deserializer<T> extends AutoCloseable {
      */
     T deserialize(String topic, byte[] data);
 
-    /** The same for a deserializer that reads the headers of the record, which it cannot change. Consumers call this one. */
+    /** The same for a deserializer that reads or changes the headers of the record. Consumers call this one. */
     default T deserialize(String topic, Headers headers, byte[] data) {
         return deserialize(topic, data);
     }
