@@ -3,6 +3,7 @@ package io.minikafka.serializers;
 import io.minikafka.admin.Admin;
 import io.minikafka.admin.AdminConfig;
 import io.minikafka.admin.MiniKafkaAdmin;
+import io.minikafka.common.config.ClientSettings;
 import io.minikafka.common.config.Key;
 import io.minikafka.common.config.Settings;
 import io.minikafka.common.error.BrokerException;
@@ -17,7 +18,6 @@ import io.minikafka.common.schema.SchemaVersion;
 import io.minikafka.common.serialization.SchemaSettings;
 import io.minikafka.common.serialization.SerializationException;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -36,25 +36,19 @@ final class Registry implements AutoCloseable {
     private final Admin admin;
 
     Registry(Map<String, ?> configs, boolean isKey) {
-        this.settings = Settings.parse(SchemaSettings.KEYS, only(SchemaSettings.KEYS, configs));
+        this.settings = ClientSettings.of(
+                        only(SchemaSettings.KEYS, configs),
+                        SchemaSettings.JSON_SCHEMA,
+                        SchemaSettings.SCHEMA_REGISTRY_URL)
+                .parse(SchemaSettings.KEYS, (name, problem) -> {});
         this.field = isKey ? WireFormat.KEY : WireFormat.VALUE;
         this.admin = new MiniKafkaAdmin(only(AdminConfig.KEYS, configs));
     }
 
-    private static Map<String, String> only(List<Key<?>> keys, Map<String, ?> configs) {
-        Map<String, String> texts = new HashMap<>();
-        for (Key<?> key : keys) {
-            Object value = configs.get(key.name());
-            if (value != null) {
-                texts.put(
-                        key.name(),
-                        value instanceof Collection
-                                ? ((Collection<?>) value)
-                                        .stream().map(String::valueOf).collect(Collectors.joining(","))
-                                : value.toString());
-            }
-        }
-        return texts;
+    private static Map<String, Object> only(List<Key<?>> keys, Map<String, ?> configs) {
+        Map<String, Object> named = ClientSettings.byName(configs);
+        named.keySet().retainAll(keys.stream().map(Key::name).collect(Collectors.toSet()));
+        return named;
     }
 
     /** Throws an exception that says what to do if the registry is null. */

@@ -107,7 +107,8 @@ public final class ClientConfig {
     }
 
     /** Does not resolve the name: each connection does so, and finds a broker that has moved. */
-    private static InetSocketAddress hostAndPort(String text) {
+    private static InetSocketAddress hostAndPort(String given) {
+        String text = given.replaceFirst("^[\\w.%-]+://", ""); // a listener's name, which Kafka ignores too
         int colon = text.lastIndexOf(':');
         if (colon < 1) {
             throw new IllegalArgumentException(text);

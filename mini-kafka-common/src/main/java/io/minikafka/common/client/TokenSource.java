@@ -34,12 +34,17 @@ final class TokenSource {
     /** In the order of {@code docs/reference/settings.md}. */
     static final List<Key<?>> KEYS = List.of(URL, RETRIEVER);
 
+    /** These classes of Kafka read the file of {@link #URL}, as this client does without a class. */
+    private static final List<String> KAFKA_RETRIEVERS = List.of(
+            "org.apache.kafka.common.security.oauthbearer.DefaultJwtRetriever",
+            "org.apache.kafka.common.security.oauthbearer.FileJwtRetriever");
+
     private TokenSource() {}
 
     /** @throws ConfigException if the settings name neither a class nor a file */
     static Supplier<Secret> of(Settings settings) {
         String className = settings.get(RETRIEVER);
-        if (!className.isEmpty()) {
+        if (!className.isEmpty() && !KAFKA_RETRIEVERS.contains(className)) {
             Supplier<?> retriever = Plugin.create(RETRIEVER.name(), className, Supplier.class);
             return () -> retrieve(retriever);
         }
@@ -63,11 +68,11 @@ final class TokenSource {
     private static Path file(String url) {
         try {
             return Path.of(URI.create(url));
-        } catch (RuntimeException e) { // another scheme, or no URL
+        } catch (RuntimeException e) { // another scheme, or no URL; its message may repeat the secrets
+            String shown = url.replaceFirst("(?s)//.*@", "//[hidden]@").replaceFirst("(?s)\\?.*", "?[hidden]");
             throw new ConfigException(
-                    URL.name() + " is \"" + url + "\"; allowed: the URL of a file, such as file:///run/secrets/token."
-                            + " A class that asks an identity provider can be set with " + RETRIEVER.name(),
-                    e);
+                    URL.name() + " is \"" + shown + "\"; allowed: the URL of a file, such as file:///run/secrets/token."
+                            + " A class that asks an identity provider can be set with " + RETRIEVER.name());
         }
     }
 

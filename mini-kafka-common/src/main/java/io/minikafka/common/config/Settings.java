@@ -12,9 +12,11 @@ import java.util.TreeMap;
 /** The parsed values of a list of keys. Immutable. */
 public final class Settings {
     private final Map<Key<?>, Object> values;
+    private final Set<String> given;
 
-    private Settings(Map<Key<?>, Object> values) {
+    private Settings(Map<Key<?>, Object> values, Set<String> given) {
         this.values = values;
+        this.given = given;
     }
 
     /**
@@ -40,7 +42,7 @@ public final class Settings {
         if (!problems.isEmpty()) {
             throw new ConfigException(String.join(System.lineSeparator(), problems));
         }
-        return new Settings(values);
+        return new Settings(values, Set.copyOf(properties.keySet()));
     }
 
     /** A sentence for each unknown name, which suggests the key that it misspells. */
@@ -64,5 +66,10 @@ public final class Settings {
     @SuppressWarnings("unchecked") // parse() has stored the value of this key's parser
     public <T> T get(Key<T> key) {
         return (T) values.get(key);
+    }
+
+    /** Whether the setting was named, whatever its value. */
+    public boolean isGiven(Key<?> key) {
+        return given.contains(key.name());
     }
 }

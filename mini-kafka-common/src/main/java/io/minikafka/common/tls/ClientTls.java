@@ -6,25 +6,31 @@ import io.minikafka.common.config.Parser;
 import io.minikafka.common.config.Secret;
 import io.minikafka.common.config.Settings;
 import io.netty.channel.Channel;
+import io.netty.handler.ssl.ApplicationProtocolConfig;
+import io.netty.handler.ssl.ClientAuth;
+import io.netty.handler.ssl.IdentityCipherSuiteFilter;
+import io.netty.handler.ssl.JdkSslContext;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslHandler;
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.nio.file.Path;
 import java.security.GeneralSecurityException;
-import java.security.KeyStore;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
-import javax.net.ssl.KeyManagerFactory;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLParameters;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** How a client encrypts its connections, and which brokers it trusts. Immutable. */
 public final class ClientTls {
+    private static final Logger LOG = LoggerFactory.getLogger(ClientTls.class);
     private static final String PLAINTEXT = "PLAINTEXT";
     private static final String SSL = "SSL";
     private static final String SASL = "SASL_";
@@ -70,23 +76,36 @@ public final class ClientTls {
             Parser.text(),
             "With https, the client verifies that the certificate matches the broker's host name. An empty value disables this check");
 
-    /** In the order of {@code docs/reference/settings.md}. */
-    public static final List<Key<?>> KEYS = List.of(
-            SECURITY_PROTOCOL,
-            TRUSTSTORE,
-            TRUSTSTORE_TYPE,
-            TRUSTSTORE_PASSWORD,
-            KEYSTORE,
-            KEYSTORE_TYPE,
-            KEYSTORE_PASSWORD,
-            KEY_PASSWORD,
-            IDENTIFICATION);
+    static final Key<Secret> TRUSTED = new Key<>(
+            "ssl.truststore.certificates",
+            "",
+            Parser.secret(),
+            "Trusted certificates as PEM text, in place of a truststore file");
+    static final Key<Secret> KEY = new Key<>(
+            "ssl.keystore.key",
+            "",
+            Parser.secret(),
+            "The client's private key as PEM text, in place of a keystore file");
+    static final Key<Secret> CHAIN = new Key<>(
+            "ssl.keystore.certificate.chain", "", Parser.secret(), "The certificates of ssl.keystore.key as PEM text");
 
-    private static final Key<Secret> TRUSTED =
-            new Key<>("ssl.truststore.certificates", "", Parser.secret(), "Trusted certificates, in PEM");
-    private static final Key<Secret> KEY = new Key<>("ssl.keystore.key", "", Parser.secret(), "Private key, in PEM");
-    private static final Key<Secret> CHAIN =
-            new Key<>("ssl.keystore.certificate.chain", "", Parser.secret(), "Certificates of that key, in PEM");
+    /** In the order of {@code docs/reference/settings.md}. */
+    public static final List<Key<?>> KEYS = Stream.concat(
+                    Stream.of(
+                            SECURITY_PROTOCOL,
+                            TRUSTSTORE,
+                            TRUSTSTORE_TYPE,
+                            TRUSTSTORE_PASSWORD,
+                            TRUSTED,
+                            KEYSTORE,
+                            KEYSTORE_TYPE,
+                            KEYSTORE_PASSWORD,
+                            KEY,
+                            CHAIN,
+                            KEY_PASSWORD,
+                            IDENTIFICATION),
+                    TlsAlgorithms.KEYS.stream())
+            .collect(Collectors.toUnmodifiableList());
 
     /** For {@link #ofInline}. */
     public static final List<Key<?>> INLINE_KEYS =
@@ -109,21 +128,17 @@ public final class ClientTls {
      * Reads the files that the settings name.
      *
      * @return empty for connections without TLS
-     * @throws ConfigException that names a file which cannot be used
+     * @throws ConfigException that names a file or setting which cannot be used
      */
     public static Optional<ClientTls> of(Settings settings) {
         if (settings.get(SECURITY_PROTOCOL).endsWith(PLAINTEXT)) {
+            Stream.concat(Stream.of(TRUSTED, KEY, CHAIN), TlsAlgorithms.KEYS.stream())
+                    .filter(settings::isGiven)
+                    .forEach(key -> LOG.warn("{} is ignored, because security.protocol does not turn TLS on", key));
             return Optional.empty();
         }
         try {
-            SslContextBuilder builder = SslContextBuilder.forClient().protocols("TLSv1.3", "TLSv1.2");
-            if (!settings.get(TRUSTSTORE).isEmpty()) {
-                builder.trustManager(trusted(settings).trustManagers());
-            }
-            if (!settings.get(KEYSTORE).isEmpty()) {
-                builder.keyManager(keys(settings));
-            }
-            return Optional.of(new ClientTls(builder.build(), settings.get(IDENTIFICATION)));
+            return Optional.of(new ClientTls(nettyContext(settings), settings.get(IDENTIFICATION)));
         } catch (IOException | GeneralSecurityException e) {
             throw new ConfigException("TLS cannot be used: " + e.getMessage(), e);
         }
@@ -141,7 +156,7 @@ public final class ClientTls {
             return Optional.empty();
         }
         try {
-            SslContextBuilder builder = SslContextBuilder.forClient().protocols("TLSv1.3", "TLSv1.2");
+            SslContextBuilder builder = SslContextBuilder.forClient().protocols(TlsAlgorithms.VERSIONS);
             if (trusts) {
                 builder.trustManager(certificates(settings, TRUSTED));
             }
@@ -177,27 +192,24 @@ public final class ClientTls {
         return settings.get(SECURITY_PROTOCOL).startsWith(SASL);
     }
 
-    private static TrustStore trusted(Settings settings) {
-        return new TrustStore(
-                Path.of(settings.get(TRUSTSTORE)),
-                settings.get(TRUSTSTORE_TYPE),
-                settings.get(TRUSTSTORE_PASSWORD).value());
-    }
-
-    private static KeyManagerFactory keys(Settings settings) throws IOException, GeneralSecurityException {
-        char[] noPassword = {}; // the store is only in memory
-        KeyStore store = KeyStore.getInstance("JKS");
-        store.load(null, null);
-        for (KeyStore.PrivateKeyEntry key : KeyStoreFile.read(
-                Path.of(settings.get(KEYSTORE)),
-                settings.get(KEYSTORE_TYPE),
-                settings.get(KEYSTORE_PASSWORD).value(),
-                settings.get(KEY_PASSWORD).value())) {
-            store.setKeyEntry("key" + store.size(), key.getPrivateKey(), noPassword, key.getCertificateChain());
+    private static SslContext nettyContext(Settings settings) throws IOException, GeneralSecurityException {
+        TlsAlgorithms algorithms = new TlsAlgorithms(settings);
+        ClientStores stores = new ClientStores(settings, algorithms);
+        if (!algorithms.needsJava()) {
+            SslContextBuilder builder = SslContextBuilder.forClient().trustManager(stores.trustManagers());
+            stores.keyManagers().ifPresent(builder::keyManager);
+            return builder.protocols(algorithms.protocols()).build();
         }
-        KeyManagerFactory keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
-        keys.init(store, noPassword);
-        return keys;
+        SSLContext java = algorithms.context(stores.keyManagers(), stores.trustManagers());
+        return new JdkSslContext(
+                java,
+                /* isClient= */ true,
+                algorithms.suites(java).map(Arrays::asList).orElse(null),
+                IdentityCipherSuiteFilter.INSTANCE,
+                ApplicationProtocolConfig.DISABLED,
+                ClientAuth.NONE,
+                algorithms.protocols(),
+                /* startTls= */ false);
     }
 
     /** The first handler of a connection to {@code broker}. */
@@ -211,18 +223,13 @@ public final class ClientTls {
         return handler;
     }
 
-    /** For connections of Java's own, such as those with HTTPS. Empty without TLS. */
+    /** For connections of Java's own, such as those with HTTPS, through {@link RestrictedSockets}. Empty without TLS. */
     public static Optional<SSLContext> javaContext(Settings settings) throws IOException, GeneralSecurityException {
         if (of(settings).isEmpty()) {
             return Optional.empty();
         }
-        SSLContext java = SSLContext.getInstance("TLS");
-        java.init(
-                settings.get(KEYSTORE).isEmpty() ? null : keys(settings).getKeyManagers(),
-                settings.get(TRUSTSTORE).isEmpty()
-                        ? null
-                        : trusted(settings).trustManagers().getTrustManagers(),
-                null);
-        return Optional.of(java);
+        TlsAlgorithms algorithms = new TlsAlgorithms(settings);
+        ClientStores stores = new ClientStores(settings, algorithms);
+        return Optional.of(algorithms.context(stores.keyManagers(), stores.trustManagers()));
     }
 }

@@ -65,7 +65,7 @@ public final class TrustStore {
         return managers;
     }
 
-    private KeyStore load() throws IOException, GeneralSecurityException {
+    KeyStore load() throws IOException, GeneralSecurityException {
         TlsFile content = file == null ? inline : TlsFile.read(file);
         Optional<KeyStore> keystore = content.keystore(type, password);
         if (keystore.isPresent()) {

@@ -46,4 +46,30 @@ final class TokenSourceTest {
                         BrokerException.class,
                         failure -> assertThat(failure.retriable()).isTrue());
     }
+
+    @Test
+    void kafkasRetrieverForFilesReadsTheFile(@TempDir Path folder) throws IOException {
+        Path file = Files.writeString(folder.resolve("token"), "a.b.c");
+
+        Supplier<Secret> source = TokenSource.of(Settings.parse(
+                TokenSource.KEYS,
+                Map.of(
+                        "sasl.oauthbearer.token.endpoint.url",
+                        file.toUri().toString(),
+                        "sasl.oauthbearer.jwt.retriever.class",
+                        "org.apache.kafka.common.security.oauthbearer.FileJwtRetriever")));
+
+        assertThat(source.get().value()).isEqualTo("a.b.c");
+    }
+
+    @Test
+    void aRefusedUrlIsShownWithoutItsSecrets() {
+        Settings settings = Settings.parse(
+                TokenSource.KEYS,
+                Map.of("sasl.oauthbearer.token.endpoint.url", "https://ann:pw@idp.invalid/token?key=pw"));
+
+        assertThatThrownBy(() -> TokenSource.of(settings))
+                .hasMessageContaining("\"https://[hidden]@idp.invalid/token?[hidden]\"")
+                .hasNoCause();
+    }
 }
