@@ -48,6 +48,12 @@ final class Acknowledger<K, V> {
             this.connection = connection;
         }
 
+        private double count() {
+            return (double) ranges.stream()
+                    .mapToLong(range -> range.last - range.first + 1)
+                    .sum();
+        }
+
         Set<Long> offsets() {
             Set<Long> offsets = new TreeSet<>();
             for (Acknowledge.Range range : ranges) {
@@ -190,6 +196,8 @@ final class Acknowledger<K, V> {
                         }
                     }
                 }));
+        network.metrics.sentAcknowledgements.record(
+                elements.stream().mapToDouble(Sent::count).sum());
         request.clear();
     }
 
@@ -212,6 +220,7 @@ final class Acknowledger<K, V> {
         inFlight.remove(sent);
         renewalsInFlight -= sent.renewed.size();
         if (failure.isPresent()) {
+            network.metrics.failedAcknowledgements.record(sent.count());
             sent.renewed.stream()
                     .filter(delivery -> delivery.state == State.RENEWED)
                     .forEach(delivery -> delivery.state = State.LAPSED);

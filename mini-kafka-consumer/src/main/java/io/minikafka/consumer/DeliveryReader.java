@@ -76,8 +76,9 @@ final class DeliveryReader<K, V> {
 
     private Delivery<K, V> parse(RecordCursor cursor, RecordBatch batch) {
         try {
-            return Delivery.of(
-                    parser.parse(partition, cursor, batch.timestampType()).delivered(ranges.get(range).deliveryCount));
+            return Delivery.of(parser.parse(partition, cursor, batch.timestampType())
+                    .inEpoch(batch.partitionLeaderEpoch())
+                    .delivered(ranges.get(range).deliveryCount));
         } catch (RecordDeserializationException e) {
             return Delivery.unreadable(cursor.offset(), cursor.offset(), e);
         }

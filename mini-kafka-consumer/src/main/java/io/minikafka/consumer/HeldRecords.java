@@ -85,6 +85,16 @@ final class HeldRecords<K, V> {
         find(record.topicPartition(), record.offset()).ifPresent(delivery -> delivery.state = State.GONE);
     }
 
+    int recordCount() {
+        int count = 0;
+        for (Part<K, V> part : parts.values()) {
+            for (Delivery<K, V> delivery : part.deliveries) {
+                count += delivery.record == null ? 0 : 1;
+            }
+        }
+        return count;
+    }
+
     boolean isFinished() {
         return parts.values().stream()
                 .allMatch(part -> part.deliveries.stream().allMatch(delivery -> delivery.state == State.GONE));

@@ -1,7 +1,10 @@
 package io.minikafka.consumer;
 
+import io.minikafka.common.Metric;
+import io.minikafka.common.MetricName;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.api.Acknowledge;
+import io.minikafka.common.config.ClientSettings;
 import io.minikafka.common.config.ConfigException;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.serialization.Deserializer;
@@ -11,20 +14,20 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A worker of a queue. It takes records as a member of a share group: the broker locks each record for one worker, until
  * that worker acknowledges it, disconnects, or lets the lock end. A record is delivered at least once.
  *
  * <p>Threads: only one thread at a time may use a consumer; another one gets a {@link
- * java.util.ConcurrentModificationException}. Any thread may call {@link #wakeup()}. Deserializers and the callback run
- * inside the application's own calls.
+ * java.util.ConcurrentModificationException}. Any thread may call {@link #wakeup()} and {@link #metrics()}.
+ * Deserializers and the callback run inside the application's own calls.
  */
 public final class MiniKafkaShareConsumer<K, V> implements ShareConsumer<K, V> {
     private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(30);
@@ -46,12 +49,12 @@ public final class MiniKafkaShareConsumer<K, V> implements ShareConsumer<K, V> {
      * @throws ConfigException naming every wrong or missing setting
      */
     public MiniKafkaShareConsumer(Properties properties) {
-        this(ConsumerConfig.map(properties));
+        this(properties, null, null);
     }
 
     /** As {@link #MiniKafkaShareConsumer(Properties)}. Values may have any type whose text is the setting's. */
     public MiniKafkaShareConsumer(Map<String, ?> properties) {
-        this(properties, ShareConsumerConfig.of(properties));
+        this(properties, null, null);
     }
 
     /** As {@link #MiniKafkaShareConsumer(Properties)}, with settings from a properties file. */
@@ -59,29 +62,25 @@ public final class MiniKafkaShareConsumer<K, V> implements ShareConsumer<K, V> {
         this(ConsumerConfig.read(propertiesFile));
     }
 
-    /** Uses these deserializers without configuring them. The consumer closes them. */
+    /** Uses these deserializers without configuring them, and closes them. For null, it creates the one that the settings name. */
     public MiniKafkaShareConsumer(
-            Properties properties, Deserializer<K> keyDeserializer, Deserializer<V> valueDeserializer) {
-        this(ConsumerConfig.map(properties), keyDeserializer, valueDeserializer);
+            Properties properties,
+            @Nullable Deserializer<K> keyDeserializer,
+            @Nullable Deserializer<V> valueDeserializer) {
+        this(ClientSettings.of(properties), keyDeserializer, valueDeserializer);
     }
 
-    /** Uses these deserializers without configuring them. The consumer closes them. */
+    /** Uses these deserializers without configuring them, and closes them. For null, it creates the one that the settings name. */
     public MiniKafkaShareConsumer(
-            Map<String, ?> properties, Deserializer<K> keyDeserializer, Deserializer<V> valueDeserializer) {
-        this(
-                ShareConsumerConfig.of(properties),
-                new RecordParser<>(
-                        Objects.requireNonNull(keyDeserializer, "keyDeserializer"),
-                        Objects.requireNonNull(valueDeserializer, "valueDeserializer")));
+            Map<String, ?> properties,
+            @Nullable Deserializer<K> keyDeserializer,
+            @Nullable Deserializer<V> valueDeserializer) {
+        this(ClientSettings.of(properties), keyDeserializer, valueDeserializer);
     }
 
-    private MiniKafkaShareConsumer(Map<String, ?> properties, ShareConsumerConfig config) {
-        this(config, RecordParser.configured(config.keyDeserializer, config.valueDeserializer, properties));
-    }
-
-    private MiniKafkaShareConsumer(ShareConsumerConfig config, RecordParser<K, V> parser) {
-        this.config = config;
-        this.parser = parser;
+    private MiniKafkaShareConsumer(ClientSettings settings, Deserializer<K> keys, Deserializer<V> values) {
+        this.config = ShareConsumerConfig.of(settings);
+        this.parser = RecordParser.of(settings, keys, values);
         PollActivity activity = new PollActivity(System::nanoTime);
         Waits waits = new Waits(mailbox, activity, System::nanoTime);
         this.network = ShareNetwork.start(config, activity);
@@ -91,9 +90,7 @@ public final class MiniKafkaShareConsumer<K, V> implements ShareConsumer<K, V> {
 
     @Override
     public void subscribe(Collection<String> topics) {
-        if (topics == null || topics.stream().anyMatch(topic -> topic == null || topic.isBlank())) {
-            throw new IllegalArgumentException("the topics are " + topics + "; allowed: names that are not blank");
-        }
+        Arguments.topics(topics);
         if (topics.isEmpty()) {
             unsubscribe();
         } else {
@@ -113,7 +110,7 @@ public final class MiniKafkaShareConsumer<K, V> implements ShareConsumer<K, V> {
 
     @Override
     public ConsumerRecords<K, V> poll(Duration timeout) {
-        requireNotNegative(timeout);
+        Arguments.timeout(timeout);
         return inside(() -> {
             requireSubscription();
             if (config.explicit) {
@@ -131,7 +128,7 @@ public final class MiniKafkaShareConsumer<K, V> implements ShareConsumer<K, V> {
 
     @Override
     public ConsumerRecords<K, V> acquire(int maxRecords, Duration timeout) {
-        requireNotNegative(timeout);
+        Arguments.timeout(timeout);
         if (maxRecords < 0) {
             throw new IllegalArgumentException("maxRecords is " + maxRecords + "; allowed: 0 and above");
         }
@@ -183,7 +180,7 @@ public final class MiniKafkaShareConsumer<K, V> implements ShareConsumer<K, V> {
 
     @Override
     public Map<TopicPartition, Optional<BrokerException>> commitSync(Duration timeout) {
-        requireNotNegative(timeout);
+        Arguments.timeout(timeout);
         return inside(() -> acknowledger.await(commit(), timeout));
     }
 
@@ -206,6 +203,11 @@ public final class MiniKafkaShareConsumer<K, V> implements ShareConsumer<K, V> {
     }
 
     @Override
+    public Map<MetricName, ? extends Metric> metrics() {
+        return network.metrics.view();
+    }
+
+    @Override
     public void wakeup() {
         if (guard.isHeldByCaller()) { // the callback: as in Kafka, the next poll throws, not the one that runs it
             pollLoop.endPoll();
@@ -220,7 +222,7 @@ public final class MiniKafkaShareConsumer<K, V> implements ShareConsumer<K, V> {
 
     @Override
     public void close(Duration timeout) {
-        requireNotNegative(timeout);
+        Arguments.timeout(timeout);
         guard.enter();
         try {
             if (!closed) {
@@ -276,12 +278,6 @@ public final class MiniKafkaShareConsumer<K, V> implements ShareConsumer<K, V> {
     private void requireSubscription() {
         if (pollLoop.topics().isEmpty()) {
             throw new IllegalStateException("the consumer has no subscription");
-        }
-    }
-
-    private static void requireNotNegative(Duration timeout) {
-        if (timeout.isNegative()) {
-            throw new IllegalArgumentException("the timeout is " + timeout + "; allowed: 0 and above");
         }
     }
 

@@ -1,12 +1,15 @@
 package io.minikafka.consumer;
 
 import io.minikafka.common.client.ClientConfig;
+import io.minikafka.common.config.ClientSettings;
 import io.minikafka.common.config.ConfigException;
 import io.minikafka.common.config.Key;
 import io.minikafka.common.config.Parser;
 import io.minikafka.common.config.Settings;
+import io.minikafka.common.metrics.ClientMetrics;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -25,7 +28,7 @@ public final class ShareConsumerConfig {
     public static final Key<String> SHARE_ACQUIRE_MODE = new Key<>(
             "share.acquire.mode",
             "batch_optimized",
-            Parser.oneOf("batch_optimized", "record_limit"),
+            new Parser<>("one of batch_optimized, record_limit", ShareConsumerConfig::acquireMode),
             "With record_limit, a poll returns at most max.poll.records. With batch_optimized, it may return more in"
                     + " order to complete a batch");
 
@@ -60,6 +63,7 @@ public final class ShareConsumerConfig {
             "partition.assignment.strategy", "none: each worker has all partitions");
 
     final ClientConfig client;
+    final String metricsId;
     final String groupId;
     final boolean explicit;
     final boolean batchOptimized;
@@ -67,14 +71,16 @@ public final class ShareConsumerConfig {
     final Duration maxPollInterval;
     final int fetchMaxBytes;
     final int fetchMaxWaitMs;
-    final String keyDeserializer;
-    final String valueDeserializer;
     final boolean checkCrcs;
     final Duration defaultApiTimeout;
     final boolean allowAutoCreateTopics;
 
-    private ShareConsumerConfig(Settings settings) {
+    private ShareConsumerConfig(ClientSettings given) {
+        Settings settings = ConsumerConfig.parse(KEYS, given);
         this.client = ClientConfig.of(settings);
+        this.metricsId = given.text(ClientConfig.CLIENT_ID).isEmpty()
+                ? ClientMetrics.uniqueId(client.clientId)
+                : client.clientId;
         this.groupId = settings.get(GROUP_ID);
         this.explicit = settings.get(SHARE_ACKNOWLEDGEMENT_MODE).equals("explicit");
         this.batchOptimized = settings.get(SHARE_ACQUIRE_MODE).equals("batch_optimized");
@@ -82,27 +88,34 @@ public final class ShareConsumerConfig {
         this.maxPollInterval = Duration.ofMillis(settings.get(ConsumerConfig.MAX_POLL_INTERVAL_MS));
         this.fetchMaxBytes = settings.get(ConsumerConfig.FETCH_MAX_BYTES);
         this.fetchMaxWaitMs = settings.get(ConsumerConfig.FETCH_MAX_WAIT_MS);
-        this.keyDeserializer = settings.get(ConsumerConfig.KEY_DESERIALIZER);
-        this.valueDeserializer = settings.get(ConsumerConfig.VALUE_DESERIALIZER);
         this.checkCrcs = settings.get(ConsumerConfig.CHECK_CRCS);
         this.defaultApiTimeout = Duration.ofMillis(settings.get(ConsumerConfig.DEFAULT_API_TIMEOUT_MS));
         this.allowAutoCreateTopics = settings.get(ConsumerConfig.ALLOW_AUTO_CREATE_TOPICS);
     }
 
     /** As {@link ConsumerConfig#of}. */
-    static ShareConsumerConfig of(Map<String, ?> properties) {
+    static ShareConsumerConfig of(ClientSettings settings) {
         String refused = new TreeMap<>(REFUSED)
                 .entrySet().stream()
-                        .filter(entry -> properties.get(entry.getKey()) != null)
+                        .filter(entry -> settings.originals().containsKey(entry.getKey()))
                         .map(entry -> entry.getKey() + " is not for a share consumer; use " + entry.getValue())
                         .collect(Collectors.joining("\n"));
         if (!refused.isEmpty()) {
             throw new ConfigException(refused);
         }
-        ShareConsumerConfig config = new ShareConsumerConfig(ConsumerConfig.parse(KEYS, properties));
+        ShareConsumerConfig config = new ShareConsumerConfig(settings);
         if (config.groupId.isBlank()) {
             throw new ConfigException("group.id is missing; allowed: the name of a share group");
         }
         return config;
+    }
+
+    /** Kafka ignores the case of this value. */
+    private static String acquireMode(String text) {
+        String mode = text.toLowerCase(Locale.ROOT);
+        if (!mode.equals("batch_optimized") && !mode.equals("record_limit")) {
+            throw new IllegalArgumentException(text);
+        }
+        return mode;
     }
 }

@@ -37,6 +37,7 @@ final class ShareFetcher {
     private final ClusterClient client;
     private final EventLoop loop;
     private final Backoff backoff;
+    private final ShareMetrics metrics;
     private List<String> subscribed = List.of();
     private Cluster seen; // what the next three fields were made from; null if they are out of date
     private final List<String> topics = new ArrayList<>(); // those that exist
@@ -48,11 +49,13 @@ final class ShareFetcher {
     private long emptyInARow;
     private int failures;
 
-    ShareFetcher(ShareConsumerConfig config, ClusterClient client, EventLoop loop, Backoff backoff) {
+    ShareFetcher(
+            ShareConsumerConfig config, ClusterClient client, EventLoop loop, Backoff backoff, ShareMetrics metrics) {
         this.config = config;
         this.client = client;
         this.loop = loop;
         this.backoff = backoff;
+        this.metrics = metrics;
     }
 
     /**
@@ -127,23 +130,26 @@ final class ShareFetcher {
                 config.fetchMaxBytes,
                 config.batchOptimized ? Receive.Format.WHOLE_BATCHES : Receive.Format.BATCHES,
                 true);
-        long earliestNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(Math.min(request.maxWaitMs, PAUSE_MS));
+        long sentNanos = System.nanoTime();
+        long earliestNanos = sentNanos + TimeUnit.MILLISECONDS.toNanos(Math.min(request.maxWaitMs, PAUSE_MS));
         return client.connection(lastBroker)
                 .thenCompose(connection -> connection
                         .call(request, Unpooled.EMPTY_BUFFER, config.client.requestTimeout)
-                        .thenApply(reply -> answered(connection, reply)))
+                        .thenApply(reply -> answered(connection, reply, sentNanos)))
                 .thenCompose(response -> response.isPresent()
                         ? CompletableFuture.completedFuture(response)
                         : nothingAfter(earliestNanos - System.nanoTime()));
     }
 
     /** The error of a partition counts when no other has records; until then it comes again with each response. */
-    private Optional<ShareResponse> answered(Connection connection, Reply<Receive.Result> reply) {
+    private Optional<ShareResponse> answered(Connection connection, Reply<Receive.Result> reply, long sentNanos) {
+        long nowNanos = System.nanoTime();
+        metrics.fetchLatencyMs.record((nowNanos - sentNanos) / 1e6);
         List<Receive.Partition> partitions = reply.result().partitions;
         if (partitions.stream().anyMatch(partition -> !partition.acquired.isEmpty())) {
             emptyInARow = 0;
             failures = 0;
-            return Optional.of(new ShareResponse(connection, reply, System.nanoTime()));
+            return Optional.of(new ShareResponse(connection, reply, nowNanos));
         }
         reply.close();
         partitions.forEach(partition -> partition.error.ifPresent(error -> {

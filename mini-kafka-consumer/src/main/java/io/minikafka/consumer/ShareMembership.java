@@ -26,6 +26,7 @@ final class ShareMembership {
     private final EventLoop loop;
     private final Backoff backoff;
     private final PollActivity activity;
+    private final ShareMetrics metrics;
     private final String memberId = UUID.randomUUID().toString();
     private Term term; // null outside the group
     private int epoch = JOIN;
@@ -36,12 +37,14 @@ final class ShareMembership {
             Coordinator coordinator,
             EventLoop loop,
             Backoff backoff,
-            PollActivity activity) {
+            PollActivity activity,
+            ShareMetrics metrics) {
         this.config = config;
         this.coordinator = coordinator;
         this.loop = loop;
         this.backoff = backoff;
         this.activity = activity;
+        this.metrics = metrics;
     }
 
     /** Completes when the coordinator has accepted this subscription. Fails once for each refusal. */
@@ -81,6 +84,7 @@ final class ShareMembership {
             leave(); // the next poll joins again
             return;
         }
+        long sentNanos = System.nanoTime();
         send(epoch, of.topics).whenComplete((result, thrown) -> {
             if (term != of) {
                 return;
@@ -88,6 +92,10 @@ final class ShareMembership {
             if (thrown != null) {
                 failed(of, BrokerException.of(thrown));
                 return;
+            }
+            metrics.heartbeats.answered(System.nanoTime() - sentNanos);
+            if (epoch == JOIN || !of.joined.isDone()) {
+                metrics.rebalances.record(1);
             }
             epoch = result.memberEpoch;
             failures = 0;

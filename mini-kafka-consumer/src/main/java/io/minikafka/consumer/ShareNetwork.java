@@ -6,6 +6,7 @@ import io.minikafka.common.client.ClientThread;
 import io.minikafka.common.client.ClusterClient;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
+import io.minikafka.common.metrics.ClientMetrics;
 import io.minikafka.common.rpc.Connection;
 import io.netty.channel.EventLoop;
 import java.util.List;
@@ -16,17 +17,24 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
- * The network side of a share consumer: thread, connections, membership and fetches.
+ * The network side of a share consumer: thread, connections, membership, fetches and metrics.
  *
  * <p>Threads: the polling thread calls the methods, whose requests are sent in that order. Futures complete on the event loop.
  */
 final class ShareNetwork implements AutoCloseable {
+    final ShareMetrics metrics;
     private final ClientThread thread;
     private final ClusterClient client;
     private final ShareMembership membership;
     private final ShareFetcher fetcher;
 
-    private ShareNetwork(ClientThread thread, ClusterClient client, ShareMembership membership, ShareFetcher fetcher) {
+    private ShareNetwork(
+            ClientThread thread,
+            ClusterClient client,
+            ShareMembership membership,
+            ShareFetcher fetcher,
+            ShareMetrics metrics) {
+        this.metrics = metrics;
         this.thread = thread;
         this.client = client;
         this.membership = membership;
@@ -39,11 +47,14 @@ final class ShareNetwork implements AutoCloseable {
         Backoff backoff = new Backoff(config.client.retryBackoffMs, config.client.retryBackoffMaxMs, new Random());
         ClusterClient client = new ClusterClient(config.client, loop, (method, params) -> {});
         Coordinator coordinator = new Coordinator(client, config.groupId, loop);
+        ShareMetrics metrics =
+                new ShareMetrics(new ClientMetrics(config.client.metrics, "kafka.consumer", config.metricsId));
         return new ShareNetwork(
                 thread,
                 client,
-                new ShareMembership(config, coordinator, loop, backoff, activity),
-                new ShareFetcher(config, client, loop, backoff));
+                new ShareMembership(config, coordinator, loop, backoff, activity, metrics),
+                new ShareFetcher(config, client, loop, backoff, metrics),
+                metrics);
     }
 
     /** Joins the group if necessary; then as {@link ShareFetcher#fetch}. */
@@ -77,5 +88,6 @@ final class ShareNetwork implements AutoCloseable {
         thread.loop().submit(() -> {}).awaitUninterruptibly(1, TimeUnit.SECONDS);
         client.close();
         thread.close();
+        metrics.close();
     }
 }

@@ -117,18 +117,21 @@ final class SharePollLoop<K, V> {
         long deadline = waits.deadline(timeout);
         waits.pollBegins();
         mailbox.throwIfWoken();
-        if (Thread.currentThread().isInterrupted()) {
-            throw new InterruptException(new InterruptedException());
-        }
+        Waits.throwIfInterrupted();
         endsPoll = false;
-        while (true) {
-            acknowledger.report();
-            ConsumerRecords<K, V> records = attempt.get();
-            long left = deadline - waits.nowNanos();
-            if (!records.isEmpty() || left <= 0 || endsPoll) {
-                return records;
+        network.metrics.polls.pollBegins();
+        try {
+            while (true) {
+                acknowledger.report();
+                ConsumerRecords<K, V> records = attempt.get();
+                long left = deadline - waits.nowNanos();
+                if (!records.isEmpty() || left <= 0 || endsPoll) {
+                    return records;
+                }
+                waits.forMessages(left);
             }
-            waits.forMessages(left);
+        } finally {
+            network.metrics.polls.pollEnds();
         }
     }
 
@@ -164,7 +167,10 @@ final class SharePollLoop<K, V> {
         try (ShareResponse arrived = response) {
             response = null;
             lockMs = Optional.of(arrived.reply.result().lockMs);
-            held.add(HeldRecords.read(arrived, parser, config.checkCrcs));
+            network.metrics.fetchedBytes.record(arrived.reply.attachment().readableBytes());
+            HeldRecords<K, V> records = HeldRecords.read(arrived, parser, config.checkCrcs);
+            network.metrics.fetchedRecords.record(records.recordCount());
+            held.add(records);
             mayHoldUnwanted = true;
         }
     }

@@ -6,11 +6,13 @@ import static org.awaitility.Awaitility.await;
 
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
+import io.minikafka.common.rpc.RpcError;
 import io.minikafka.common.serialization.StringDeserializer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 final class ShareCommitTest extends ShareConsumerTestBase {
@@ -45,6 +47,39 @@ final class ShareCommitTest extends ShareConsumerTestBase {
         worker.acknowledge(job);
 
         assertThat(worker.commitSync().get(JOBS).map(BrokerException::code)).contains(ErrorCode.NOT_LEADER_OR_FOLLOWER);
+    }
+
+    @Test
+    void aDeletedTopicHasKafkasCode() {
+        start(Map.of(), new StringDeserializer());
+        for (ErrorCode code : List.of(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, ErrorCode.INCONSISTENT_TOPIC_ID)) {
+            refusal = Optional.of(new RpcError(code, "deleted"));
+            offer(0, 0);
+            poll();
+
+            assertThat(worker.commitSync().get(JOBS).map(BrokerException::code)).contains(ErrorCode.UNKNOWN_TOPIC_ID);
+        }
+    }
+
+    @Test
+    void aWakeupFromTheCallbackEndsThePollAndIsThrownByTheNext() {
+        start("implicit", 0, 0);
+        worker.setAcknowledgementCommitCallback((offsets, failure) -> worker.wakeup());
+        poll();
+
+        assertThat(worker.poll(Duration.ofDays(1))).isEmpty();
+        assertThatThrownBy(this::poll).isInstanceOf(WakeupException.class);
+    }
+
+    @Test
+    void anEarlierWakeupEndsCommitSyncWhichStillSends() {
+        start("implicit", 0, 0);
+        poll();
+
+        worker.wakeup();
+
+        assertThatThrownBy(worker::commitSync).isInstanceOf(WakeupException.class);
+        await().until(() -> acknowledged.contains("0-0 accept"));
     }
 
     @Test

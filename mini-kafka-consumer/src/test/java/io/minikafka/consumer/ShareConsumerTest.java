@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Properties;
 import org.junit.jupiter.api.Test;
 
 final class ShareConsumerTest extends ShareConsumerTestBase {
@@ -219,6 +220,24 @@ final class ShareConsumerTest extends ShareConsumerTestBase {
 
         assertThat(worker.poll(Duration.ZERO)).isEmpty();
         await().untilAsserted(() -> assertThat(acknowledged).containsExactly("0-0 release", "1-2 release"));
+    }
+
+    @Test
+    void propertiesMayHaveConstantsAndObjectsAndNameADeserializerThatIsNull() {
+        Properties settings = new Properties();
+        settings.put("bootstrap.servers", List.of(server.address()));
+        settings.put(ShareConsumerConfig.GROUP_ID, "mailers");
+        settings.put(ConsumerConfig.VALUE_DESERIALIZER, StringDeserializer.class);
+        settings.put("interceptor.classes", "only.Warned");
+        offer(0, 0);
+
+        worker = new MiniKafkaShareConsumer<>(settings, new StringDeserializer(), null);
+        worker.subscribe(List.of("jobs"));
+
+        assertThat(poll()).extracting(ConsumerRecord::value).containsExactly("job 0");
+        assertThat(worker.metrics().keySet())
+                .isNotEmpty()
+                .allMatch(name -> name.tags().get("client-id").matches("consumer-mailers-[0-9]+"));
     }
 
     @Test

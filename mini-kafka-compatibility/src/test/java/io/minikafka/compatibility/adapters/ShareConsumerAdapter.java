@@ -120,7 +120,7 @@ public class ShareConsumerAdapter<K, V> implements ShareConsumer<K, V> {
 
     @Override
     public Map<MetricName, ? extends Metric> metrics() {
-        throw Failures.missing("metrics");
+        return ToKafka.metrics(ours.metrics());
     }
 
     @Override
