@@ -3,7 +3,6 @@ package io.minikafka.consumer;
 import io.minikafka.common.ConsumerGroupMetadata;
 import io.minikafka.common.TopicPartition;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashSet;
@@ -25,20 +24,18 @@ final class AssignmentHandler {
     private final Network network;
     private final Network.Group group;
     private final Mailbox mailbox;
-    private final Waits waits;
 
     private GroupSnapshot applied = GroupSnapshot.OUTSIDE;
     private boolean subscriptionChanged;
-    private RuntimeException invalidSubscription; // null if the subscription is valid
+    private RuntimeException refusal; // null unless the next poll must throw it
 
     /** {@code network} must have a group id. */
-    AssignmentHandler(Subscription subscription, Partitions partitions, Network network, Mailbox mailbox, Waits waits) {
+    AssignmentHandler(Subscription subscription, Partitions partitions, Network network, Mailbox mailbox) {
         this.subscription = subscription;
         this.partitions = partitions;
         this.network = network;
         this.group = network.group().orElseThrow();
         this.mailbox = mailbox;
-        this.waits = waits;
     }
 
     String memberId() {
@@ -59,18 +56,21 @@ final class AssignmentHandler {
     /** The next poll sends the new subscription to the group. */
     void subscriptionChanged() {
         subscriptionChanged = true;
-        invalidSubscription = null;
+        refusal = null;
+        partitions.restrictTo(subscription::includes);
     }
 
     /** Applies the latest assignment and calls the listener. Throws what the listener threw, or the group's refusal. */
     void update(OffsetCommitter commits, Duration commitTimeout) {
+        if (applied.isFenced()) {
+            throw applied.failure;
+        }
+        subscription.throwIfInvalid();
         if (subscriptionChanged) {
             subscriptionChanged = false;
             startSubscription();
         }
-        if (invalidSubscription != null) {
-            throw invalidSubscription;
-        }
+
         GroupSnapshot latest = group.membership.snapshot();
         if (latest.version != applied.version) {
             ListenerCalls calls = new ListenerCalls();
@@ -81,8 +81,18 @@ final class AssignmentHandler {
             }
             calls.throwFirst();
         }
-        if (applied.kind == GroupSnapshot.Kind.FAILED) {
-            throw applied.failure;
+        if (refusal != null) {
+            RuntimeException thrown = refusal;
+            subscriptionChanged(); // the next poll tries again, because the cause may be gone by then
+            throw thrown;
+        }
+        if (subscription.matchesNothing() && applied.kind == GroupSnapshot.Kind.MEMBER) {
+            // A heartbeat cannot express an empty subscription.
+            ListenerCalls calls = new ListenerCalls();
+            leave(commits, new WaitBudget(commitTimeout), false, "no topic matches its pattern", calls);
+            subscriptionChanged();
+            mailbox.signal();
+            calls.throwFirst();
         }
     }
 
@@ -98,7 +108,7 @@ final class AssignmentHandler {
     }
 
     private void startSubscription() {
-        Consumer<RuntimeException> onFailure = e -> mailbox.post(() -> invalidSubscription = e);
+        Consumer<RuntimeException> onFailure = e -> mailbox.post(() -> refusal = e);
         if (subscription.mode() == Subscription.Mode.PATTERN) {
             Pattern pattern = subscription.pattern();
             Consumer<List<String>> onTopics = names -> mailbox.post(() -> subscription.matched(pattern, names));
@@ -111,24 +121,31 @@ final class AssignmentHandler {
 
     private void applyAssignment(
             GroupSnapshot latest, OffsetCommitter commits, Duration commitTimeout, ListenerCalls calls) {
+        long startNanos = System.nanoTime();
         Set<TopicPartition> revoked = minus(partitions.assigned(), latest.assignment);
+        commits.autoCommitAndWait(commitTimeout);
         if (!revoked.isEmpty()) {
-            commits.autoCommitAndWait(commitTimeout);
-            calls.run(() -> subscription.listener().onPartitionsRevoked(revoked));
+            calls.run(group.metrics.revokedMs, () -> subscription.listener().onPartitionsRevoked(revoked));
             release(revoked);
         }
         applied = latest;
         acknowledge(latest.assignment);
         Set<TopicPartition> added = minus(latest.assignment, partitions.assigned());
         partitions.add(added);
-        calls.run(() -> subscription.listener().onPartitionsAssigned(added));
+        partitions.restrictTo(subscription::includes);
+        calls.run(group.metrics.assignedMs, () -> subscription.listener().onPartitionsAssigned(added));
+        group.metrics.rebalanced(startNanos);
     }
 
     private void loseAll(GroupSnapshot latest, ListenerCalls calls) {
         Set<TopicPartition> lost = partitions.assigned();
         applied = latest;
+        if (latest.failure != null) {
+            refusal = latest.failure;
+        }
+        group.metrics.failedRebalances.record(1);
         if (!lost.isEmpty()) {
-            calls.run(() -> subscription.listener().onPartitionsLost(lost));
+            calls.run(group.metrics.lostMs, () -> subscription.listener().onPartitionsLost(lost));
         }
         release(lost);
         acknowledge(Set.of());
@@ -147,26 +164,25 @@ final class AssignmentHandler {
     /**
      * Revokes all partitions and leaves the group.
      *
-     * @param quietly does not tell the group, for a static member that will return
+     * @param quietly does not tell the group, which keeps its place until the session expires
      * @param reason for the group's history
      * @return completes when the broker has answered or cannot be reached
      */
     CompletableFuture<Void> leave(
-            OffsetCommitter commits, Duration commitTimeout, boolean quietly, String reason, ListenerCalls calls) {
+            OffsetCommitter commits, WaitBudget budget, boolean quietly, String reason, ListenerCalls calls) {
         Set<TopicPartition> held = partitions.assigned();
         GroupSnapshot latest = group.membership.snapshot();
         boolean lost = latest.kind != GroupSnapshot.Kind.MEMBER || latest.incarnation != applied.incarnation;
         if (!held.isEmpty() && lost) {
-            calls.run(() -> subscription.listener().onPartitionsLost(held));
+            calls.run(group.metrics.lostMs, () -> subscription.listener().onPartitionsLost(held));
         } else if (!held.isEmpty()) {
-            calls.run(() ->
-                    commits.autoCommitAndWait(commitTimeout)); // the consumer must leave also if it is interrupted here
-            calls.run(() -> subscription.listener().onPartitionsRevoked(held));
+            calls.run(() -> budget.spend(commits::autoCommitAndWait)); // it must leave even if it is interrupted here
+            calls.run(group.metrics.revokedMs, () -> subscription.listener().onPartitionsRevoked(held));
         }
         release(held);
         CompletableFuture<Void> heard = new CompletableFuture<>();
-        CompletableFuture<GroupSnapshot> left = new CompletableFuture<>();
-        network.run(() -> {
+        // No older assignment can arrive after this.
+        applied = network.call(() -> {
             group.topics.stop();
             if (quietly) {
                 group.membership.leaveSilently();
@@ -174,12 +190,11 @@ final class AssignmentHandler {
             } else {
                 group.membership.leave(reason).thenAccept(heard::complete);
             }
-            left.complete(group.membership.snapshot());
+            return group.membership.snapshot();
         });
-        // This returns quickly, because the event loop never waits. No older assignment can arrive after it.
-        applied = waits.await(left, "leaving the group", Duration.ofSeconds(10), Waits.Wakeup.KEPT);
+        mailbox.runTasks();
         subscriptionChanged = false;
-        invalidSubscription = null;
+        refusal = null;
         return heard;
     }
 
@@ -187,26 +202,5 @@ final class AssignmentHandler {
         Set<TopicPartition> rest = new HashSet<>(from);
         rest.removeAll(without);
         return Collections.unmodifiableSet(rest);
-    }
-
-    /**
-     * Calls the listener and collects its exceptions. They are thrown when the consumer's state is consistent again.
-     */
-    static final class ListenerCalls {
-        private final List<RuntimeException> thrown = new ArrayList<>();
-
-        void run(Runnable call) {
-            try {
-                call.run();
-            } catch (RuntimeException e) {
-                thrown.add(e);
-            }
-        }
-
-        void throwFirst() {
-            if (!thrown.isEmpty()) {
-                throw thrown.get(0);
-            }
-        }
     }
 }

@@ -40,6 +40,7 @@ final class CompletedFetch implements AutoCloseable {
     private TimestampType timestampType;
     private int batchEpoch;
     private int readOfBatch;
+    private Runnable onClose = () -> {};
 
     /** Takes ownership of {@code records}, fetched from {@code startOffset} on. */
     CompletedFetch(
@@ -204,9 +205,14 @@ final class CompletedFetch implements AutoCloseable {
         }
     }
 
+    void onClose(Runnable listener) {
+        onClose = listener;
+    }
+
     @Override
     public void close() {
         closeBatch();
         owned.release();
+        onClose.run();
     }
 }

@@ -144,6 +144,25 @@ public final class ConsumerConfig {
             Parser.bool(),
             "Whether a subscribed topic that does not exist is created, if the broker allows it");
 
+    public static final Key<Long> PREFETCH_MAX_BYTES = new Key<>(
+            "prefetch.max.bytes",
+            "67108864",
+            Parser.int64(1 << 16, Long.MAX_VALUE),
+            "Total memory for records that were fetched but not yet returned, for all partitions and brokers, in bytes");
+    public static final Key<Boolean> EXCLUDE_INTERNAL_TOPICS = new Key<>(
+            "exclude.internal.topics", "true", Parser.bool(), "Whether a subscribed pattern ignores internal topics");
+    public static final Key<List<String>> PARTITION_ASSIGNMENT_STRATEGY = new Key<>(
+            "partition.assignment.strategy",
+            "",
+            Parser.anyNumberOf(Parser.text()),
+            "Kafka's client-side assignors. If the first one is RangeAssignor and group.remote.assignor is not set, the"
+                    + " group uses range. Any other value is ignored with a warning");
+    public static final Key<List<String>> INTERCEPTOR_CLASSES = new Key<>(
+            "interceptor.classes",
+            "",
+            Parser.anyNumberOf(Parser.text()),
+            "Classes that implement ConsumerInterceptor, in the order in which they are called");
+
     /** All settings, in the order of {@code docs/reference/settings.md}. */
     public static final List<Key<?>> KEYS = Stream.concat(
                     ClientConfig.KEYS.stream(),
@@ -171,7 +190,11 @@ public final class ConsumerConfig {
                             FETCH_WHERE,
                             FETCH_MATCH_CASE,
                             FETCH_SKIP_UNTESTABLE,
-                            ALLOW_AUTO_CREATE_TOPICS))
+                            ALLOW_AUTO_CREATE_TOPICS,
+                            PREFETCH_MAX_BYTES,
+                            EXCLUDE_INTERNAL_TOPICS,
+                            PARTITION_ASSIGNMENT_STRATEGY,
+                            INTERCEPTOR_CLASSES))
             .collect(Collectors.toUnmodifiableList());
 
     private static final Logger LOG = LoggerFactory.getLogger(ConsumerConfig.class);
@@ -199,6 +222,9 @@ public final class ConsumerConfig {
     final Optional<String> rack;
     final Optional<Search> search;
     final boolean allowAutoCreateTopics;
+    final long prefetchMaxBytes;
+    final boolean excludeInternalTopics;
+    final List<String> interceptorClasses;
 
     private ConsumerConfig(ClientSettings originals) {
         Settings settings = parse(KEYS, originals);
@@ -212,7 +238,7 @@ public final class ConsumerConfig {
         this.maxPollRecords = settings.get(MAX_POLL_RECORDS);
         this.maxPollInterval = Duration.ofMillis(settings.get(MAX_POLL_INTERVAL_MS));
         this.sessionTimeout = Duration.ofMillis(settings.get(SESSION_TIMEOUT_MS));
-        this.assignor = settings.get(GROUP_REMOTE_ASSIGNOR);
+        this.assignor = assignor(settings, originals);
         this.fetchMinBytes = settings.get(FETCH_MIN_BYTES);
         this.fetchMaxBytes = settings.get(FETCH_MAX_BYTES);
         this.maxPartitionFetchBytes = settings.get(MAX_PARTITION_FETCH_BYTES);
@@ -230,6 +256,9 @@ public final class ConsumerConfig {
                 : Optional.of(new Search(
                         text, condition, settings.get(FETCH_MATCH_CASE), settings.get(FETCH_SKIP_UNTESTABLE)));
         this.allowAutoCreateTopics = settings.get(ALLOW_AUTO_CREATE_TOPICS);
+        this.prefetchMaxBytes = settings.get(PREFETCH_MAX_BYTES);
+        this.excludeInternalTopics = settings.get(EXCLUDE_INTERNAL_TOPICS);
+        this.interceptorClasses = settings.get(INTERCEPTOR_CLASSES);
     }
 
     /**
@@ -276,6 +305,23 @@ public final class ConsumerConfig {
 
     static Map<String, Object> map(Properties properties) {
         return ClientSettings.byName(properties);
+    }
+
+    /** An application that joins topics relies on range to give it the same partitions of each. */
+    private static String assignor(Settings settings, ClientSettings originals) {
+        String remote = settings.get(GROUP_REMOTE_ASSIGNOR);
+        List<String> classes = settings.get(PARTITION_ASSIGNMENT_STRATEGY);
+        if (classes.indexOf("org.apache.kafka.clients.consumer.RangeAssignor") == 0
+                && originals.text(GROUP_REMOTE_ASSIGNOR).isEmpty()) {
+            return "range";
+        }
+        if (!classes.isEmpty()) {
+            LOG.warn(
+                    "consumer: partition.assignment.strategy {} is ignored; the broker assigns with group.remote.assignor={}",
+                    classes,
+                    remote);
+        }
+        return remote;
     }
 
     private static Optional<String> given(String text) {

@@ -90,6 +90,11 @@ public final class ConsumerRecords<K, V> implements Iterable<ConsumerRecord<K, V
         return count == 0;
     }
 
+    /** Whether the poll has moved a position. */
+    boolean hasProgress() {
+        return !nextOffsets.isEmpty();
+    }
+
     /** Partition by partition, each in the order of its offsets. */
     @Override
     public Iterator<ConsumerRecord<K, V>> iterator() {

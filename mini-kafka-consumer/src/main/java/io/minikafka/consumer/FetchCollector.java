@@ -4,7 +4,6 @@ import io.minikafka.common.OffsetAndMetadata;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
-import io.netty.buffer.ByteBuf;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -28,7 +27,10 @@ final class FetchCollector<K, V> {
     private final int maxPollRecords;
     private final int maxPartitionBytes;
     private final boolean checkCrcs;
-    private final PollPace pace;
+    final PollPace pace = new PollPace();
+    private final PrefetchMemory memory;
+    private final FetchMetrics metrics;
+    private final boolean reportsSkips; // not in a search, which would end nearly every poll without a record
     private long lastResponseBytes;
 
     FetchCollector(
@@ -36,9 +38,9 @@ final class FetchCollector<K, V> {
             PositionResolver positions,
             Network network,
             RecordParser<K, V> parser,
-            PollPace pace,
+            FetchInbox inbox,
             ConsumerConfig config) {
-        this.pace = pace;
+
         this.partitions = partitions;
         this.positions = positions;
         this.network = network;
@@ -46,6 +48,9 @@ final class FetchCollector<K, V> {
         this.maxPollRecords = config.maxPollRecords;
         this.maxPartitionBytes = config.maxPartitionFetchBytes;
         this.checkCrcs = config.checkCrcs;
+        this.memory = inbox.memory;
+        this.metrics = inbox.metrics;
+        this.reportsSkips = config.search.isEmpty();
     }
 
     /** Takes ownership of the results. */
@@ -66,10 +71,9 @@ final class FetchCollector<K, V> {
 
     private void take(PartitionState state, FetchResult answer) {
         if (answer.error.isEmpty() && answer.diverging.isEmpty()) {
-            ByteBuf records = answer.takeRecords();
-            lastResponseBytes += records.readableBytes();
-            state.add(new CompletedFetch(
-                    state.partition(), records, answer.target.offset, answer.abortedTransactions, checkCrcs));
+            CompletedFetch records = answer.takeRecords(checkCrcs);
+            lastResponseBytes += records.remainingBytes();
+            state.add(records);
             partitions.enqueue(state);
         } else if (state.firstRecords() != null) {
             return; // a fetch ahead of buffered records: it is repeated after they are used up
@@ -98,8 +102,7 @@ final class FetchCollector<K, V> {
         for (PartitionState state : partitions.states()) {
             if (state.wantsFetch(maxPartitionBytes)) {
                 int bytes = Math.max(1, maxPartitionBytes - state.bufferedBytes());
-                state.awaited = new FetchTarget(
-                        state.partition(), state.topicId(), state.fetchOffset(), state.lastEpoch(), bytes);
+                state.awaited = new FetchTarget(state, bytes);
                 targets.add(state.awaited);
             }
         }
@@ -114,6 +117,21 @@ final class FetchCollector<K, V> {
         }
     }
 
+    /**
+     * For a poll that has found no records. If paused partitions hold the memory that others wait for, this drops their
+     * records, which are fetched again after a resume.
+     */
+    void makeRoom() {
+        if (memory.allowsRequests() || partitions.states().stream().noneMatch(state -> state.awaited != null)) {
+            return;
+        }
+        for (PartitionState state : partitions.states()) {
+            if (!state.isReadable() && state.firstRecords() != null && !memory.allowsRequests()) {
+                state.dropRecords();
+            }
+        }
+    }
+
     /** Ignores the fetches of these partitions. */
     void forget(List<TopicPartition> forgotten) {
         network.run(() -> network.fetcher().forget(forgotten));
@@ -124,6 +142,7 @@ final class FetchCollector<K, V> {
      * before it; else the next call throws it.
      */
     ConsumerRecords<K, V> collect() {
+        metrics.sampleIfDue(partitions.states());
         if (partitions.firstReady() == null) {
             return ConsumerRecords.empty();
         }
@@ -131,12 +150,13 @@ final class FetchCollector<K, V> {
         try {
             collectInto(records);
         } catch (Error e) { // by a deserializer: no record may be lost
+            records.values().removeIf(List::isEmpty);
             undo(new ConsumerRecords<>(records));
             throw e;
         }
-        return records.isEmpty()
-                ? ConsumerRecords.empty()
-                : new ConsumerRecords<>(records, positionsOf(records.keySet()));
+        Map<TopicPartition, OffsetAndMetadata> nextOffsets = positionsOf(records.keySet());
+        records.values().removeIf(List::isEmpty);
+        return new ConsumerRecords<>(records, nextOffsets);
     }
 
     private Map<TopicPartition, OffsetAndMetadata> positionsOf(Set<TopicPartition> collected) {
@@ -147,11 +167,12 @@ final class FetchCollector<K, V> {
         return positions;
     }
 
+    /** A partition whose position has moved without a record gets an empty list. */
     private void collectInto(Map<TopicPartition, List<ConsumerRecord<K, V>>> records) {
         int left = maxPollRecords;
         PartitionState state = partitions.firstReady();
         while (left > 0 && state != null) {
-            if (state.isPaused() || (state.failure == null && state.firstRecords() == null)) {
+            if (!state.isReadable() || (state.failure == null && state.firstRecords() == null)) {
                 partitions.rotate();
             } else {
                 List<ConsumerRecord<K, V>> list = records.get(state.partition());
@@ -159,13 +180,14 @@ final class FetchCollector<K, V> {
                 if (list == null) {
                     list = new ArrayList<>(Math.min(left, MAX_INITIAL_RECORDS));
                 }
+                long from = state.position();
                 RuntimeException failure = read(state, list, left);
                 left -= list.size() - before;
-                if (!list.isEmpty()) {
+                if (!list.isEmpty() || (reportsSkips && state.position() != from)) {
                     records.put(state.partition(), list);
                 }
                 if (failure != null) {
-                    throwOrKeep(state, failure, records.isEmpty());
+                    throwOrKeep(state, failure, left == maxPollRecords);
                     return;
                 }
             }
@@ -192,8 +214,11 @@ final class FetchCollector<K, V> {
             return state.failure;
         }
         partitions.fetchesDue = true;
+        CompletedFetch fetch = state.firstRecords();
+        int recordsBefore = list.size();
+        int bytesBefore = fetch.remainingBytes();
         try {
-            boolean more = state.firstRecords().read(list, max, parser);
+            boolean more = fetch.read(list, max, parser);
             state.advance(!more);
             if (!more) {
                 partitions.rotate();
@@ -209,6 +234,8 @@ final class FetchCollector<K, V> {
         } catch (Error e) {
             state.rewind(state.position());
             throw e;
+        } finally {
+            metrics.consumed(state, list.size() - recordsBefore, Math.max(0, bytesBefore - fetch.remainingBytes()));
         }
     }
 

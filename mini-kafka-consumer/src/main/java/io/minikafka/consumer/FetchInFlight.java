@@ -1,6 +1,8 @@
 package io.minikafka.consumer;
 
+import io.minikafka.common.api.Fetch;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 
 /** A fetch request that is not answered yet. Immutable; compared by reference. */
 final class FetchInFlight {
@@ -9,9 +11,20 @@ final class FetchInFlight {
     /** When the broker answers even without records. */
     final long endNanos;
 
-    FetchInFlight(List<FetchTarget> targets, long startNanos, long endNanos) {
+    /** How much of the response is likely to be filled, because its partitions are known to have more records. */
+    final long expectedBytes;
+    /** Whether it repeats a fetch whose response was dropped. */
+    final boolean isRepeated;
+
+    FetchInFlight(List<FetchTarget> targets, Fetch.Request request, long startNanos, boolean isRepeated) {
         this.targets = targets;
         this.startNanos = startNanos;
-        this.endNanos = endNanos;
+        this.endNanos = startNanos + TimeUnit.MILLISECONDS.toNanos(request.maxWaitMs);
+        this.isRepeated = isRepeated;
+        long bytes = 0;
+        for (FetchTarget target : targets) {
+            bytes += target.offset < target.progress.endOffset ? target.maxBytes : 0;
+        }
+        this.expectedBytes = Math.min(bytes, request.maxBytes);
     }
 }

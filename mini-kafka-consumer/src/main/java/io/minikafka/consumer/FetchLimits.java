@@ -16,7 +16,7 @@ final class FetchLimits {
     final long metadataMaxAgeNanos;
     private final int minBytes;
     private final int maxBytes;
-    private final IsolationLevel isolationLevel;
+    final IsolationLevel isolationLevel;
     private final Optional<String> rack;
     final Optional<Search> search;
 
@@ -31,13 +31,15 @@ final class FetchLimits {
         this.search = config.search;
     }
 
-    /** @param waitMs at most {@link #maxWaitMs} */
-    Fetch.Request request(List<FetchTarget> targets, int waitMs) {
+    /** {@code waitMs} is at most {@link #maxWaitMs}. {@code roomBytes} is the memory for the response. */
+    Fetch.Request request(List<FetchTarget> targets, int waitMs, long roomBytes) {
         List<Fetch.Partition> partitions = new ArrayList<>(targets.size());
         for (FetchTarget target : targets) {
             partitions.add(target.inRequest());
         }
-        Fetch.Request all = Fetch.Request.ofConsumer(waitMs, minBytes, maxBytes, isolationLevel, rack, partitions);
+        int least = (int) Math.min(minBytes, roomBytes / 2); // whole batches rarely fill the room
+        int most = (int) Math.min(maxBytes, roomBytes);
+        Fetch.Request all = Fetch.Request.ofConsumer(waitMs, least, most, isolationLevel, rack, partitions);
         return search.isPresent() ? all.searching(search.get()) : all;
     }
 }

@@ -20,6 +20,7 @@ final class FetchResult implements AutoCloseable {
     final List<AbortedTransaction> abortedTransactions;
 
     private ByteBuf records; // null after takeRecords
+    private Runnable onRelease = () -> {};
 
     private FetchResult(
             FetchTarget target,
@@ -56,9 +57,25 @@ final class FetchResult implements AutoCloseable {
         return new FetchResult(target, Unpooled.EMPTY_BUFFER, List.of(), Optional.of(error), Optional.empty(), offsets);
     }
 
+    /** {@code listener} runs once, when this object or the next owner releases the bytes. */
+    void onRelease(Runnable listener) {
+        onRelease = listener;
+    }
+
+    /** The whole buffer that the records keep in memory. */
+    ByteBuf underlyingBuffer() {
+        ByteBuf buffer = records;
+        while (buffer.unwrap() != null) {
+            buffer = buffer.unwrap();
+        }
+        return buffer;
+    }
+
     /** Transfers ownership of the bytes to the caller. */
-    ByteBuf takeRecords() {
-        ByteBuf taken = records;
+    CompletedFetch takeRecords(boolean checkCrcs) {
+        CompletedFetch taken =
+                new CompletedFetch(target.partition, records, target.offset, abortedTransactions, checkCrcs);
+        taken.onClose(onRelease);
         records = null;
         return taken;
     }
@@ -68,6 +85,7 @@ final class FetchResult implements AutoCloseable {
         if (records != null) {
             records.release();
             records = null;
+            onRelease.run();
         }
     }
 }

@@ -5,7 +5,7 @@ import io.minikafka.common.api.Fetch;
 import java.util.Optional;
 
 /**
- * The next offset to fetch of one partition. Immutable. Compared by reference: a result counts only if the partition
+ * The next offset to fetch of one partition. Compared by reference: a result counts only if the partition
  * still waits for this object.
  */
 final class FetchTarget {
@@ -18,13 +18,17 @@ final class FetchTarget {
     final int lastEpoch;
 
     final int maxBytes;
+    /** Gets the bounds of the log from each response, also from an empty one. */
+    final PartitionProgress progress;
 
-    FetchTarget(TopicPartition partition, Optional<String> topicId, long offset, int lastEpoch, int maxBytes) {
-        this.partition = partition;
-        this.topicId = topicId;
-        this.offset = offset;
-        this.lastEpoch = lastEpoch;
+    /** On the polling thread. */
+    FetchTarget(PartitionState state, int maxBytes) {
+        this.partition = state.partition();
+        this.topicId = state.topicId();
+        this.offset = state.fetchOffset();
+        this.lastEpoch = state.lastEpoch();
         this.maxBytes = maxBytes;
+        this.progress = state.progress;
     }
 
     Fetch.Partition inRequest() {

@@ -5,6 +5,7 @@ import io.minikafka.common.api.ConsumerGroupHeartbeat;
 import io.minikafka.common.client.Backoff;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
+import io.minikafka.consumer.Delivery.State;
 import io.netty.channel.EventLoop;
 import io.netty.util.concurrent.Future;
 import java.time.Duration;
@@ -48,6 +49,7 @@ final class GroupMembership {
     private final Backoff backoff;
     private final PollActivity activity;
     private final LongSupplier nanoClock;
+    private final HeartbeatMetrics metrics;
     private final String memberId = UUID.randomUUID().toString();
     private Runnable onChange = () -> {};
 
@@ -74,13 +76,14 @@ final class GroupMembership {
             EventLoop loop,
             Backoff backoff,
             PollActivity activity,
-            LongSupplier nanoClock) {
+            GroupMetrics metrics) {
         this.config = config;
         this.coordinator = coordinator;
         this.loop = loop;
         this.backoff = backoff;
         this.activity = activity;
-        this.nanoClock = nanoClock;
+        this.nanoClock = activity.nanoClock;
+        this.metrics = metrics.heartbeats;
     }
 
     /** Must be called once, before all other methods. */
@@ -126,6 +129,8 @@ final class GroupMembership {
         if (state == State.LOST && version == snapshot.version) {
             state = State.OUTSIDE;
             join();
+        } else if (state == State.FAILED && version == snapshot.version && !snapshot.isFenced()) {
+            state = State.OUTSIDE; // the next poll subscribes again
         } else if (isActive()) {
             held = Set.copyOf(nowHeld);
             if (!owned().containsAll(lastOwned)) {
@@ -203,7 +208,11 @@ final class GroupMembership {
         lastOwned = Set.of();
         failures = 0;
         schedulePollCheck(config.maxPollInterval.toNanos());
-        heartbeatNow();
+        if (snapshot.kind == GroupSnapshot.Kind.FAILED) {
+            scheduleHeartbeat(backoff.delayMs(1));
+        } else {
+            heartbeatNow();
+        }
     }
 
     private boolean isActive() {
@@ -260,6 +269,7 @@ final class GroupMembership {
             LOG.info("group {}: the coordinator answers again", coordinator.groupId());
         }
         failures = 0;
+        metrics.answered(nanoClock.getAsLong() - sentAt);
         epoch = result.memberEpoch;
         published = new MemberEpoch(incarnation, epoch);
         Set<TopicPartition> now =

@@ -1,6 +1,8 @@
 package io.minikafka.consumer;
 
 import io.minikafka.common.TopicPartition;
+import io.minikafka.common.error.BrokerException;
+import io.minikafka.common.error.ErrorCode;
 import java.util.Set;
 
 /** One state of the membership, for the polling thread. Immutable. */
@@ -43,5 +45,10 @@ final class GroupSnapshot {
         this.assignment = Set.copyOf(assignment);
         this.reason = reason;
         this.failure = failure;
+    }
+
+    /** Whether another process has taken the place of this static member, which must not compete for it again. */
+    boolean isFenced() {
+        return failure != null && BrokerException.of(failure).code() == ErrorCode.FENCED_INSTANCE_ID;
     }
 }

@@ -1,6 +1,8 @@
 package io.minikafka.consumer;
 
 import io.minikafka.common.ConsumerGroupMetadata;
+import io.minikafka.common.Metric;
+import io.minikafka.common.MetricName;
 import io.minikafka.common.OffsetAndMetadata;
 import io.minikafka.common.PartitionInfo;
 import io.minikafka.common.TopicPartition;
@@ -17,12 +19,14 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Properties;
 import java.util.Set;
-import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Reads records, as a member of a group that shares the partitions of topics ({@link #subscribe(Collection)}), or alone
@@ -40,31 +44,18 @@ import java.util.regex.Pattern;
  * An application that fails while it processes records, and wants to read them again, must turn auto commit off.
  *
  * <p>Threads: only one thread at a time may use a consumer; another one gets a {@link
- * java.util.ConcurrentModificationException}. Any thread may call {@link #wakeup()}.
+ * java.util.ConcurrentModificationException}. Any thread may call {@link #wakeup()} and {@link #metrics()}.
  *
  * <p>Calls that wait throw {@link BrokerException} with {@link ErrorCode#REQUEST_TIMED_OUT} after their timeout ({@code
  * default.api.timeout.ms} by default), {@link WakeupException} and {@link InterruptException}.
  */
 @SuppressWarnings("InlineMeSuggester") // its annotation would be a dependency of every application
 public final class MiniKafkaConsumer<K, V> implements Consumer<K, V> {
-    private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(30);
+    private static final Logger LOG = LoggerFactory.getLogger(MiniKafkaConsumer.class);
 
     private final ConsumerConfig config;
     private final ThreadGuard guard = new ThreadGuard();
-    private final Subscription subscription = new Subscription();
-    private final Partitions partitions = new Partitions(guard);
-    private final Mailbox mailbox;
-    private final Waits waits;
-    private final Network network;
-    private final RecordParser<K, V> parser;
-    private final FetchCollector<K, V> source;
-    private final Seeker seeker;
-    private final OffsetCommitter commits;
-    private final Subscriber subscriber;
-    private final Queries queries;
-    private final PollLoop<K, V> pollLoop;
-    private boolean closing; // listeners and callbacks may still use the consumer
-    private boolean closed;
+    private final ConsumerParts<K, V> parts;
 
     /**
      * Creates the deserializers that the settings name.
@@ -123,74 +114,64 @@ public final class MiniKafkaConsumer<K, V> implements Consumer<K, V> {
     /** Takes ownership of the loop. */
     MiniKafkaConsumer(ConsumerConfig config, RecordParser<K, V> parser, LongSupplier nanoClock, ClientLoop loop) {
         this.config = config;
-        this.parser = parser;
-        PollActivity activity = new PollActivity(nanoClock);
-        PollPace pace = new PollPace();
-        this.mailbox = new Mailbox(guard, Optional.of(loop));
-        this.waits = new Waits(mailbox, activity, nanoClock);
-        this.network = Network.start(loop, config, nanoClock, activity, this::post, mailbox::signal);
-        PositionResolver positions = new PositionResolver(subscription, partitions, network, mailbox, waits, config);
-        this.source = new FetchCollector<>(partitions, positions, network, parser, pace, config);
-        this.seeker = new Seeker(partitions, positions, source, waits);
-        Optional<AssignmentHandler> group =
-                network.group().map(g -> new AssignmentHandler(subscription, partitions, network, mailbox, waits));
-        IntSupplier memberEpochSource =
-                () -> subscription.isGroup() ? group.orElseThrow().incarnation() : OffsetClient.Commit.NO_MEMBER;
-        this.commits = new OffsetCommitter(partitions, network, mailbox, waits, memberEpochSource, config);
-        this.subscriber = new Subscriber(subscription, partitions, network, group, commits, config);
-        this.queries = new Queries(network, waits, config);
-        this.pollLoop = new PollLoop<>(mailbox, waits, subscriber, commits, positions, source, pace);
+        this.parts = new ConsumerParts<>(config, parser, nanoClock, loop, guard);
+        inside(parts::loadInterceptors);
     }
 
     @Override
     public void subscribe(Collection<String> topics) {
-        inside(() -> subscriber.subscribe(topics, Optional.empty()));
+        inside(() -> parts.subscriber.subscribe(topics, Optional.empty()));
     }
 
     @Override
     public void subscribe(Collection<String> topics, ConsumerRebalanceListener listener) {
-        inside(() -> subscriber.subscribe(topics, Optional.of(listener)));
+        inside(() -> parts.subscriber.subscribe(topics, Optional.of(Arguments.notNull("listener", listener))));
     }
 
     @Override
     public void subscribe(Pattern pattern) {
-        inside(() -> subscriber.subscribe(pattern, Optional.empty()));
+        inside(() -> parts.subscriber.subscribe(pattern, Optional.empty()));
     }
 
     @Override
     public void subscribe(Pattern pattern, ConsumerRebalanceListener listener) {
-        inside(() -> subscriber.subscribe(pattern, Optional.of(listener)));
+        inside(() -> parts.subscriber.subscribe(pattern, Optional.of(Arguments.notNull("listener", listener))));
+    }
+
+    @Override
+    public void subscribe(SubscriptionPattern pattern) {
+        inside(() -> parts.subscriber.subscribe(pattern, Optional.empty()));
+    }
+
+    @Override
+    public void subscribe(SubscriptionPattern pattern, ConsumerRebalanceListener listener) {
+        inside(() -> parts.subscriber.subscribe(pattern, Optional.of(Arguments.notNull("listener", listener))));
     }
 
     @Override
     public void unsubscribe() {
-        inside(subscriber::unsubscribe);
+        inside(parts.subscriber::unsubscribe);
     }
 
     @Override
     public void assign(Collection<TopicPartition> newPartitions) {
-        Set<TopicPartition> wanted = Set.copyOf(newPartitions);
-        inside(() -> subscriber.assign(wanted));
+        Set<TopicPartition> wanted = Arguments.partitions(newPartitions);
+        inside(() -> parts.subscriber.assign(wanted));
     }
 
     @Override
     public Set<TopicPartition> assignment() {
-        return inside(partitions::assigned);
+        return inside(parts.partitions::assigned);
     }
 
     @Override
     public Set<String> subscription() {
-        return inside(subscription::topics);
+        return inside(parts.subscription::topics);
     }
 
     @Override
     public ConsumerRecords<K, V> poll(Duration timeout) {
-        return inside(() -> {
-            if (subscription.mode() == Subscription.Mode.NONE) {
-                throw new IllegalStateException("the consumer has neither a subscription nor assigned partitions");
-            }
-            return pollLoop.poll(timeout);
-        });
+        return inside(() -> parts.poll(Arguments.timeout(timeout)));
     }
 
     @Override
@@ -200,7 +181,7 @@ public final class MiniKafkaConsumer<K, V> implements Consumer<K, V> {
 
     @Override
     public void commitSync(Duration timeout) {
-        inside(() -> commitSyncInside(commits.positions(), timeout));
+        inside(() -> commitSyncInside(parts.commits.positions(), timeout));
     }
 
     @Override
@@ -221,7 +202,7 @@ public final class MiniKafkaConsumer<K, V> implements Consumer<K, V> {
 
     @Override
     public void commitAsync(OffsetCommitCallback callback) {
-        inside(() -> commitAsyncInside(forApplication(commits.positions()), callback));
+        inside(() -> commitAsyncInside(forApplication(parts.commits.positions()), callback));
     }
 
     @Override
@@ -237,17 +218,17 @@ public final class MiniKafkaConsumer<K, V> implements Consumer<K, V> {
 
     @Override
     public void seek(TopicPartition partition, OffsetAndMetadata offset) {
-        inside(() -> seeker.seek(partition, offset));
+        inside(() -> parts.seeker.seek(partition, offset));
     }
 
     @Override
     public void seekToBeginning(Collection<TopicPartition> chosen) {
-        inside(() -> seeker.seekTo(chosen, ListOffsets.EARLIEST));
+        inside(() -> parts.seeker.seekTo(chosen, ListOffsets.EARLIEST));
     }
 
     @Override
     public void seekToEnd(Collection<TopicPartition> chosen) {
-        inside(() -> seeker.seekTo(chosen, ListOffsets.LATEST));
+        inside(() -> parts.seeker.seekTo(chosen, ListOffsets.LATEST));
     }
 
     @Override
@@ -257,7 +238,7 @@ public final class MiniKafkaConsumer<K, V> implements Consumer<K, V> {
 
     @Override
     public long position(TopicPartition partition, Duration timeout) {
-        return inside(() -> seeker.position(partition, timeout));
+        return inside(() -> parts.seeker.position(partition, Arguments.timeout(timeout)));
     }
 
     @Override
@@ -269,8 +250,8 @@ public final class MiniKafkaConsumer<K, V> implements Consumer<K, V> {
     public Map<TopicPartition, OffsetAndMetadata> committed(Set<TopicPartition> chosen, Duration timeout) {
         Set<TopicPartition> copy = Set.copyOf(chosen);
         return inside(() -> {
-            subscriber.requireGroup();
-            return forApplication(queries.committed(copy, timeout));
+            parts.subscriber.requireGroup();
+            return forApplication(parts.queries.committed(copy, Arguments.timeout(timeout)));
         });
     }
 
@@ -282,14 +263,7 @@ public final class MiniKafkaConsumer<K, V> implements Consumer<K, V> {
     @Override
     public Map<TopicPartition, OffsetAndTimestamp> offsetsForTimes(
             Map<TopicPartition, Long> timestamps, Duration timeout) {
-        timestamps.forEach((partition, timestamp) -> {
-            if (timestamp < 0) {
-                throw new IllegalArgumentException(
-                        "the time for " + partition + " is " + timestamp + "; allowed: 0 and more");
-            }
-        });
-        Map<TopicPartition, Long> copy = Map.copyOf(timestamps);
-        return inside(() -> queries.offsets(copy, timeout));
+        return inside(() -> parts.queries.offsetsForTimes(timestamps, Arguments.timeout(timeout)));
     }
 
     @Override
@@ -299,7 +273,7 @@ public final class MiniKafkaConsumer<K, V> implements Consumer<K, V> {
 
     @Override
     public Map<TopicPartition, Long> beginningOffsets(Collection<TopicPartition> chosen, Duration timeout) {
-        return inside(() -> queries.bounds(chosen, ListOffsets.EARLIEST, timeout));
+        return inside(() -> parts.queries.bounds(chosen, ListOffsets.EARLIEST, Arguments.timeout(timeout)));
     }
 
     @Override
@@ -309,27 +283,27 @@ public final class MiniKafkaConsumer<K, V> implements Consumer<K, V> {
 
     @Override
     public Map<TopicPartition, Long> endOffsets(Collection<TopicPartition> chosen, Duration timeout) {
-        return inside(() -> queries.bounds(chosen, ListOffsets.LATEST, timeout));
+        return inside(() -> parts.queries.endOffsets(chosen, Arguments.timeout(timeout)));
     }
 
     @Override
     public void pause(Collection<TopicPartition> chosen) {
-        inside(() -> seeker.pause(chosen));
+        inside(() -> parts.seeker.pause(chosen));
     }
 
     @Override
     public void resume(Collection<TopicPartition> chosen) {
-        inside(() -> seeker.resume(chosen));
+        inside(() -> parts.seeker.resume(chosen));
     }
 
     @Override
     public Set<TopicPartition> paused() {
-        return inside(seeker::paused);
+        return inside(parts.seeker::paused);
     }
 
     @Override
     public void wakeup() {
-        mailbox.wakeup();
+        parts.mailbox.wakeup();
     }
 
     @Override
@@ -339,7 +313,7 @@ public final class MiniKafkaConsumer<K, V> implements Consumer<K, V> {
 
     @Override
     public List<PartitionInfo> partitionsFor(String topic, Duration timeout) {
-        return inside(() -> queries.partitionsFor(topic, timeout));
+        return inside(() -> parts.queries.partitionsFor(topic, Arguments.timeout(timeout)));
     }
 
     @Override
@@ -349,33 +323,49 @@ public final class MiniKafkaConsumer<K, V> implements Consumer<K, V> {
 
     @Override
     public Map<String, List<PartitionInfo>> listTopics(Duration timeout) {
-        return inside(() -> queries.listTopics(timeout));
+        return inside(() -> parts.queries.listTopics(Arguments.timeout(timeout)));
     }
 
     @Override
     public String memberId() {
-        return inside(() -> subscriber.requireGroup().memberId());
+        return inside(() -> parts.subscriber.requireGroup().memberId());
     }
 
     @Override
     public ConsumerGroupMetadata groupMetadata() {
-        return inside(subscriber::groupMetadata);
+        return inside(parts.subscriber::groupMetadata);
+    }
+
+    @Override
+    public OptionalLong currentLag(TopicPartition partition) {
+        return inside(() -> parts.queries.currentLag(partition));
+    }
+
+    @Override
+    public Map<MetricName, ? extends Metric> metrics() {
+        return parts.metrics.view();
+    }
+
+    @Override
+    public void enforceRebalance(String reason) {
+        LOG.warn("enforceRebalance has no effect, because the broker computes the assignment");
     }
 
     @Override
     public void close() {
-        close(CLOSE_TIMEOUT);
+        close(CloseOptions.timeout(null));
     }
 
     @Override
     public void close(Duration timeout) {
+        close(CloseOptions.timeout(timeout));
+    }
+
+    @Override
+    public void close(CloseOptions options) {
         guard.enter();
         try {
-            if (!closing) {
-                closing = true;
-                waits.ignoreWakeups();
-                closeInside(timeout);
-            }
+            parts.close(options);
         } finally {
             guard.exit();
         }
@@ -422,7 +412,7 @@ public final class MiniKafkaConsumer<K, V> implements Consumer<K, V> {
      */
     @Deprecated
     public void seek(TopicPartition partition, io.minikafka.consumer.OffsetAndMetadata offset) {
-        seek(partition, offset.offset());
+        seek(partition, (OffsetAndMetadata) offset);
     }
 
     @SuppressWarnings("deprecation") // the application may know only the deprecated class
@@ -431,44 +421,15 @@ public final class MiniKafkaConsumer<K, V> implements Consumer<K, V> {
         return io.minikafka.consumer.OffsetAndMetadata.copies(offsets);
     }
 
-    private void closeInside(Duration timeout) {
-        AssignmentHandler.ListenerCalls calls = new AssignmentHandler.ListenerCalls();
-        try {
-            mailbox.runTasks();
-            subscriber.close(waits, timeout, calls);
-            calls.run(commits::runCallbacks);
-        } catch (BrokerException | InterruptException e) {
-            calls.run(commits::runCallbacks); // the session expires on the broker
-        } finally {
-            closed = true;
-            network.close();
-            mailbox.close();
-            mailbox.runTasks();
-            partitions.clear();
-            parser.close();
-        }
-        calls.throwFirst();
-    }
-
     private void commitSyncInside(Map<TopicPartition, OffsetAndMetadata> offsets, Duration timeout) {
-        subscriber.requireGroup();
-        commits.runCallbacks();
-        commits.commitSync(offsets, timeout, Waits.Wakeup.THROWN);
-        commits.runCallbacks();
+        parts.subscriber.requireGroup();
+        parts.commits.commitSync(offsets, Arguments.timeout(timeout));
     }
 
     private void commitAsyncInside(Map<TopicPartition, OffsetAndMetadata> offsets, OffsetCommitCallback callback) {
-        subscriber.requireGroup();
-        mailbox.runTasks();
-        commits.runCallbacks();
-        commits.commitAsync(offsets, callback);
-    }
+        parts.subscriber.requireGroup();
 
-    /** On the event loop. */
-    private void post(List<FetchResult> answers) {
-        if (!mailbox.post(() -> source.onAnswers(answers))) {
-            answers.forEach(FetchResult::close);
-        }
+        parts.commits.commitAsync(offsets, callback);
     }
 
     private void inside(Runnable action) {
@@ -481,7 +442,7 @@ public final class MiniKafkaConsumer<K, V> implements Consumer<K, V> {
     private <T> T inside(Supplier<T> action) {
         guard.enter();
         try {
-            if (closed) {
+            if (parts.isClosed()) {
                 throw new IllegalStateException("the consumer is closed");
             }
             return action.get();

@@ -10,9 +10,9 @@ import io.netty.channel.EventLoop;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
@@ -49,17 +49,15 @@ final class Network implements AutoCloseable {
                 "mini-kafka-consumer" + config.groupId.map(id -> "-" + id).orElse(""));
     }
 
-    /**
-     * {@code onAnswers} gets the results of fetches and owns them; {@code onGroupChange} is told about the membership.
-     * Both run on the event loop. Takes ownership of {@code thread}.
-     */
+    /** {@code onGroupChange} is told about the membership, on the event loop. Takes ownership of {@code thread}. */
     static Network start(
             ClientLoop thread,
             ConsumerConfig config,
-            LongSupplier nanoClock,
             PollActivity activity,
-            Consumer<List<FetchResult>> onAnswers,
+            FetchInbox inbox,
+            GroupMetrics metrics,
             Runnable onGroupChange) {
+        LongSupplier nanoClock = activity.nanoClock;
         EventLoop loop = thread.eventLoop();
         Backoff backoff = new Backoff(config.client.retryBackoffMs, config.client.retryBackoffMaxMs, new Random());
         AtomicReference<Optional<Group>> notified = new AtomicReference<>(Optional.empty());
@@ -72,13 +70,16 @@ final class Network implements AutoCloseable {
         Optional<Group> group = config.groupId.map(groupId -> {
             Coordinator coordinator = new Coordinator(client, groupId, loop);
             GroupMembership membership =
-                    new GroupMembership(new MemberConfig(config), coordinator, loop, backoff, activity, nanoClock);
+                    new GroupMembership(new MemberConfig(config), coordinator, loop, backoff, activity, metrics);
             membership.start(onGroupChange);
             return new Group(
-                    coordinator, membership, new SubscriptionResolver(client, loop, retrier, membership, config));
+                    coordinator,
+                    membership,
+                    new SubscriptionResolver(client, loop, retrier, membership, config),
+                    metrics);
         });
         notified.set(group);
-        Fetcher fetcher = new Fetcher(client, leaders, loop, backoff, new FetchLimits(config), onAnswers);
+        Fetcher fetcher = new Fetcher(client, leaders, loop, backoff, new FetchLimits(config), inbox);
         OffsetClient offsets = new OffsetClient(
                 client, leaders, retrier, group.map(g -> g.coordinator), group.map(g -> g.membership), config);
         return new Network(thread, client, retrier, fetcher, offsets, group);
@@ -89,6 +90,17 @@ final class Network implements AutoCloseable {
         if (!thread.eventLoop().isShuttingDown()) {
             thread.execute(task);
         }
+    }
+
+    /** Waits for the result, even on an interrupted thread. That is quick, because the event loop never blocks. */
+    <T> T call(Callable<T> task) {
+        thread.endStandby();
+        return thread.eventLoop().submit(task).syncUninterruptibly().getNow();
+    }
+
+    /** The last known metadata. For any thread. */
+    Cluster cluster() {
+        return client.cluster();
     }
 
     /** As {@link #run}, but on the polling thread if possible. For {@code mayDefer}, see {@link ClientLoop#tryDefer}. */
@@ -144,11 +156,13 @@ final class Network implements AutoCloseable {
         final Coordinator coordinator;
         final GroupMembership membership;
         final SubscriptionResolver topics;
+        final GroupMetrics metrics;
 
-        Group(Coordinator coordinator, GroupMembership membership, SubscriptionResolver topics) {
+        Group(Coordinator coordinator, GroupMembership membership, SubscriptionResolver topics, GroupMetrics metrics) {
             this.coordinator = coordinator;
             this.membership = membership;
             this.topics = topics;
+            this.metrics = metrics;
         }
 
         private void onNotification(String method, JsonObject params) {

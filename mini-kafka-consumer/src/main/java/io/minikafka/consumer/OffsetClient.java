@@ -115,11 +115,11 @@ final class OffsetClient {
     }
 
     /** Commits offsets. Needs a group. Each attempt uses the current member epoch. */
-    CompletableFuture<Void> commit(Commit commit, long deadlineNanos) {
+    CompletableFuture<Void> commit(Commit commit, long deadlineNanos, Runnable onSuccess) {
         Coordinator owner = coordinator.orElseThrow();
         return retrier.run(
                 "committing " + commit.offsets,
-                () -> commitOnce(owner, commit),
+                () -> commitOnce(owner, commit).thenRun(onSuccess),
                 f -> owner.note(f.code()),
                 deadlineNanos);
     }

@@ -4,6 +4,8 @@ import io.minikafka.common.OffsetAndMetadata;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.client.Retrier;
 import io.minikafka.common.error.BrokerException;
+import io.minikafka.common.error.ErrorCode;
+import io.minikafka.common.metrics.Sensor;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -30,28 +32,27 @@ final class OffsetCommitter {
 
     private final Partitions partitions;
     private final Network network;
-    private final Mailbox mailbox;
+    private final ConsumerInterceptors<?, ?> interceptors;
     private final Waits waits;
     private final IntSupplier incarnation;
     private final ConsumerConfig config;
     private final boolean autoCommit;
 
-    private final Deque<Runnable> callbacks = new ArrayDeque<>();
-    private int asyncInFlight;
-    private boolean autoInFlight;
+    private final Deque<SentCommit> unreported = new ArrayDeque<>(); // in the order of the calls
+    private int autoInFlight;
     private long nextAutoNanos;
 
     /** {@code incarnation} is the current membership, see {@link OffsetClient.Commit}. */
     OffsetCommitter(
             Partitions partitions,
             Network network,
-            Mailbox mailbox,
+            ConsumerInterceptors<?, ?> interceptors,
             Waits waits,
             IntSupplier incarnation,
             ConsumerConfig config) {
         this.partitions = partitions;
         this.network = network;
-        this.mailbox = mailbox;
+        this.interceptors = interceptors;
         this.waits = waits;
         this.incarnation = incarnation;
         this.config = config;
@@ -64,13 +65,23 @@ final class OffsetCommitter {
         Map<TopicPartition, OffsetAndMetadata> offsets = new HashMap<>();
         for (PartitionState state : partitions.states()) {
             if (state.hasPosition()) {
-                offsets.put(state.partition(), new OffsetAndMetadata(state.position()));
+                offsets.put(state.partition(), state.positionWithEpoch());
             }
         }
         return offsets;
     }
 
-    void commitSync(Map<TopicPartition, OffsetAndMetadata> offsets, Duration timeout, Waits.Wakeup wakeup) {
+    /** Also reports all earlier asynchronous commits, even if there are no offsets. */
+    void commitSync(Map<TopicPartition, OffsetAndMetadata> offsets, Duration timeout) {
+        runCallbacks();
+        WaitBudget budget = new WaitBudget(timeout);
+        budget.spend(left -> commitAndWait(offsets, left, Waits.Wakeup.THROWN));
+        budget.spend(
+                left -> waits.until(this::allAnswered, "the answers to earlier commits", left, Waits.Wakeup.THROWN));
+        runCallbacks();
+    }
+
+    private void commitAndWait(Map<TopicPartition, OffsetAndMetadata> offsets, Duration timeout, Waits.Wakeup wakeup) {
         if (offsets.isEmpty()) {
             return;
         }
@@ -81,45 +92,75 @@ final class OffsetCommitter {
         } finally {
             sent.cancel(false); // once the application has moved on, a retry could overwrite a later commit
         }
-        remember(commit);
+        unreported.add(new SentCommit(commit, sent, offsets, (done, failure) -> {}));
     }
 
     /** Sends it once: a retry could overwrite a later commit. Without a callback, a failure is logged. */
     void commitAsync(Map<TopicPartition, OffsetAndMetadata> offsets, OffsetCommitCallback callback) {
-        if (asyncInFlight >= MAX_ASYNC) {
+        if (unreported.size() >= MAX_ASYNC) {
             waits.until(
-                    () -> asyncInFlight < MAX_ASYNC,
-                    "the answer to one of " + MAX_ASYNC + " commits",
+                    unreported.getFirst().answer::isDone,
+                    "the answer to the first of " + MAX_ASYNC + " commits",
                     config.defaultApiTimeout,
                     Waits.Wakeup.THROWN);
         }
-        asyncInFlight++;
-        OffsetClient.Commit commit = commit(offsets);
-        send(commit, Retrier.ONCE)
-                .whenComplete((done, failure) -> mailbox.post(() -> {
-                    asyncInFlight--;
-                    if (failure == null) {
-                        remember(commit);
-                    }
-                    BrokerException cause = failure == null ? null : BrokerException.of(failure);
-                    if (callback != null) {
-                        callbacks.add(() -> callback.onComplete(offsets, cause));
-                    } else if (cause != null) {
-                        LOG.error("the commit of {} failed: {}", offsets, cause.getMessage());
-                    }
-                }));
+        runCallbacks();
+        sendOnce(offsets, callback != null ? callback : OffsetCommitter::logFailure);
     }
 
-    /** Runs the callbacks of finished commits and throws their exceptions. */
-    void runCallbacks() {
-        for (Runnable callback = callbacks.poll(); callback != null; callback = callbacks.poll()) {
-            callback.run();
+    private static void logFailure(Map<TopicPartition, OffsetAndMetadata> offsets, Exception failure) {
+        if (failure != null) {
+            LOG.error("the commit of {} failed: {}", offsets, failure.getMessage());
         }
+    }
+
+    private void sendOnce(Map<TopicPartition, OffsetAndMetadata> offsets, OffsetCommitCallback callback) {
+        OffsetClient.Commit commit = commit(offsets);
+        CompletableFuture<Void> answer =
+                offsets.isEmpty() ? CompletableFuture.completedFuture(null) : send(commit, Retrier.ONCE);
+        answer.whenComplete((done, failure) -> waits.signal());
+        unreported.add(new SentCommit(commit, answer, offsets, callback));
+    }
+
+    private boolean allAnswered() {
+        return unreported.stream().allMatch(commit -> commit.answer.isDone());
+    }
+
+    /** Tells interceptors and callbacks about finished commits, in their order. Throws what a callback throws. */
+    void runCallbacks() {
+        while (!unreported.isEmpty() && unreported.getFirst().answer.isDone()) {
+            report(unreported.removeFirst());
+        }
+    }
+
+    /** For a consumer that closes. Reports every commit, and one without an answer as failed. */
+    void reportAll(ListenerCalls calls) {
+        for (SentCommit commit : unreported) {
+            commit.answer.completeExceptionally(new CommitFailedException(
+                    ErrorCode.REQUEST_TIMED_OUT,
+                    "the consumer was closed before the commit of " + commit.offsets + " was answered"));
+        }
+        for (int left = unreported.size(); left > 0 && !unreported.isEmpty(); left--) { // callbacks may commit again
+            if (unreported.getFirst().answer.isDone()) {
+                calls.run(() -> report(unreported.removeFirst()));
+            }
+        }
+    }
+
+    private void report(SentCommit finished) {
+        BrokerException failure = finished.answer
+                .handle((done, thrown) -> thrown == null ? null : BrokerException.of(thrown))
+                .getNow(null);
+        if (failure == null && !finished.offsets.isEmpty()) {
+            remember(finished.commit);
+            interceptors.onCommit(finished.commit.offsets);
+        }
+        finished.callback.onComplete(finished.offsets, failure);
     }
 
     /** Called in a poll before it returns records. */
     void autoCommitIfDue() {
-        if (autoCommit && waits.nowNanos() - nextAutoNanos >= 0) {
+        if (autoCommit && autoInFlight == 0 && waits.nowNanos() - nextAutoNanos >= 0) {
             autoCommitNow();
         }
     }
@@ -131,7 +172,7 @@ final class OffsetCommitter {
 
     /** Does not wait for the answer. After a failure the next auto commit includes these offsets. */
     void autoCommitNow() {
-        if (!autoCommit || autoInFlight) {
+        if (!autoCommit || unreported.size() >= MAX_ASYNC) {
             return;
         }
         nextAutoNanos = waits.nowNanos() + config.autoCommitInterval.toNanos();
@@ -139,39 +180,35 @@ final class OffsetCommitter {
         if (offsets.isEmpty()) {
             return;
         }
-        autoInFlight = true;
-        OffsetClient.Commit commit = commit(offsets);
-        send(commit, Retrier.ONCE)
-                .whenComplete((done, failure) -> mailbox.post(() -> {
-                    autoInFlight = false;
-                    if (failure == null) {
-                        remember(commit);
-                    } else {
-                        LOG.warn(
-                                "auto commit of {} failed: {}",
-                                offsets,
-                                BrokerException.of(failure).getMessage());
-                    }
-                }));
+        autoInFlight++;
+        sendOnce(offsets, (sent, failure) -> {
+            autoInFlight--;
+            if (failure != null) {
+                LOG.warn("auto commit of {} failed: {}", sent, failure.getMessage());
+            }
+        });
     }
 
-    /** Called before partitions are revoked. Waits, and logs a failure. */
+    /** Called before the assignment changes. Waits only if a position has moved, and logs a failure. */
     void autoCommitAndWait(Duration timeout) {
         Map<TopicPartition, OffsetAndMetadata> offsets = autoCommit ? uncommitted() : Map.of();
+        if (offsets.isEmpty()) {
+            autoCommitNow();
+            return;
+        }
         try {
-            commitSync(offsets, timeout, Waits.Wakeup.KEPT);
+            commitAndWait(offsets, timeout, Waits.Wakeup.KEPT);
         } catch (BrokerException e) {
-            LOG.warn("auto commit of {} before a revocation failed: {}", offsets, e.getMessage());
+            LOG.warn("auto commit of {} before a change of the assignment failed: {}", offsets, e.getMessage());
         }
     }
 
     /** Waits for the answers to all asynchronous commits. Throws only if interrupted. */
     void awaitAsync(Duration timeout) {
         try {
-            waits.until(
-                    () -> asyncInFlight == 0 && !autoInFlight, "the answers to commits", timeout, Waits.Wakeup.KEPT);
+            waits.until(this::allAnswered, "the answers to commits", timeout, Waits.Wakeup.KEPT);
         } catch (BrokerException e) {
-            LOG.warn("{} commits are not answered yet: {}", asyncInFlight, e.getMessage());
+            LOG.warn("some commits are not answered yet: {}", e.getMessage());
         }
     }
 
@@ -195,7 +232,10 @@ final class OffsetCommitter {
     }
 
     private CompletableFuture<Void> send(OffsetClient.Commit commit, long deadlineNanos) {
-        return network.offsets().commit(commit, deadlineNanos);
+        long startNanos = System.nanoTime();
+        Sensor latencyMs = network.group().orElseThrow().metrics.commitMs;
+        return network.offsets()
+                .commit(commit, deadlineNanos, () -> latencyMs.record((System.nanoTime() - startNanos) / 1e6));
     }
 
     private Map<TopicPartition, OffsetAndMetadata> committable() {
@@ -218,5 +258,23 @@ final class OffsetCommitter {
                 .find(partition)
                 .filter(state -> state.topicId().equals(commit.topicId(partition)))
                 .ifPresent(state -> state.committed = offset));
+    }
+
+    private static final class SentCommit {
+        final OffsetClient.Commit commit;
+        final CompletableFuture<Void> answer;
+        final Map<TopicPartition, OffsetAndMetadata> offsets; // as the application gave them
+        final OffsetCommitCallback callback;
+
+        SentCommit(
+                OffsetClient.Commit commit,
+                CompletableFuture<Void> answer,
+                Map<TopicPartition, OffsetAndMetadata> offsets,
+                OffsetCommitCallback callback) {
+            this.commit = commit;
+            this.answer = answer;
+            this.offsets = offsets;
+            this.callback = callback;
+        }
     }
 }

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 
 /**
  * The state of one assigned partition: its position, buffered records and requests in flight.
@@ -22,14 +23,12 @@ final class PartitionState {
         OFFSET_FOR_TIME
     }
 
-    private static final long UNKNOWN = -1;
     private static final int MAX_EPOCHS = 100;
 
     private final TopicPartition partition;
     private final Deque<CompletedFetch> buffered = new ArrayDeque<>();
     private final NavigableMap<Long, Integer> epochs = new TreeMap<>(); // of what was fetched, by their first offset
     private boolean isEpochGiven; // nothing was fetched since the position was set together with an epoch
-    private long position = UNKNOWN;
     private int lastEpoch = -1; // of the last batch that was fetched; -1 if the position is not after it
     private Need need = Need.COMMITTED_OFFSET;
     private long resetTimestamp;
@@ -37,6 +36,12 @@ final class PartitionState {
     private boolean topicIdAsked;
     private boolean paused;
 
+    final PartitionProgress progress = new PartitionProgress();
+
+    /** Whether the application no longer subscribes to its topic, so that it only waits for its revocation. */
+    boolean unsubscribed;
+    /** The last request for the end offset. Null without one. */
+    CompletableFuture<Void> endLookup;
     /** The request for the position that is in flight; other answers are ignored. Null without one. */
     Object lookup;
     /** The fetch in flight; other results are ignored. Null without one. */
@@ -59,12 +64,12 @@ final class PartitionState {
     }
 
     boolean hasPosition() {
-        return position != UNKNOWN;
+        return progress.position != PartitionProgress.UNKNOWN;
     }
 
     /** The offset of the next record for the application. */
     long position() {
-        return position;
+        return progress.position;
     }
 
     Need need() {
@@ -102,6 +107,11 @@ final class PartitionState {
         return paused;
     }
 
+    /** Whether a poll may return its records. */
+    boolean isReadable() {
+        return !paused && !unsubscribed;
+    }
+
     void pause(boolean nowPaused) {
         paused = nowPaused;
     }
@@ -109,7 +119,7 @@ final class PartitionState {
     /** Moves to an offset of the same topic. Drops buffered records and ignores requests in flight. */
     void seek(long offset) {
         startOver();
-        position = offset;
+        progress.position = offset;
         need = Need.NOTHING;
     }
 
@@ -125,7 +135,7 @@ final class PartitionState {
 
     /** Goes back to fetch records again. Unlike {@link #seek}, it keeps the leader epochs of the records before. */
     void rewind(long offset) {
-        position = offset;
+        progress.position = offset;
         need = Need.NOTHING;
         dropRecords();
         lookup = null;
@@ -139,21 +149,21 @@ final class PartitionState {
 
     /** Where the records begin that were read with a later leader epoch than {@code epoch}; the position if there are none. */
     long endOfEpoch(int epoch) {
-        return epochs.headMap(position).entrySet().stream()
+        return epochs.headMap(progress.position).entrySet().stream()
                 .filter(first -> first.getValue() > epoch && !isEpochGiven)
                 .map(Map.Entry::getKey)
                 .findFirst()
-                .orElse(position);
+                .orElse(progress.position);
     }
 
     /** The position, as it is committed. */
     OffsetAndMetadata positionWithEpoch() {
-        return new OffsetAndMetadata(position, epochBefore(position), "");
+        return new OffsetAndMetadata(progress.position, epochBefore(progress.position), "");
     }
 
     /** The leader epoch of the record before an offset, if the consumer has read that record. */
     Optional<Integer> epochBefore(long offset) {
-        return Optional.ofNullable(offset <= position ? epochs.lowerEntry(offset) : null)
+        return Optional.ofNullable(offset <= progress.position ? epochs.lowerEntry(offset) : null)
                 .map(Map.Entry::getValue)
                 .filter(epoch -> epoch >= 0);
     }
@@ -161,7 +171,7 @@ final class PartitionState {
     /** Moves to the offset for a timestamp in the same topic, which is still to be requested. */
     void reset(long timestamp) {
         startOver();
-        position = UNKNOWN;
+        progress.position = PartitionProgress.UNKNOWN;
         need = Need.OFFSET_FOR_TIME;
         resetTimestamp = timestamp;
     }
@@ -175,7 +185,7 @@ final class PartitionState {
     /** Starts again as if it were newly assigned, because the topic was replaced. */
     void startWithNewTopic() {
         startOver();
-        position = UNKNOWN;
+        progress.position = PartitionProgress.UNKNOWN;
         need = Need.COMMITTED_OFFSET;
         topicId = Optional.empty();
         topicIdAsked = false;
@@ -206,7 +216,7 @@ final class PartitionState {
 
     /** Moves the position to the next buffered record. {@code usedUp}: removes the first fetch. */
     void advance(boolean usedUp) {
-        position = buffered.peekFirst().nextOffset();
+        progress.position = buffered.peekFirst().nextOffset();
         if (usedUp) {
             buffered.removeFirst().close();
         }
@@ -225,7 +235,7 @@ final class PartitionState {
         return hasPosition()
                 && !needsTopicId()
                 && !topicReplaced
-                && !paused
+                && isReadable()
                 && awaited == null
                 && lookup == null
                 && failure == null
@@ -233,7 +243,7 @@ final class PartitionState {
     }
 
     long fetchOffset() {
-        return buffered.isEmpty() ? position : buffered.peekLast().endOffset();
+        return buffered.isEmpty() ? progress.position : buffered.peekLast().endOffset();
     }
 
     /** The leader epoch of the last batch before {@link #fetchOffset}; -1 if it is not known. */
@@ -245,8 +255,8 @@ final class PartitionState {
     void dropRecords() {
         buffered.forEach(CompletedFetch::close);
         buffered.clear();
-        epochs.tailMap(position, true).clear();
-        lastEpoch = epochBefore(position).orElse(-1);
+        epochs.tailMap(progress.position, true).clear();
+        lastEpoch = epochBefore(progress.position).orElse(-1);
         awaited = null;
     }
 

@@ -12,20 +12,24 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /** The assigned partitions and their states. On the polling thread. */
 final class Partitions {
     private final ThreadGuard pollingThread;
+    private final FetchMetrics metrics;
     private final Map<TopicPartition, PartitionState> states = new LinkedHashMap<>();
     private final Deque<PartitionState> ready = new ArrayDeque<>();
+    private volatile int count; // written by the polling thread only
 
     /** Whether a partition may need a fetch. Saves checking all of them in each poll. */
     boolean fetchesDue;
     /** Whether a partition may need a position. */
     boolean positionsDue;
 
-    Partitions(ThreadGuard pollingThread) {
+    Partitions(ThreadGuard pollingThread, FetchMetrics metrics) {
         this.pollingThread = pollingThread;
+        this.metrics = metrics;
     }
 
     void add(Collection<TopicPartition> partitions) {
@@ -33,6 +37,7 @@ final class Partitions {
         for (TopicPartition partition : partitions) {
             states.putIfAbsent(partition, new PartitionState(partition));
         }
+        count = states.size();
         positionsDue = true;
     }
 
@@ -46,10 +51,25 @@ final class Partitions {
                 ready.remove(state);
             }
         }
+        count = states.size();
+        metrics.retain(states.keySet());
     }
 
     void clear() {
         remove(assigned());
+    }
+
+    /** For any thread. */
+    int count() {
+        return count;
+    }
+
+    /** Polls return nothing of other topics, although their partitions stay assigned until the group revokes them. */
+    void restrictTo(Predicate<String> subscribedTopics) {
+        for (PartitionState state : states()) {
+            state.unsubscribed = !subscribedTopics.test(state.partition().topic());
+            resume(state);
+        }
     }
 
     /** A copy. */
@@ -100,12 +120,12 @@ final class Partitions {
     void rotate() {
         PartitionState state = ready.removeFirst();
         state.queued = false;
-        if (!state.isPaused() && (state.firstRecords() != null || state.failure != null)) {
+        if (state.isReadable() && (state.firstRecords() != null || state.failure != null)) {
             enqueue(state);
         }
     }
 
-    /** The partition is no longer paused. */
+    /** The partition may have become readable. */
     void resume(PartitionState state) {
         if (state.firstRecords() != null || state.failure != null) {
             enqueue(state);

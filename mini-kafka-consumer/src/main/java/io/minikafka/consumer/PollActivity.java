@@ -10,7 +10,7 @@ import java.util.function.LongSupplier;
 final class PollActivity {
     private static final long WAITING = Long.MIN_VALUE;
 
-    private final LongSupplier nanoClock;
+    final LongSupplier nanoClock;
     private volatile long busySince = WAITING;
 
     PollActivity(LongSupplier nanoClock) {

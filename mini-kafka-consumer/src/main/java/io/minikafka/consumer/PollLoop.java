@@ -22,18 +22,17 @@ final class PollLoop<K, V> {
             Subscriber subscriber,
             OffsetCommitter commits,
             PositionResolver positions,
-            FetchCollector<K, V> source,
-            PollPace pace) {
+            FetchCollector<K, V> source) {
         this.mailbox = mailbox;
         this.waits = waits;
         this.subscriber = subscriber;
         this.commits = commits;
         this.positions = positions;
         this.source = source;
-        this.pace = pace;
+        this.pace = source.pace;
     }
 
-    /** Returns as soon as there are records; returns none when the time is over. */
+    /** Returns as soon as a position has moved; returns nothing when the time is over. */
     ConsumerRecords<K, V> poll(Duration timeout) {
         waits.pollBegins();
         pace.pollBegins(waits.nowNanos(), waits.takeAwaitedCall());
@@ -48,15 +47,17 @@ final class PollLoop<K, V> {
     private ConsumerRecords<K, V> pollUntil(long deadline) {
         while (true) {
             mailbox.throwIfWoken();
+            Waits.throwIfInterrupted();
             mailbox.runTasks();
             commits.runCallbacks();
             subscriber.updateAssignment();
             commits.autoCommitIfDue();
             positions.resolve();
             ConsumerRecords<K, V> records = collectIfOwned();
-            if (!records.isEmpty()) {
+            if (records.hasProgress()) {
                 return records;
             }
+            source.makeRoom();
             long left = deadline - waits.nowNanos();
             if (left <= 0) {
                 return records;
@@ -78,7 +79,7 @@ final class PollLoop<K, V> {
         }
         ConsumerRecords<K, V> records = source.collect();
         source.sendFetches();
-        if (records.isEmpty() || subscriber.canReturnRecords()) {
+        if (!records.hasProgress() || subscriber.canReturnRecords()) {
             return records;
         }
         source.undo(records);

@@ -5,6 +5,8 @@ import io.minikafka.common.PartitionInfo;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.api.ListOffsets;
 import io.minikafka.common.client.Cluster;
+import io.minikafka.common.client.Retrier;
+import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -13,17 +15,23 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
 /** Requests that do not change the consumer. They wait for the answer. On the polling thread. */
 final class Queries {
+    /** How long {@link #partitionsFor} waits for current metadata if it has older metadata. */
+    private static final Duration REFRESH_PATIENCE = Duration.ofSeconds(1);
+
+    private final Partitions assigned;
     private final Network network;
     private final Waits waits;
     private final boolean autoCreate;
 
-    Queries(Network network, Waits waits, ConsumerConfig config) {
+    Queries(Partitions assigned, Network network, Waits waits, ConsumerConfig config) {
+        this.assigned = assigned;
         this.network = network;
         this.waits = waits;
         this.autoCreate = config.allowAutoCreateTopics;
@@ -49,8 +57,39 @@ final class Queries {
         return offsets;
     }
 
-    Map<TopicPartition, OffsetAndTimestamp> offsets(Map<TopicPartition, Long> timestamps, Duration timeout) {
-        if (timestamps.isEmpty()) {
+    /** Does not wait. Requests the end offset if no fetch has brought it yet. */
+    OptionalLong currentLag(TopicPartition partition) {
+        PartitionState state = assigned.get(partition);
+        PartitionProgress progress = state.progress;
+        OptionalLong lag = progress.lag();
+        if (progress.endOffset == PartitionProgress.UNKNOWN && (state.endLookup == null || state.endLookup.isDone())) {
+            ListOffsets.Partition end = new ListOffsets.Partition(partition, Optional.empty(), ListOffsets.LATEST);
+            state.endLookup = network.offsets()
+                    .list(List.of(end), Retrier.ONCE)
+                    .thenAccept(found -> progress.endOffset = found.get(partition).offset);
+        }
+        return lag;
+    }
+
+    Map<TopicPartition, OffsetAndTimestamp> offsetsForTimes(Map<TopicPartition, Long> timestamps, Duration timeout) {
+        timestamps.forEach((partition, timestamp) -> {
+            if (timestamp < 0) {
+                throw new IllegalArgumentException(
+                        "the time for " + partition + " is " + timestamp + "; allowed: 0 and more");
+            }
+        });
+        return offsets(timestamps, timeout);
+    }
+
+    /** Also updates the lag, which no fetch does for a paused partition. */
+    Map<TopicPartition, Long> endOffsets(Collection<TopicPartition> partitions, Duration timeout) {
+        Map<TopicPartition, Long> ends = bounds(partitions, ListOffsets.LATEST, timeout);
+        ends.forEach((partition, end) -> assigned.find(partition).ifPresent(state -> state.progress.endOffset = end));
+        return ends;
+    }
+
+    private Map<TopicPartition, OffsetAndTimestamp> offsets(Map<TopicPartition, Long> timestamps, Duration timeout) {
+        if (timestamps.isEmpty() || timeout.isZero()) {
             return Map.of();
         }
         List<ListOffsets.Partition> asked = new ArrayList<>();
@@ -81,15 +120,34 @@ final class Queries {
     }
 
     List<PartitionInfo> partitionsFor(String topic, Duration timeout) {
-        Cluster cluster =
-                ask("asking for " + topic, timeout, deadline -> network.describe(List.of(topic), autoCreate, deadline));
-        Optional<Cluster.Topic> found = cluster.topic(topic);
+        Optional<Cluster.Topic> found = describe(topic, timeout).topic(topic);
         found.flatMap(Cluster.Topic::error)
-                .filter(error -> error.code == ErrorCode.INVALID_TOPIC_EXCEPTION)
+                .filter(error -> error.code != ErrorCode.UNKNOWN_TOPIC_OR_PARTITION && !error.code.retriable())
                 .ifPresent(error -> {
                     throw error.exception();
                 });
         return found.map(Cluster.Topic::partitions).orElse(List.of());
+    }
+
+    /** For a topic that the consumer reads, the last known metadata serves while no broker answers. */
+    private Cluster describe(String topic, Duration timeout) {
+        Cluster known = network.cluster();
+        boolean isKnown =
+                known.topic(topic).filter(one -> one.error().isEmpty()).isPresent()
+                        && assigned.states().stream()
+                                .anyMatch(state -> state.partition().topic().equals(topic));
+        Duration patience = isKnown && timeout.compareTo(REFRESH_PATIENCE) > 0 ? REFRESH_PATIENCE : timeout;
+        try {
+            return ask(
+                    "asking for " + topic,
+                    patience,
+                    deadline -> network.describe(List.of(topic), autoCreate, deadline));
+        } catch (BrokerException e) {
+            if (isKnown && e.code() == ErrorCode.REQUEST_TIMED_OUT) {
+                return known;
+            }
+            throw e;
+        }
     }
 
     Map<String, List<PartitionInfo>> listTopics(Duration timeout) {

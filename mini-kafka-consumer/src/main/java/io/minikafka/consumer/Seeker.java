@@ -34,7 +34,7 @@ final class Seeker {
      * @param timestamp a constant of {@link io.minikafka.common.api.ListOffsets}
      */
     void seekTo(Collection<TopicPartition> chosen, long timestamp) {
-        List<PartitionState> states = partitions.getOrAll(chosen);
+        List<PartitionState> states = partitions.getOrAll(Arguments.notNull("partitions", chosen));
         states.forEach(state -> state.resetInTopicNow(timestamp));
         moved(states.stream().map(PartitionState::partition).collect(Collectors.toList()));
     }

@@ -4,6 +4,7 @@ import io.minikafka.common.ConsumerGroupMetadata;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
+import io.minikafka.consumer.CloseOptions.GroupMembershipOperation;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashSet;
@@ -12,11 +13,15 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.regex.Pattern;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Changes the subscription or the assignment, and revokes partitions that are no longer wanted. On the polling thread.
  */
 final class Subscriber {
+    private static final Logger LOG = LoggerFactory.getLogger(Subscriber.class);
+
     private final Subscription subscription;
     private final Partitions partitions;
     private final Network network;
@@ -72,13 +77,12 @@ final class Subscriber {
     }
 
     void subscribe(Collection<String> topics, Optional<ConsumerRebalanceListener> listener) {
+        Arguments.topics(topics);
         if (topics.isEmpty()) {
             unsubscribe();
             return;
         }
-        if (topics.stream().anyMatch(String::isBlank)) {
-            throw new IllegalArgumentException("a topic's name is empty in " + topics);
-        }
+
         AssignmentHandler side = requireGroup();
         subscription.subscribe(topics, listener);
         side.subscriptionChanged();
@@ -86,14 +90,29 @@ final class Subscriber {
 
     void subscribe(Pattern pattern, Optional<ConsumerRebalanceListener> listener) {
         AssignmentHandler side = requireGroup();
+        subscription.subscribe(Arguments.notNull("pattern", pattern), listener);
+        side.subscriptionChanged();
+    }
+
+    void subscribe(SubscriptionPattern pattern, Optional<ConsumerRebalanceListener> listener) {
+        if (Arguments.notNull("pattern", pattern).pattern().isEmpty()) {
+            throw new IllegalArgumentException("the pattern is empty");
+        }
+        AssignmentHandler side = requireGroup();
         subscription.subscribe(pattern, listener);
         side.subscriptionChanged();
     }
 
     void unsubscribe() {
-        AssignmentHandler.ListenerCalls calls = new AssignmentHandler.ListenerCalls();
+        ListenerCalls calls = new ListenerCalls();
         if (subscription.isGroup()) {
-            requireGroup().leave(commits, config.defaultApiTimeout, false, "the consumer unsubscribed", calls);
+            requireGroup()
+                    .leave(
+                            commits,
+                            new WaitBudget(config.defaultApiTimeout),
+                            false,
+                            "the consumer unsubscribed",
+                            calls);
         } else {
             drop(partitions.assigned());
         }
@@ -114,18 +133,23 @@ final class Subscriber {
         partitions.add(wanted);
     }
 
-    /** Sends the last commits and leaves the group. Each of both waits at most {@code timeout}. */
-    void close(Waits waits, Duration timeout, AssignmentHandler.ListenerCalls calls) {
+    /** Sends the last commits and leaves the group. */
+    void close(Waits waits, WaitBudget budget, GroupMembershipOperation operation, ListenerCalls calls) {
         if (subscription.isGroup()) {
-            boolean isStatic = config.groupInstanceId.isPresent();
-            CompletableFuture<Void> left =
-                    requireGroup().leave(commits, timeout, isStatic, "the consumer was closed", calls);
-            commits.awaitAsync(timeout);
-            waits.await(left, "leaving the group", timeout, Waits.Wakeup.KEPT);
-        } else if (subscription.mode() == Subscription.Mode.ASSIGNED) {
-            commits.autoCommitAndWait(timeout);
-            commits.awaitAsync(timeout);
+            boolean remains = operation == GroupMembershipOperation.DEFAULT
+                    ? config.groupInstanceId.isPresent()
+                    : operation == GroupMembershipOperation.REMAIN_IN_GROUP;
+            CompletableFuture<Void> heard =
+                    requireGroup().leave(commits, budget, remains, "the consumer was closed", calls);
+            try {
+                budget.spend(left -> waits.await(heard, "leaving the group", left, Waits.Wakeup.KEPT));
+            } catch (BrokerException e) {
+                LOG.info("the member stays until its session expires: {}", e.getMessage());
+            }
+        } else {
+            budget.spend(commits::autoCommitAndWait);
         }
+        budget.spend(commits::awaitAsync);
     }
 
     private void drop(Set<TopicPartition> gone) {

@@ -1,6 +1,7 @@
 package io.minikafka.consumer;
 
 import io.minikafka.common.TopicPartition;
+import io.minikafka.common.error.BrokerException;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashSet;
@@ -26,9 +27,13 @@ final class Subscription {
         public void onPartitionsAssigned(Collection<TopicPartition> partitions) {}
     };
 
+    private static final Pattern NO_TOPIC = Pattern.compile("");
+
     private Mode mode = Mode.NONE;
     private Set<String> topics = Set.of(); // with a pattern, the matching ones
     private Pattern pattern; // null without a pattern
+    private boolean isMatched; // whether the topics are those of the current pattern
+    private BrokerException syntaxError; // null unless the pattern has one
     private ConsumerRebalanceListener listener = NO_LISTENER;
 
     Mode mode() {
@@ -60,11 +65,38 @@ final class Subscription {
     void subscribe(Pattern newPattern, Optional<ConsumerRebalanceListener> newListener) {
         change(Mode.PATTERN);
         pattern = newPattern;
+        isMatched = false;
+        syntaxError = null;
         listener = newListener.orElse(NO_LISTENER);
+    }
+
+    /** As in Kafka, it is the next poll that throws for an invalid expression. */
+    void subscribe(SubscriptionPattern expression, Optional<ConsumerRebalanceListener> newListener) {
+        try {
+            subscribe(expression.compile(), newListener);
+        } catch (BrokerException e) {
+            subscribe(NO_TOPIC, newListener);
+            syntaxError = e;
+        }
+    }
+
+    void throwIfInvalid() {
+        if (syntaxError != null) {
+            throw syntaxError;
+        }
+    }
+
+    boolean includes(String topic) {
+        return mode == Mode.PATTERN ? pattern.matcher(topic).matches() : topics.contains(topic);
+    }
+
+    boolean matchesNothing() {
+        return isMatched && topics.isEmpty();
     }
 
     void matched(Pattern matching, List<String> names) {
         if (mode == Mode.PATTERN && pattern == matching) {
+            isMatched = true;
             topics = Collections.unmodifiableSet(new LinkedHashSet<>(names));
         }
     }
@@ -77,6 +109,8 @@ final class Subscription {
         mode = Mode.NONE;
         topics = Set.of();
         pattern = null;
+        isMatched = false;
+        syntaxError = null;
         listener = NO_LISTENER;
     }
 

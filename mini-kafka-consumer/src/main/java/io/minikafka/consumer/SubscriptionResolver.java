@@ -28,6 +28,7 @@ final class SubscriptionResolver {
     private final Retrier retrier;
     private final GroupMembership membership;
     private final boolean autoCreate;
+    private final boolean excludeInternal;
     private final long maxAgeMs;
     private int subscription; // its number; answers for an earlier one are ignored
     private Future<?> nextLook;
@@ -39,6 +40,7 @@ final class SubscriptionResolver {
         this.retrier = retrier;
         this.membership = membership;
         this.autoCreate = config.allowAutoCreateTopics;
+        this.excludeInternal = config.excludeInternalTopics;
         this.maxAgeMs = config.client.metadataMaxAgeMs;
     }
 
@@ -71,7 +73,7 @@ final class SubscriptionResolver {
     /** {@code onTopics} gets the matching names, at first and after each change; {@code onFailure} as above. */
     void subscribe(Pattern pattern, Consumer<List<String>> onTopics, Consumer<RuntimeException> onFailure) {
         assert loop.inEventLoop();
-        look(begin(), pattern, List.of(), onTopics, onFailure);
+        look(begin(), pattern, Optional.empty(), onTopics, onFailure);
     }
 
     /** Ends the subscription without telling the membership. */
@@ -90,7 +92,7 @@ final class SubscriptionResolver {
     private void look(
             int mine,
             Pattern pattern,
-            List<String> before,
+            Optional<List<String>> before,
             Consumer<List<String>> onTopics,
             Consumer<RuntimeException> onFailure) {
         CompletableFuture<Cluster> view = retrier.run(
@@ -107,17 +109,19 @@ final class SubscriptionResolver {
                 return;
             }
             List<String> matching = new ArrayList<>();
-            for (String topic : cluster.topicNames()) {
+            for (String topic : excludeInternal ? cluster.topicNames() : cluster.allTopicNames()) {
                 if (pattern.matcher(topic).matches()) {
                     matching.add(topic);
                 }
             }
-            if (!matching.equals(before)) {
+            if (!Optional.of(matching).equals(before)) {
                 onTopics.accept(matching);
                 membership.subscribe(matching);
             }
             nextLook = loop.schedule(
-                    () -> look(mine, pattern, matching, onTopics, onFailure), maxAgeMs, TimeUnit.MILLISECONDS);
+                    () -> look(mine, pattern, Optional.of(matching), onTopics, onFailure),
+                    maxAgeMs,
+                    TimeUnit.MILLISECONDS);
         });
     }
 

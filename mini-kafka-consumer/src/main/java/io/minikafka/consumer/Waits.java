@@ -29,6 +29,11 @@ final class Waits {
         this.nanoClock = nanoClock;
     }
 
+    /** For any thread: ends the current or the next wait, so that its condition is checked again. */
+    void signal() {
+        mailbox.signal();
+    }
+
     /** The application has called {@code poll}. */
     void pollBegins() {
         activity.busy();

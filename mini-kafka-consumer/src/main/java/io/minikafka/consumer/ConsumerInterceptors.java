@@ -1,0 +1,90 @@
+package io.minikafka.consumer;
+
+import io.minikafka.common.OffsetAndMetadata;
+import io.minikafka.common.TopicPartition;
+import io.minikafka.common.config.ConfigException;
+import io.minikafka.common.config.Plugin;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Calls the interceptors of a consumer in their order, and logs their exceptions. On the polling thread. */
+final class ConsumerInterceptors<K, V> implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(ConsumerInterceptors.class);
+    private static final String SETTING = ConsumerConfig.INTERCEPTOR_CLASSES.name();
+
+    private final List<ConsumerInterceptor<K, V>> interceptors = new ArrayList<>();
+
+    /** Creates and configures the interceptors. The caller closes this object even if that fails. */
+    @SuppressWarnings("unchecked") // the application is responsible for the types of the classes that it names
+    void load(List<String> classNames, Map<String, ?> settings) {
+        for (String className : classNames) {
+            if (isInterceptor(className)) {
+                ConsumerInterceptor<K, V> interceptor = Plugin.create(SETTING, className, ConsumerInterceptor.class);
+                interceptors.add(interceptor);
+                interceptor.configure(settings);
+            }
+        }
+    }
+
+    /** Settings that are shared with Kafka's clients may name their interceptors, which must not prevent the start. */
+    private static boolean isInterceptor(String className) {
+        try {
+            if (ConsumerInterceptor.class.isAssignableFrom(Plugin.load(SETTING, className))) {
+                return true;
+            }
+            LOG.warn(
+                    "{} names {}, which is ignored; allowed: classes that implement {}",
+                    SETTING,
+                    className,
+                    ConsumerInterceptor.class.getName());
+        } catch (ConfigException e) {
+            LOG.warn("{}; it is ignored", e.getMessage());
+        }
+        return false;
+    }
+
+    ConsumerRecords<K, V> onConsume(ConsumerRecords<K, V> polled) {
+        ConsumerRecords<K, V> records = polled;
+        for (ConsumerInterceptor<K, V> interceptor : interceptors) {
+            try {
+                records = Objects.requireNonNull(interceptor.onConsume(records), "the result of onConsume");
+            } catch (Exception e) {
+                logFailure(interceptor, "onConsume", e);
+            }
+        }
+        return records;
+    }
+
+    void onCommit(Map<TopicPartition, OffsetAndMetadata> offsets) {
+        for (ConsumerInterceptor<K, V> interceptor : interceptors) {
+            try {
+                interceptor.onCommit(offsets);
+            } catch (Exception e) {
+                logFailure(interceptor, "onCommit", e);
+            }
+        }
+    }
+
+    @Override
+    public void close() {
+        for (ConsumerInterceptor<K, V> interceptor : interceptors) {
+            try {
+                interceptor.close();
+            } catch (Exception e) {
+                logFailure(interceptor, "close", e);
+            }
+        }
+    }
+
+    private static void logFailure(Object interceptor, String method, Exception failure) {
+        LOG.warn(
+                "{} of the interceptor {} failed",
+                method,
+                interceptor.getClass().getName(),
+                failure);
+    }
+}

@@ -1,0 +1,36 @@
+package io.minikafka.consumer;
+
+import io.minikafka.common.IsolationLevel;
+import io.minikafka.common.api.Fetch;
+import java.util.OptionalLong;
+
+/**
+ * The position in a partition, and the last known bounds of what the consumer may read there.
+ *
+ * <p>Threads: the polling thread writes the position, and whichever thread has a response writes the bounds. Any thread
+ * may read.
+ */
+final class PartitionProgress {
+    static final long UNKNOWN = -1;
+
+    volatile long position = UNKNOWN;
+    volatile long startOffset = UNKNOWN;
+    volatile long endOffset = UNKNOWN;
+
+    void learn(Fetch.Offsets offsets, IsolationLevel isolation) {
+        startOffset = offsets.logStartOffset;
+        endOffset = isolation == IsolationLevel.READ_COMMITTED ? offsets.lastStableOffset : offsets.highWatermark;
+    }
+
+    OptionalLong lag() {
+        return distance(position, endOffset);
+    }
+
+    OptionalLong lead() {
+        return distance(startOffset, position);
+    }
+
+    private static OptionalLong distance(long from, long to) {
+        return from == UNKNOWN || to == UNKNOWN ? OptionalLong.empty() : OptionalLong.of(Math.max(0, to - from));
+    }
+}

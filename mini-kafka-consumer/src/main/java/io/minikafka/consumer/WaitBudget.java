@@ -1,0 +1,23 @@
+package io.minikafka.consumer;
+
+import java.time.Duration;
+import java.util.function.Consumer;
+
+/** One timeout for several waits. The time between them, in which callbacks run, does not count. */
+final class WaitBudget {
+    private long leftNanos;
+
+    WaitBudget(Duration timeout) {
+        this.leftNanos = Mailbox.nanos(timeout);
+    }
+
+    /** Gives {@code wait} the time that is left. */
+    void spend(Consumer<Duration> wait) {
+        long startNanos = System.nanoTime();
+        try {
+            wait.accept(Duration.ofNanos(leftNanos));
+        } finally {
+            leftNanos = Math.max(0, leftNanos - (System.nanoTime() - startNanos));
+        }
+    }
+}
