@@ -89,7 +89,7 @@ final class AssignmentHandler {
         if (subscription.matchesNothing() && applied.kind == GroupSnapshot.Kind.MEMBER) {
             // A heartbeat cannot express an empty subscription.
             ListenerCalls calls = new ListenerCalls();
-            leave(commits, new WaitBudget(commitTimeout), false, "no topic matches its pattern", calls);
+            leave(commits, commits.budget(commitTimeout), false, "no topic matches its pattern", calls);
             subscriptionChanged();
             mailbox.signal();
             calls.throwFirst();

@@ -118,7 +118,7 @@ final class ConsumerParts<K, V> {
         }
         closing = true;
         waits.ignoreWakeups();
-        WaitBudget budget = new WaitBudget(Collections.min(List.of(timeout, config.client.requestTimeout)));
+        WaitBudget budget = commits.budget(Collections.min(List.of(timeout, config.client.requestTimeout)));
         ListenerCalls calls = new ListenerCalls();
         try {
             mailbox.runTasks();

@@ -74,7 +74,7 @@ final class OffsetCommitter {
     /** Also reports all earlier asynchronous commits, even if there are no offsets. */
     void commitSync(Map<TopicPartition, OffsetAndMetadata> offsets, Duration timeout) {
         runCallbacks();
-        WaitBudget budget = new WaitBudget(timeout);
+        WaitBudget budget = budget(timeout);
         budget.spend(left -> commitAndWait(offsets, left, Waits.Wakeup.THROWN));
         budget.spend(
                 left -> waits.until(this::allAnswered, "the answers to earlier commits", left, Waits.Wakeup.THROWN));
@@ -122,7 +122,9 @@ final class OffsetCommitter {
         unreported.add(new SentCommit(commit, answer, offsets, callback));
     }
 
-    private boolean allAnswered() {
+    WaitBudget budget(Duration timeout) { return new WaitBudget(waits, timeout); }
+
+private boolean allAnswered() {
         return unreported.stream().allMatch(commit -> commit.answer.isDone());
     }
 

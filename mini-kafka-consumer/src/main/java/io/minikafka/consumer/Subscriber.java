@@ -109,7 +109,7 @@ final class Subscriber {
             requireGroup()
                     .leave(
                             commits,
-                            new WaitBudget(config.defaultApiTimeout),
+                            commits.budget(config.defaultApiTimeout),
                             false,
                             "the consumer unsubscribed",
                             calls);

@@ -5,19 +5,20 @@ import java.util.function.Consumer;
 
 /** One timeout for several waits. The time between them, in which callbacks run, does not count. */
 final class WaitBudget {
-    private long leftNanos;
+    private final Waits waits;
+private long leftNanos;
 
-    WaitBudget(Duration timeout) {
+    WaitBudget(Waits waits, Duration timeout) { this.waits = waits;
         this.leftNanos = Mailbox.nanos(timeout);
     }
 
     /** Gives {@code wait} the time that is left. */
     void spend(Consumer<Duration> wait) {
-        long startNanos = System.nanoTime();
+        long startNanos = waits.nowNanos();
         try {
             wait.accept(Duration.ofNanos(leftNanos));
         } finally {
-            leftNanos = Math.max(0, leftNanos - (System.nanoTime() - startNanos));
+            leftNanos = Math.max(0, leftNanos - (waits.nowNanos() - startNanos));
         }
     }
 }

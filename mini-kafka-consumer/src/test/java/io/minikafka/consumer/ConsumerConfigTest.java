@@ -1,5 +1,7 @@
 package io.minikafka.consumer;
 
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -196,4 +198,7 @@ final class ConsumerConfigTest {
         assertThatThrownBy(() -> new MiniKafkaConsumer<String, String>(new Properties()))
                 .hasMessageContaining("bootstrap.servers");
     }
+
+@ParameterizedTest @ValueSource(strings = {"by_duration", "by_duration:", "by_duration:1h", "by_duration:-PT1H", "by_duration:P999999999999D"})
+ void aWrongDurationIsRefused(String value) { assertThatThrownBy(() -> with("auto.offset.reset", value)).isInstanceOf(ConfigException.class).hasMessageContaining(value); }
 }

@@ -337,7 +337,10 @@ final class ScriptedBroker implements AutoCloseable {
         boolean errors = false;
         for (Fetch.Partition asked : fetch.request.partitions) {
             Fetch.Records element = read(asked, fetch.request.isolationLevel, attachments);
-            elements.add(element);
+            if (bytes > 0 && element.size > 0 && bytes + element.size > fetch.request.maxBytes) {
+ attachments.remove(attachments.size() - 1).release();
+ element = Fetch.Records.ofBatches(asked.partition, element.offsets, 0, List.of()); }
+ elements.add(element);
             bytes += element.size;
             errors |= element.error.isPresent() || element.diverging.isPresent();
         }
