@@ -17,7 +17,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Properties;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -271,10 +270,6 @@ public final class ConsumerConfig {
         return new ConsumerConfig(ClientSettings.of(properties, FETCH_SEARCH, FETCH_WHERE));
     }
 
-    static Settings parse(List<Key<?>> keys, Map<String, ?> properties) {
-        return parse(keys, ClientSettings.of(properties));
-    }
-
     /** As {@link #of}, for the settings of any kind of consumer. */
     static Settings parse(List<Key<?>> keys, ClientSettings settings) {
         return namedAfterGroup(settings).parse(keys, (name, problem) -> {
@@ -301,10 +296,6 @@ public final class ConsumerConfig {
         } catch (IOException e) {
             throw new UncheckedIOException("the consumer's settings cannot be read: " + e.getMessage(), e);
         }
-    }
-
-    static Map<String, Object> map(Properties properties) {
-        return ClientSettings.byName(properties);
     }
 
     /** An application that joins topics relies on range to give it the same partitions of each. */

@@ -122,9 +122,11 @@ final class OffsetCommitter {
         unreported.add(new SentCommit(commit, answer, offsets, callback));
     }
 
-    WaitBudget budget(Duration timeout) { return new WaitBudget(waits, timeout); }
+    WaitBudget budget(Duration timeout) {
+        return new WaitBudget(waits, timeout);
+    }
 
-private boolean allAnswered() {
+    private boolean allAnswered() {
         return unreported.stream().allMatch(commit -> commit.answer.isDone());
     }
 

@@ -47,10 +47,6 @@ final class RecordParser<K, V> implements AutoCloseable {
         }
     }
 
-    static <K, V> RecordParser<K, V> configured(String keyClass, String valueClass, Map<String, ?> properties) {
-        return of(ClientSettings.of(properties), null, null);
-    }
-
     @SuppressWarnings("unchecked") // the application is responsible for the types of the class that it names
     private static <T> Deserializer<T> create(Key<String> key, ClientSettings settings) {
         String className = settings.text(key);

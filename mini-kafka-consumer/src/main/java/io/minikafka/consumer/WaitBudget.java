@@ -6,9 +6,10 @@ import java.util.function.Consumer;
 /** One timeout for several waits. The time between them, in which callbacks run, does not count. */
 final class WaitBudget {
     private final Waits waits;
-private long leftNanos;
+    private long leftNanos;
 
-    WaitBudget(Waits waits, Duration timeout) { this.waits = waits;
+    WaitBudget(Waits waits, Duration timeout) {
+        this.waits = waits;
         this.leftNanos = Mailbox.nanos(timeout);
     }
 

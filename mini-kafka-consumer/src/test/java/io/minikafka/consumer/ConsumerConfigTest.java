@@ -1,7 +1,5 @@
 package io.minikafka.consumer;
 
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -22,6 +20,8 @@ import java.util.Map;
 import java.util.Properties;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.slf4j.LoggerFactory;
 
 final class ConsumerConfigTest {
@@ -199,6 +199,18 @@ final class ConsumerConfigTest {
                 .hasMessageContaining("bootstrap.servers");
     }
 
-@ParameterizedTest @ValueSource(strings = {"by_duration", "by_duration:", "by_duration:1h", "by_duration:-PT1H", "by_duration:P999999999999D"})
- void aWrongDurationIsRefused(String value) { assertThatThrownBy(() -> with("auto.offset.reset", value)).isInstanceOf(ConfigException.class).hasMessageContaining(value); }
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "by_duration",
+                "by_duration:",
+                "by_duration:1h",
+                "by_duration:-PT1H",
+                "by_duration:P999999999999D"
+            })
+    void aWrongDurationIsRefused(String value) {
+        assertThatThrownBy(() -> with("auto.offset.reset", value))
+                .isInstanceOf(ConfigException.class)
+                .hasMessageContaining(value);
+    }
 }

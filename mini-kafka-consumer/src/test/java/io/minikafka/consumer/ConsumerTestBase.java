@@ -84,8 +84,15 @@ abstract class ConsumerTestBase {
         }
     }
 
-/** The value of a metric that has no tag but the client id. */
- static double metric(Consumer<?, ?> consumer, String name) { return (Double) consumer.metrics().values().stream().filter(metric -> metric.metricName().name().equals(name) && metric.metricName().tags().size() == 1).findAny().orElseThrow().metricValue(); }
+    /** The value of a metric that has no tag but the client id. */
+    static double metric(Consumer<?, ?> consumer, String name) {
+        return (Double) consumer.metrics().values().stream()
+                .filter(metric -> metric.metricName().name().equals(name)
+                        && metric.metricName().tags().size() == 1)
+                .findAny()
+                .orElseThrow()
+                .metricValue();
+    }
 
     static List<String> numbers(int from, int to) {
         List<String> numbers = new ArrayList<>();

@@ -154,11 +154,16 @@ final class MockConsumerTest {
         assertThatThrownBy(this::poll).hasMessage("once");
     }
 
-@Test void theLagIsKnownWithTheEndOffset() {
- MockConsumer<String, String> mock = new MockConsumer<>("earliest"); TopicPartition lagging = new TopicPartition("orders", 0);
- mock.assign(List.of(lagging)); mock.seek(lagging, 2); assertThat(mock.currentLag(lagging)).isEmpty();
+    @Test
+    void theLagIsKnownWithTheEndOffset() {
+        MockConsumer<String, String> mock = new MockConsumer<>("earliest");
+        TopicPartition lagging = new TopicPartition("orders", 0);
+        mock.assign(List.of(lagging));
+        mock.seek(lagging, 2);
+        assertThat(mock.currentLag(lagging)).isEmpty();
 
- mock.updateEndOffsets(Map.of(lagging, 5L));
+        mock.updateEndOffsets(Map.of(lagging, 5L));
 
- assertThat(mock.currentLag(lagging)).hasValue(3); }
+        assertThat(mock.currentLag(lagging)).hasValue(3);
+    }
 }

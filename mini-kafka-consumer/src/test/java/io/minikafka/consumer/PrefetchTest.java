@@ -1,76 +1,116 @@
 package io.minikafka.consumer;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.minikafka.common.TopicPartition;
 import io.minikafka.common.api.ApiMethod;
-import org.junit.jupiter.api.BeforeEach;
 import java.time.Duration;
 import java.util.HashSet;
-import java.util.stream.IntStream;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import io.minikafka.common.TopicPartition;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 /** The total limit of prefetched memory, with partitions that together hold several times as much. */
 final class PrefetchTest extends ConsumerTestBase {
- private static final int LIMIT = 1 << 20;
- private static final int PARTITIONS = 100;
- private static final String VALUE = "x".repeat(30_000);
- private static final List<TopicPartition> ALL = IntStream.range(0, PARTITIONS).mapToObj(ConsumerTestBase::partition).toList();
+    private static final int LIMIT = 1 << 20;
+    private static final int PARTITIONS = 100;
+    private static final String VALUE = "x".repeat(30_000);
+    private static final List<TopicPartition> ALL =
+            IntStream.range(0, PARTITIONS).mapToObj(ConsumerTestBase::partition).toList();
 
- private MiniKafkaConsumer<String, String> consumer;
+    private MiniKafkaConsumer<String, String> consumer;
 
- @BeforeEach void assignAll() {
- broker.topic("orders", PARTITIONS);
- consumer = consumer("prefetch.max.bytes", String.valueOf(LIMIT), "max.partition.fetch.bytes", "40000", "max.poll.records", "1", "fetch.max.wait.ms", "600000");
- consumer.assign(ALL); }
+    @BeforeEach
+    void assignAll() {
+        broker.topic("orders", PARTITIONS);
+        consumer = consumer(
+                "prefetch.max.bytes",
+                String.valueOf(LIMIT),
+                "max.partition.fetch.bytes",
+                "40000",
+                "max.poll.records",
+                "1",
+                "fetch.max.wait.ms",
+                "600000");
+        consumer.assign(ALL);
+    }
 
- private void appendToAll(String... values) { ALL.forEach(partition -> broker.append("orders", partition.partition(), values)); }
+    private void appendToAll(String... values) {
+        ALL.forEach(partition -> broker.append("orders", partition.partition(), values));
+    }
 
- private void readWithinTheLimit(int records) {
- for (int i = 0; i < records; i++) { pollValues(consumer, 1); assertThat(metric(consumer, "prefetched-bytes")).isLessThanOrEqualTo(LIMIT); } }
+    private void readWithinTheLimit(int records) {
+        for (int i = 0; i < records; i++) {
+            pollValues(consumer, 1);
+            assertThat(metric(consumer, "prefetched-bytes")).isLessThanOrEqualTo(LIMIT);
+        }
+    }
 
- @Test void aBacklogIsReadWithinTheLimit() {
- appendToAll(VALUE);
+    @Test
+    void aBacklogIsReadWithinTheLimit() {
+        appendToAll(VALUE);
 
- readWithinTheLimit(PARTITIONS);
+        readWithinTheLimit(PARTITIONS);
 
- pollUntil(consumer, () -> metric(consumer, "prefetched-bytes") == 0);
- assertThat(ALL).allMatch(partition -> consumer.position(partition) == 1); }
+        pollUntil(consumer, () -> metric(consumer, "prefetched-bytes") == 0);
+        assertThat(ALL).allMatch(partition -> consumer.position(partition) == 1);
+    }
 
- @Test void manyWaitingFetchesThatAreAllAnsweredStayWithinTheLimit() {
- consumer.pause(ALL);
- for (TopicPartition partition : ALL) { consumer.position(partition); consumer.resume(List.of(partition)); consumer.poll(Duration.ZERO); }
- await().until(() -> broker.count(ApiMethod.FETCH) == PARTITIONS);
+    @Test
+    void manyWaitingFetchesThatAreAllAnsweredStayWithinTheLimit() {
+        consumer.pause(ALL);
+        for (TopicPartition partition : ALL) {
+            consumer.position(partition);
+            consumer.resume(List.of(partition));
+            consumer.poll(Duration.ZERO);
+        }
+        await().until(() -> broker.count(ApiMethod.FETCH) == PARTITIONS);
 
- appendToAll(VALUE);
- await().until(() -> metric(consumer, "fetch-total") >= PARTITIONS);
+        appendToAll(VALUE);
+        await().until(() -> metric(consumer, "fetch-total") >= PARTITIONS);
 
- assertThat(metric(consumer, "prefetched-bytes")).isBetween(1.0, (double) LIMIT);
- readWithinTheLimit(PARTITIONS); }
+        assertThat(metric(consumer, "prefetched-bytes")).isBetween(1.0, (double) LIMIT);
+        readWithinTheLimit(PARTITIONS);
+    }
 
- @Test void pausedPartitionsDoNotStarveTheOthersAndLoseNothing() {
- appendToAll("first", VALUE);
+    @Test
+    void pausedPartitionsDoNotStarveTheOthersAndLoseNothing() {
+        appendToAll("first", VALUE);
 
- for (int i = 0; i < PARTITIONS; i++) { ConsumerRecords<String, String> records = consumer.poll(LONG); assertThat(records).extracting(ConsumerRecord::value).containsExactly("first"); consumer.pause(records.partitions()); }
- consumer.resume(ALL);
+        for (int i = 0; i < PARTITIONS; i++) {
+            ConsumerRecords<String, String> records = consumer.poll(LONG);
+            assertThat(records).extracting(ConsumerRecord::value).containsExactly("first");
+            consumer.pause(records.partitions());
+        }
+        consumer.resume(ALL);
 
- assertThat(pollValues(consumer, PARTITIONS)).containsOnly(VALUE); }
+        assertThat(pollValues(consumer, PARTITIONS)).containsOnly(VALUE);
+    }
 
- @Test void partitionsThatNeverRunDryDoNotStarveTheOthers() {
- appendToAll(VALUE);
- ALL.forEach(consumer::position);
- Set<TopicPartition> served = new HashSet<>();
+    @Test
+    void partitionsThatNeverRunDryDoNotStarveTheOthers() {
+        appendToAll(VALUE);
+        ALL.forEach(consumer::position);
+        Set<TopicPartition> served = new HashSet<>();
 
- for (int i = 0; i < 3 * PARTITIONS && served.size() < PARTITIONS; i++) { for (ConsumerRecord<String, String> record : consumer.poll(LONG)) { served.add(record.topicPartition()); broker.append("orders", record.partition(), VALUE); } }
+        for (int i = 0; i < 3 * PARTITIONS && served.size() < PARTITIONS; i++) {
+            for (ConsumerRecord<String, String> record : consumer.poll(LONG)) {
+                served.add(record.topicPartition());
+                broker.append("orders", record.partition(), VALUE);
+            }
+        }
 
- assertThat(served).hasSize(PARTITIONS); }
+        assertThat(served).hasSize(PARTITIONS);
+    }
 
- @Test void batchesAboveTheLimitAreReadNextToIdlePartitions() {
- broker.append("orders", 7, "x".repeat(LIMIT + 1));
- broker.append("orders", 8, "x".repeat(LIMIT + 1));
+    @Test
+    void batchesAboveTheLimitAreReadNextToIdlePartitions() {
+        broker.append("orders", 7, "x".repeat(LIMIT + 1));
+        broker.append("orders", 8, "x".repeat(LIMIT + 1));
 
- assertThat(pollValues(consumer, 2)).allMatch(value -> value.length() == LIMIT + 1); }
+        assertThat(pollValues(consumer, 2)).allMatch(value -> value.length() == LIMIT + 1);
+    }
 }

@@ -338,9 +338,10 @@ final class ScriptedBroker implements AutoCloseable {
         for (Fetch.Partition asked : fetch.request.partitions) {
             Fetch.Records element = read(asked, fetch.request.isolationLevel, attachments);
             if (bytes > 0 && element.size > 0 && bytes + element.size > fetch.request.maxBytes) {
- attachments.remove(attachments.size() - 1).release();
- element = Fetch.Records.ofBatches(asked.partition, element.offsets, 0, List.of()); }
- elements.add(element);
+                attachments.remove(attachments.size() - 1).release();
+                element = Fetch.Records.ofBatches(asked.partition, element.offsets, 0, List.of());
+            }
+            elements.add(element);
             bytes += element.size;
             errors |= element.error.isPresent() || element.diverging.isPresent();
         }
