@@ -280,7 +280,7 @@
             <scope>test</scope>
         </dependency>
         <dependency>
-            <!-- Kafka's tests ask for objects of its broker's classes. -->
+            <!-- Kafka's tests ask for objects of its broker's classes. Mockito also brings Byte Buddy, which replaces Kafka's clients. -->
             <groupId>org.mockito</groupId>
             <artifactId>mockito-core</artifactId>
             <version>${mockito.version}</version>
@@ -358,6 +358,8 @@
                 <skipCompatibilityTests>true</skipCompatibilityTests>
                 <!-- "quick", "all", or classes and methods with commas between them. -->
                 <kafkaTests>quick</kafkaTests>
+                <!-- The same for the run with our clients in place of Kafka's. -->
+                <clientTests>quick</clientTests>
                 <!-- How many processes run them. Without a number, there is one for each core. -->
                 <processes/>
                 <skipKafkaTests>false</skipKafkaTests>
@@ -406,6 +408,27 @@
                                         <argument>io.minikafka.compatibility.suite.KafkaSuite</argument>
                                         <argument>${project.build.directory}/kafka-tests</argument>
                                         <argument>${kafkaTests}</argument>
+                                    </arguments>
+                                </configuration>
+                            </execution>
+                            <execution>
+                                <id>client-tests</id>
+                                <goals>
+                                    <goal>exec</goal>
+                                </goals>
+                                <phase>test</phase>
+                                <configuration>
+                                    <skip>${skipKafkaTests}</skip>
+                                    <executable>${java.home}/bin/java</executable>
+                                    <classpathScope>test</classpathScope>
+                                    <arguments>
+                                        <argument>-Dsubject=clients</argument>
+                                        <argument>-Dprocesses=${processes}</argument>
+                                        <argument>-classpath</argument>
+                                        <classpath/>
+                                        <argument>io.minikafka.compatibility.suite.KafkaSuite</argument>
+                                        <argument>${project.build.directory}/client-tests</argument>
+                                        <argument>${clientTests}</argument>
                                     </arguments>
                                 </configuration>
                             </execution>

@@ -11,7 +11,6 @@ import java.nio.file.StandardOpenOption;
 import java.time.Instant;
 import java.util.stream.Stream;
 import org.junit.platform.engine.TestExecutionResult;
-import org.junit.platform.engine.UniqueId;
 import org.junit.platform.engine.discovery.DiscoverySelectors;
 import org.junit.platform.engine.support.descriptor.MethodSource;
 import org.junit.platform.launcher.TestExecutionListener;
@@ -30,7 +29,10 @@ public final class Batch implements TestExecutionListener {
         this.outcomes = outcomes;
     }
 
-    public static void main(String[] args) {
+    public static void main(String[] args) throws ReflectiveOperationException {
+        if (Subject.CURRENT == Subject.CLIENTS) {
+            Replacements.install();
+        }
         ((Logger) LoggerFactory.getLogger("org.apache.kafka")).setLevel(Level.WARN);
         LauncherFactory.create()
                 .execute(
@@ -42,7 +44,8 @@ public final class Batch implements TestExecutionListener {
                                 .configurationParameter("junit.jupiter.extensions.autodetection.enabled", "true")
                                 .configurationParameter(
                                         "junit.jupiter.extensions.autodetection.include",
-                                        MiniClusterExtension.class.getName())
+                                        Batch.class.getPackageName() + ".*")
+                                .configurationParameter("junit.jupiter.execution.timeout.default", "3m")
                                 .build(),
                         new Batch(Path.of(args[0])));
         System.exit(0); // a test that fails may leave its clients open
@@ -57,7 +60,9 @@ public final class Batch implements TestExecutionListener {
 
     @Override
     public void executionSkipped(TestIdentifier test, String reason) {
-        write(test, Result.SKIPPED, reason);
+        if (!reason.equals(SubjectExtension.REPETITION)) {
+            write(test, Result.SKIPPED, reason);
+        }
     }
 
     @Override
@@ -89,10 +94,7 @@ public final class Batch implements TestExecutionListener {
 
     private static TestId idOf(TestIdentifier test) {
         MethodSource source = (MethodSource) test.getSource().orElseThrow();
-        UniqueId.Segment last = test.getUniqueIdObject().getLastSegment();
-        int invocation = last.getValue().startsWith("#")
-                ? Integer.parseInt(last.getValue().substring(1))
-                : 0;
+        int invocation = TestId.invocationOf(test.getUniqueIdObject());
         return new TestId(source.getJavaClass().getSimpleName(), source.getMethodName(), invocation);
     }
 }

@@ -14,6 +14,7 @@ import org.junit.platform.commons.annotation.Testable;
 import org.junit.platform.commons.support.AnnotationSupport;
 import org.junit.platform.commons.support.HierarchyTraversalMode;
 import org.junit.platform.commons.support.ReflectionSupport;
+import org.junit.platform.commons.util.ReflectionUtils;
 
 /** Finds the tests of the suite in Kafka's jars, so that a new version of Kafka brings its new tests with it. */
 final class Catalog {
@@ -22,19 +23,25 @@ final class Catalog {
             "kafka/server/(ConsumerProtocolMigration|(ConsumerGroup\\w+|StreamsGroupHeartbeat|Share\\w+|(Join|Sync|Leave)Group|Heartbeat"
                     + "|(List|Describe|Delete)Groups|(Txn)?OffsetCommit|OffsetFetch|OffsetDelete|WriteTxnMarkers)Request)Test\\.class");
 
+    private static final Pattern CLIENT_TESTS = Pattern.compile(
+            "org/apache/kafka/clients/((consumer/|producer/|Transactions)\\w+|ClientRebootstrap)Test\\.class"
+                    + "|kafka/api/(PlaintextProducerSend|Transactions|TransactionsBounce)Test\\.class");
+    /** A nested class only repeats the tests of its outer class with another setting. */
+    private static final Pattern OUTER_CLASSES = Pattern.compile("[^$]*Test\\.class");
+
     private Catalog() {}
 
-    /** All test methods of {@code kafka-clients-integration-tests}, and those for group requests in {@code kafka_2.13}. */
-    static Map<TestId, Method> methods() throws IOException {
+    /** The test methods for the {@link Subject} in {@code kafka-clients-integration-tests} and {@code kafka_2.13}, with their full names. */
+    static Map<TestId, String> methods() throws IOException {
+        boolean ofClients = Subject.CURRENT == Subject.CLIENTS;
         List<String> files = Stream.concat(
                         filesBeside("org/apache/kafka/clients/ClientsTestUtils.class")
-                                // A nested class only repeats the tests of its outer class with another setting.
-                                .filter(file -> file.endsWith("Test.class") && !file.contains("$")),
+                                .filter((ofClients ? CLIENT_TESTS : OUTER_CLASSES).asMatchPredicate()),
                         filesBeside("kafka/server/GroupCoordinatorBaseRequestTest.class")
-                                .filter(GROUP_REQUESTS.asMatchPredicate()))
+                                .filter((ofClients ? CLIENT_TESTS : GROUP_REQUESTS).asMatchPredicate()))
                 .sorted()
                 .toList();
-        Map<TestId, Method> methods = new LinkedHashMap<>();
+        Map<TestId, String> methods = new LinkedHashMap<>();
         for (String file : files) {
             Class<?> type = ReflectionSupport.tryToLoadClass(
                             file.replace(".class", "").replace('/', '.'))
@@ -43,8 +50,12 @@ final class Catalog {
                             type,
                             method -> AnnotationSupport.isAnnotated(method, Testable.class),
                             HierarchyTraversalMode.TOP_DOWN)
+                    // Each has a twin for Kafka's other group protocol, and our consumer runs both in the same way.
+                    .filter(method -> !(ofClients && method.getName().contains("Classic")))
                     .sorted(Comparator.comparing(Method::getName))
-                    .forEach(method -> methods.put(new TestId(type.getSimpleName(), method.getName(), 0), method));
+                    .forEach(method -> methods.put(
+                            new TestId(type.getSimpleName(), method.getName(), 0),
+                            ReflectionUtils.getFullyQualifiedMethodName(type, method)));
         }
         return methods;
     }

@@ -9,9 +9,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** The tests of Kafka that do not pass here, as {@code expected.txt} lists them. */
+/** The tests of Kafka that do not pass here, as the file of the {@link Subject} lists them. */
 record Expectations(List<Entry> entries) {
-    static final String FILE = "expected.txt";
+    static final String FILE = Subject.CURRENT.expectedFile;
 
     enum Kind {
         FAILS,

@@ -1,7 +1,6 @@
 package io.minikafka.compatibility.suite;
 
 import java.io.IOException;
-import java.lang.reflect.Method;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -16,14 +15,13 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.apache.kafka.common.utils.Utils;
-import org.junit.platform.commons.util.ReflectionUtils;
 
 /**
- * Runs Apache Kafka's own tests against our broker, and fails unless they end as {@code expected.txt} says. The tests mostly wait, so
+ * Runs Apache Kafka's own tests on a {@link Subject}, and fails unless they meet the {@link Expectations}. The tests mostly wait, so
  * several processes run them side by side.
  *
  * <p>The arguments are the directory for the logs, and the tests: {@code all}, {@code quick}, or classes and methods with commas
- * between them. The system property {@code processes} sets the number of processes.
+ * between them. The system property {@code processes} sets the number of processes, and {@code subject} the subject.
  */
 public final class KafkaSuite {
     /** Kafka gives most tests a minute, but cannot end one that ignores the interrupt. */
@@ -34,7 +32,7 @@ public final class KafkaSuite {
     public static void main(String[] args) throws IOException, InterruptedException, ExecutionException {
         Path logs = Files.createDirectories(Path.of(args[0]));
         Expectations expected = Expectations.load();
-        Map<TestId, Method> all = Catalog.methods();
+        Map<TestId, String> all = Catalog.methods();
         List<TestId> chosen = choose(args[1], all.keySet());
         Runtime.getRuntime()
                 .addShutdownHook(
@@ -46,7 +44,7 @@ public final class KafkaSuite {
         List<Callable<List<Outcome>>> jobs = new ArrayList<>();
         for (int number = 0; number < count; number++) {
             String name = "process-" + (number + 1);
-            List<Method> batch = IntStream.iterate(number, i -> i < chosen.size(), i -> i + count)
+            List<String> batch = IntStream.iterate(number, i -> i < chosen.size(), i -> i + count)
                     .mapToObj(i -> all.get(chosen.get(i)))
                     .toList();
             jobs.add(() -> run(logs, name, batch));
@@ -63,7 +61,8 @@ public final class KafkaSuite {
 
         Verdict verdict = Verdict.of(expected, all.keySet(), chosen, outcomes);
         verdict.problems().forEach(System.out::println);
-        System.out.println("Apache Kafka's tests: " + verdict.counts() + ". The logs are in " + logs);
+        System.out.println("Apache Kafka's tests of our " + Subject.CURRENT + ": " + verdict.counts()
+                + ". The logs are in " + logs);
         System.exit(verdict.problems().isEmpty() ? 0 : 1);
     }
 
@@ -71,7 +70,8 @@ public final class KafkaSuite {
         if (choice.equals("all")) {
             return List.copyOf(all);
         }
-        List<String> names = choice.equals("quick") ? Expectations.lines("quick.txt") : List.of(choice.split(",", -1));
+        List<String> names =
+                choice.equals("quick") ? Expectations.lines(Subject.CURRENT.quickFile) : List.of(choice.split(",", -1));
         List<TestId> wanted = names.stream().map(TestId::parse).toList();
         for (TestId tests : wanted) {
             if (all.stream().noneMatch(tests::includes)) {
@@ -83,7 +83,7 @@ public final class KafkaSuite {
                 .toList();
     }
 
-    private static List<Outcome> run(Path logs, String name, List<Method> methods)
+    private static List<Outcome> run(Path logs, String name, List<String> methods)
             throws IOException, InterruptedException {
         Path outcomes = Files.writeString(logs.resolve(name + ".txt"), "");
         Path temporary = Files.createTempDirectory("kafka-tests-");
@@ -94,12 +94,12 @@ public final class KafkaSuite {
                 "-XX:+UseSerialGC",
                 "-XX:TieredStopAtLevel=1",
                 "-Djava.io.tmpdir=" + temporary,
+                "-Dsubject=" + Subject.CURRENT,
                 "-cp",
                 System.getProperty("java.class.path"),
                 Batch.class.getName(),
                 outcomes.toString()));
-        methods.forEach(
-                method -> command.add(ReflectionUtils.getFullyQualifiedMethodName(method.getDeclaringClass(), method)));
+        command.addAll(methods);
         Process process = new ProcessBuilder(command)
                 .redirectErrorStream(true)
                 .redirectOutput(logs.resolve(name + ".log").toFile())

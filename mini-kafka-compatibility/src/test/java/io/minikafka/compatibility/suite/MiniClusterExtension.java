@@ -1,9 +1,7 @@
 package io.minikafka.compatibility.suite;
 
-import io.minikafka.compatibility.suite.Expectations.Kind;
 import io.minikafka.testing.FoldersInMemory;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.stream.Stream;
@@ -15,8 +13,6 @@ import org.apache.kafka.common.test.junit.ClusterInstanceParameterResolver;
 import org.apache.kafka.common.test.junit.ClusterTestExtensions;
 import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.BeforeEachCallback;
-import org.junit.jupiter.api.extension.ConditionEvaluationResult;
-import org.junit.jupiter.api.extension.ExecutionCondition;
 import org.junit.jupiter.api.extension.Extension;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ParameterContext;
@@ -50,34 +46,15 @@ public final class MiniClusterExtension implements TestTemplateInvocationContext
                 context.getRequiredTestClass().getSimpleName(),
                 context.getRequiredTestMethod().getName(),
                 0);
-        List<TestTemplateInvocationContext> invocations = new ArrayList<>();
-        for (ClusterInstance cluster : wanted) {
-            invocations.add(new Invocation(
-                    method.withInvocation(invocations.size() + 1),
-                    new MiniCluster(cluster.type(), Layout.of(method, cluster.config()))));
-        }
-        return invocations.stream();
+        return wanted.stream()
+                .map(cluster -> new Invocation(new MiniCluster(cluster.type(), Layout.of(method, cluster.config()))));
     }
 
-    private record Invocation(TestId id, MiniCluster cluster)
-            implements TestTemplateInvocationContext,
-                    ExecutionCondition,
-                    ParameterResolver,
-                    BeforeEachCallback,
-                    AfterEachCallback {
-        private static final Expectations EXPECTED = Expectations.load();
-
+    private record Invocation(MiniCluster cluster)
+            implements TestTemplateInvocationContext, ParameterResolver, BeforeEachCallback, AfterEachCallback {
         @Override
         public List<Extension> getAdditionalExtensions() {
             return List.of(this);
-        }
-
-        @Override
-        public ConditionEvaluationResult evaluateExecutionCondition(ExtensionContext context) {
-            return EXPECTED.of(id)
-                    .filter(entry -> entry.kind() == Kind.NOT_APPLICABLE)
-                    .map(entry -> ConditionEvaluationResult.disabled(entry.reason()))
-                    .orElse(ConditionEvaluationResult.enabled("It is applicable."));
         }
 
         @Override

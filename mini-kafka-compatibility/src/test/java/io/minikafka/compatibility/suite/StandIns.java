@@ -35,6 +35,8 @@ import org.apache.kafka.metadata.KRaftMetadataCache;
 import org.apache.kafka.metadata.LeaderAndIsr;
 import org.apache.kafka.raft.LogOffsetMetadata;
 import org.apache.kafka.raft.RaftLog;
+import org.apache.kafka.storage.internals.log.ProducerStateEntry;
+import org.apache.kafka.storage.internals.log.ProducerStateManager;
 import org.apache.kafka.storage.internals.log.UnifiedLog;
 import org.mockito.invocation.InvocationOnMock;
 import org.mockito.stubbing.Answer;
@@ -61,8 +63,8 @@ final class StandIns {
                         method("config", call -> config(node)),
                         method("boundPort", call -> port(node, call)),
                         method("socketServer", call -> socketServer(node)),
-                        method("logManager", call -> logs(node)),
-                        method("replicaManager", call -> replicas(node)),
+                        method("logManager", call -> logs(cluster, node)),
+                        method("replicaManager", call -> replicas(cluster, node)),
                         method("metadataCache", call -> metadata(cluster, node)),
                         method(
                                 "groupCoordinator",
@@ -111,21 +113,46 @@ final class StandIns {
         return node.ports.get(call.<ListenerName>getArgument(0).value());
     }
 
-    private static LogManager logs(Node node) {
+    private static LogManager logs(MiniCluster cluster, Node node) {
         // Tests look into these directories for a file of Kafka's cleaner.
         Object noDirectories = CollectionConverters.asScala(List.of());
-        return of(LogManager.class, Map.of("getLog", call -> log(node, call), "liveLogDirs", call -> noDirectories));
+        return of(
+                LogManager.class,
+                Map.of("getLog", call -> log(cluster, node, call), "liveLogDirs", call -> noDirectories));
     }
 
-    private static ReplicaManager replicas(Node node) {
+    private static ReplicaManager replicas(MiniCluster cluster, Node node) {
         return of(
                 ReplicaManager.class,
-                Map.of("localLog", call -> log(node, call), "onlinePartition", call -> partition(node, call)));
+                Map.of("localLog", call -> log(cluster, node, call), "onlinePartition", call -> partition(node, call)));
     }
 
-    private static Option<UnifiedLog> log(Node node, InvocationOnMock call) {
+    private static Option<UnifiedLog> log(MiniCluster cluster, Node node, InvocationOnMock call) {
         return OptionConverters.toScala(replica(node, call)
-                .map(replica -> of(UnifiedLog.class, Map.of("highWatermark", unused -> replica.highWatermark()))));
+                .map(replica -> of(
+                        UnifiedLog.class,
+                        Map.of(
+                                "highWatermark",
+                                unused -> replica.highWatermark(),
+                                "logStartOffset",
+                                unused -> replica.logStartOffset(),
+                                "producerStateManager",
+                                unused -> producers(cluster, call.getArgument(0))))));
+    }
+
+    private static ProducerStateManager producers(MiniCluster cluster, TopicPartition partition)
+            throws ExecutionException, InterruptedException {
+        Map<Long, ProducerStateEntry> entries = new HashMap<>();
+        try (Admin admin = cluster.admin()) {
+            var described = admin.describeProducers(List.of(partition)).partitionResult(partition);
+            for (var producer : described.get().activeProducers()) {
+                Map<String, Answer<?>> methods =
+                        Map.of("producerId", call -> producer.producerId(), "producerEpoch", call ->
+                                (short) producer.producerEpoch());
+                entries.put(producer.producerId(), of(ProducerStateEntry.class, methods));
+            }
+        }
+        return returning(ProducerStateManager.class, "activeProducers", entries);
     }
 
     private static Option<kafka.cluster.Partition> partition(Node node, InvocationOnMock call) {
@@ -194,7 +221,7 @@ final class StandIns {
         return of(type, Map.of(method, call -> result));
     }
 
-    private static <T> T of(Class<T> type, Map<String, Answer<?>> methods) {
+    static <T> T of(Class<T> type, Map<String, Answer<?>> methods) {
         return mock(type, withSettings().stubOnly().defaultAnswer(call -> {
             String name = call.getMethod().getName();
             if (name.equals("toString")) {

@@ -2,6 +2,7 @@ package io.minikafka.compatibility.suite;
 
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.junit.platform.engine.UniqueId;
 
 /**
  * Names tests of Kafka: {@code Class}, {@code Class#method} or {@code Class#method[2]}.
@@ -23,6 +24,12 @@ record TestId(String type, String method, int invocation) {
                 parts.group(1),
                 parts.group(2) == null ? "" : parts.group(2),
                 parts.group(3) == null ? 0 : Integer.parseInt(parts.group(3)));
+    }
+
+    /** Returns 0 for a class or a whole method. */
+    static int invocationOf(UniqueId id) {
+        String last = id.getLastSegment().getValue();
+        return last.startsWith("#") ? Integer.parseInt(last.substring(1)) : 0;
     }
 
     boolean includes(TestId other) {
