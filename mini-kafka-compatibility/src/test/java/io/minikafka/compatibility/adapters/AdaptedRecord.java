@@ -1,6 +1,5 @@
 package io.minikafka.compatibility.adapters;
 
-import java.util.Optional;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.record.TimestampType;
 
@@ -20,7 +19,7 @@ final class AdaptedRecord<K, V> extends ConsumerRecord<K, V> {
                 ours.key(),
                 ours.value(),
                 ToKafka.headers(ours.headers()),
-                Optional.empty(),
+                ours.leaderEpoch(),
                 ours.deliveryCount());
         this.ours = ours;
     }

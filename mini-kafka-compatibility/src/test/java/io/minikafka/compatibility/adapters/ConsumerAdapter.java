@@ -88,12 +88,12 @@ public class ConsumerAdapter<K, V> implements Consumer<K, V> {
 
     @Override
     public void subscribe(SubscriptionPattern pattern, ConsumerRebalanceListener listener) {
-        throw Failures.missing("subscribe");
+        run(() -> ours.subscribe(ToOurs.pattern(pattern), ToOurs.listener(listener)));
     }
 
     @Override
     public void subscribe(SubscriptionPattern pattern) {
-        throw Failures.missing("subscribe");
+        run(() -> ours.subscribe(ToOurs.pattern(pattern)));
     }
 
     @Override
@@ -198,7 +198,7 @@ public class ConsumerAdapter<K, V> implements Consumer<K, V> {
 
     @Override
     public Map<MetricName, ? extends Metric> metrics() {
-        throw Failures.missing("metrics");
+        return ToKafka.metrics(get(ours::metrics));
     }
 
     @Override
@@ -269,7 +269,7 @@ public class ConsumerAdapter<K, V> implements Consumer<K, V> {
 
     @Override
     public OptionalLong currentLag(TopicPartition partition) {
-        throw Failures.missing("currentLag");
+        return get(() -> ours.currentLag(ToOurs.partition(partition)));
     }
 
     @Override
@@ -279,12 +279,12 @@ public class ConsumerAdapter<K, V> implements Consumer<K, V> {
 
     @Override
     public void enforceRebalance() {
-        throw Failures.missing("enforceRebalance");
+        run(ours::enforceRebalance);
     }
 
     @Override
     public void enforceRebalance(String reason) {
-        throw Failures.missing("enforceRebalance");
+        run(() -> ours.enforceRebalance(reason));
     }
 
     @Override
@@ -300,7 +300,7 @@ public class ConsumerAdapter<K, V> implements Consumer<K, V> {
 
     @Override
     public void close(CloseOptions option) {
-        throw Failures.missing("close");
+        run(() -> ours.close(ToOurs.options(option)));
     }
 
     @Override

@@ -8,6 +8,7 @@ import org.apache.kafka.clients.consumer.LogTruncationException;
 import org.apache.kafka.clients.consumer.NoOffsetForPartitionException;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.consumer.OffsetOutOfRangeException;
+import org.apache.kafka.clients.producer.BufferExhaustedException;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigException;
@@ -103,6 +104,8 @@ final class Failures {
         String message = failure.getMessage();
         if (failure instanceof io.minikafka.consumer.CommitFailedException) {
             return new CommitFailedException(message);
+        } else if (failure instanceof io.minikafka.producer.BufferExhaustedException) {
+            return new BufferExhaustedException(message);
         } else if (failure instanceof io.minikafka.consumer.NoOffsetForPartitionException e) {
             return new NoOffsetForPartitionException(ToKafka.partition(e.topicPartition()));
         } else if (failure instanceof io.minikafka.consumer.OffsetOutOfRangeException e) {

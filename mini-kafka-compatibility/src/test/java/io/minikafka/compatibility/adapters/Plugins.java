@@ -23,7 +23,7 @@ import org.apache.kafka.common.serialization.Serializer;
  */
 public final class Plugins {
     /** The prefix of the settings in which the bridges find their classes. */
-    private static final String BRIDGED = "bridged.";
+    static final String BRIDGED = "bridged.";
     /** Our clients accept these of Kafka's classes by name. */
     private static final Pattern ACCEPTED =
             Pattern.compile("org\\.apache\\.kafka\\.common\\.serialization\\.(String|ByteArray|Integer|Long|UUID)\\w+");
@@ -37,6 +37,7 @@ public final class Plugins {
             replace(ours, part + ".deserializer", Deserializer.class, DeserializerBridge.class);
         }
         replace(ours, "partitioner.class", Partitioner.class, PartitionerBridge.class);
+        InterceptorBridge.replaceIn(ours);
         return ours;
     }
 

@@ -105,7 +105,7 @@ public class ProducerAdapter<K, V> implements Producer<K, V> {
 
     @Override
     public Map<MetricName, ? extends Metric> metrics() {
-        throw Failures.missing("metrics");
+        return ToKafka.metrics(get(ours::metrics));
     }
 
     @Override

@@ -1,17 +1,23 @@
 package io.minikafka.compatibility.adapters;
 
 import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.apache.kafka.clients.consumer.CloseOptions;
 import org.apache.kafka.clients.consumer.ConsumerGroupMetadata;
 import org.apache.kafka.clients.consumer.ConsumerRebalanceListener;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.consumer.OffsetCommitCallback;
+import org.apache.kafka.clients.consumer.SubscriptionPattern;
 import org.apache.kafka.clients.producer.Callback;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.header.Headers;
+import org.apache.kafka.common.record.TimestampType;
 
 /** Converts Kafka's values to ours. */
 final class ToOurs {
@@ -78,8 +84,35 @@ final class ToOurs {
                         record.partition(),
                         record.offset(),
                         record.timestamp(),
+                        record.timestampType() == TimestampType.LOG_APPEND_TIME
+                                ? io.minikafka.common.record.TimestampType.LOG_APPEND_TIME
+                                : io.minikafka.common.record.TimestampType.CREATE_TIME,
+                        record.serializedKeySize(),
+                        record.serializedValueSize(),
                         record.key(),
-                        record.value());
+                        record.value(),
+                        headers(record.headers()),
+                        record.leaderEpoch());
+    }
+
+    static <K, V> io.minikafka.consumer.ConsumerRecords<K, V> records(ConsumerRecords<K, V> records) {
+        var ours = new LinkedHashMap<
+                io.minikafka.common.TopicPartition, List<io.minikafka.consumer.ConsumerRecord<K, V>>>();
+        for (TopicPartition partition : records.partitions()) {
+            ours.put(partition(partition), Elements.list(records.records(partition), ToOurs::record));
+        }
+        return new io.minikafka.consumer.ConsumerRecords<>(ours, offsets(records.nextOffsets()));
+    }
+
+    static io.minikafka.consumer.SubscriptionPattern pattern(SubscriptionPattern pattern) {
+        return pattern == null ? null : new io.minikafka.consumer.SubscriptionPattern(pattern.pattern());
+    }
+
+    static io.minikafka.consumer.CloseOptions options(CloseOptions options) {
+        var operation = io.minikafka.consumer.CloseOptions.GroupMembershipOperation.valueOf(
+                options.groupMembershipOperation().name());
+        return io.minikafka.consumer.CloseOptions.timeout(options.timeout().orElse(null))
+                .withGroupMembershipOperation(operation);
     }
 
     static io.minikafka.producer.Callback callback(Callback callback) {

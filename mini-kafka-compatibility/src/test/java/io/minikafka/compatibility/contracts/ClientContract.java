@@ -24,6 +24,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.consumer.CloseOptions;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
@@ -173,7 +174,6 @@ abstract class ClientContract {
         return producer;
     }
 
-    @SuppressWarnings("deprecation")
     final Consumer<String, String> consumer(Object... overrides) {
         Map<String, Object> configs = with(
                 with(
@@ -187,7 +187,7 @@ abstract class ClientContract {
                 overrides);
         Consumer<String, String> consumer =
                 kind == Kind.KAFKA ? new KafkaConsumer<>(configs) : new ConsumerAdapter<>(configs);
-        closers.push(() -> consumer.close(Duration.ZERO));
+        closers.push(() -> consumer.close(CloseOptions.timeout(Duration.ZERO)));
         return consumer;
     }
 

@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.lang.invoke.MethodHandles;
 import java.util.concurrent.atomic.AtomicLong;
 import kafka.server.QuorumImplementation;
+import kafka.utils.Logging;
 import net.bytebuddy.ByteBuddy;
 import net.bytebuddy.dynamic.ClassFileLocator;
 import net.bytebuddy.dynamic.DynamicType;
@@ -65,12 +66,7 @@ public final class Replacements {
     private static void replaceHarness() throws ReflectiveOperationException {
         defineBeside(
                 QuorumImplementation.class,
-                new ByteBuddy()
-                        .redefine(
-                                TypePool.Default.ofSystemLoader()
-                                        .describe("kafka.server.QuorumTestHarness")
-                                        .resolve(),
-                                ClassFileLocator.ForClassLoader.ofSystemLoader())
+                redefine("kafka.server.QuorumTestHarness")
                         .method(named("newKRaftQuorum").and(takesArguments(2)))
                         .intercept(MethodCall.invoke(Replacements.class.getMethod("startQuorum", Object.class))
                                 .withThis()
@@ -78,6 +74,19 @@ public final class Replacements {
                         // These look for threads of Kafka's classes that other tests have left behind.
                         .method(namedOneOf("setUpClass", "tearDownClass"))
                         .intercept(StubMethod.INSTANCE));
+        // Only our broker itself may create that topic.
+        defineBeside(
+                Logging.class,
+                redefine("kafka.utils.TestUtils$")
+                        .method(named("createOffsetsTopicWithAdmin"))
+                        .intercept(StubMethod.INSTANCE));
+    }
+
+    private static DynamicType.Builder<?> redefine(String name) {
+        return new ByteBuddy()
+                .redefine(
+                        TypePool.Default.ofSystemLoader().describe(name).resolve(),
+                        ClassFileLocator.ForClassLoader.ofSystemLoader());
     }
 
     /** The types are {@code Object}, because looking this method up must not load the harness. */
