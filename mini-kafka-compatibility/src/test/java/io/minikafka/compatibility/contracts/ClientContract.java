@@ -90,6 +90,7 @@ abstract class ClientContract {
     @BeforeAll
     final void start(@TempDir Path data) throws IOException {
         settings.putAll(brokerSettings());
+        settings.put("broker.id", "1");
         settings.put("data.dir", data.toString());
         startBroker();
         settings.put("port", Integer.toString(broker.address().getPort()));
