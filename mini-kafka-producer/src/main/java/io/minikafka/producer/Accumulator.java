@@ -21,7 +21,7 @@ final class Accumulator {
     private static final int MAX_DIRECT_BYTES = 16 << 10;
 
     private final MemoryPool memory;
-    private final ProducerBatch.Format format;
+    private final BatchFormat format;
     private final long lingerNanos;
     private final LongSupplier nanoClock;
     private final SenderSignal sender;
@@ -32,7 +32,7 @@ final class Accumulator {
     private volatile boolean closed; // written by the event loop
 
     Accumulator(
-            ProducerBatch.Format format,
+            BatchFormat format,
             long lingerNanos,
             MemoryPool memory,
             LongSupplier nanoClock,
@@ -135,6 +135,10 @@ final class Accumulator {
         return closed || memory.hasWaiting();
     }
 
+    long nowNanos() {
+        return nanoClock.getAsLong();
+    }
+
     long lingerNanos() {
         return lingerNanos;
     }
@@ -148,7 +152,7 @@ final class Accumulator {
         memory.release(array, true);
     }
 
-    ProducerBatch newBatch(TopicPartition partition, byte[] array, long order) {
-        return new ProducerBatch(partition, memory, array, format, nanoClock.getAsLong(), order);
+    ProducerBatch newBatch(TopicPartition partition, byte[] array, long createdNanos, long order) {
+        return new ProducerBatch(partition, memory, array, format, createdNanos, order);
     }
 }

@@ -1,12 +1,11 @@
 package io.minikafka.producer;
 
-import io.minikafka.common.error.BrokerException;
-import io.minikafka.common.error.ErrorCode;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.LongConsumer;
 
 /**
  * Limits the memory of all batches to {@code buffer.memory}. Arrays of {@code batch.size} are reused. Threads wait if
@@ -22,24 +21,54 @@ final class MemoryPool {
      */
     private static final int WAKE_SHARE = 64;
     /**
-     * A waiting thread also checks at this interval, because a partition without a leader may keep the memory for long.
+     * After this time a thread is woken as soon as its own bytes are free, because a partition without a leader may keep the rest
+     * of the memory for long.
      */
-    private static final long LOOK_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
+    private static final long PATIENCE_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
 
     private final long limitBytes;
     private final int pooledBytes;
     private final ReentrantLock lock = new ReentrantLock();
     private final Deque<byte[]> idle = new ArrayDeque<>(); // guarded by lock, like all fields below
-    private final Deque<Condition> waiting = new ArrayDeque<>();
-    private long availableBytes; // without the idle arrays
+    private final Deque<Waiter> waiting = new ArrayDeque<>();
+    private long availableBytes; // without the idle arrays; negative if a split has overdrawn it
     private boolean closed;
     private volatile boolean hasWaiting; // written under lock
+    private volatile LongConsumer onWaited = nanos -> {}; // set once, before the first record
+
+    private static final class Waiter {
+        final Condition turn;
+        long wakeAtBytes; // of unused memory
+
+        Waiter(Condition turn, long wakeAtBytes) {
+            this.turn = turn;
+            this.wakeAtBytes = wakeAtBytes;
+        }
+    }
 
     /** {@code pooledBytes} is the size of the arrays that are reused; 0 reuses none. */
     MemoryPool(long limitBytes, int pooledBytes) {
         this.limitBytes = limitBytes;
         this.pooledBytes = pooledBytes;
         this.availableBytes = limitBytes;
+    }
+
+    /** {@code listener} gets the duration of each wait for memory, in nanoseconds. */
+    void onWaited(LongConsumer listener) {
+        onWaited = listener;
+    }
+
+    long limitBytes() {
+        return limitBytes;
+    }
+
+    int waitingThreads() {
+        lock.lock();
+        try {
+            return waiting.size();
+        } finally {
+            lock.unlock();
+        }
     }
 
     /** Whether a thread waits for memory. Needs no lock. */
@@ -51,7 +80,7 @@ final class MemoryPool {
     long unusedBytes() {
         lock.lock();
         try {
-            return availableBytes + (long) idle.size() * pooledBytes;
+            return Math.max(0, availableBytes + (long) idle.size() * pooledBytes);
         } finally {
             lock.unlock();
         }
@@ -60,24 +89,40 @@ final class MemoryPool {
     /**
      * Returns an array of {@code bytes} bytes with any content.
      *
-     * @param maxWaitNanos 0 does not wait
+     * @param maxWaitNanos 0 or less does not wait
      * @param onWaiting called once before waiting; must not wait itself
-     * @throws BrokerException REQUEST_TIMED_OUT if there is not enough memory in time
+     * @throws BufferExhaustedException if there is not enough memory in time
      * @throws IllegalStateException if the pool is closed
      */
     byte[] allocate(int bytes, long maxWaitNanos, Runnable onWaiting) throws InterruptedException {
-        lock.lockInterruptibly();
-        byte[] reused;
+        byte[] reused = acquire(bytes, maxWaitNanos, onWaiting);
+        return reused != null ? reused : newArray(bytes);
+    }
+
+    /** As {@link #allocate}, for memory that the caller allocates itself. {@link #adjust} gives it back. */
+    void charge(int bytes, long maxWaitNanos, Runnable onWaiting) throws InterruptedException {
+        var unused = acquire(bytes, maxWaitNanos, onWaiting);
+    }
+
+    /** As {@link #charge}, but never waits, overtakes waiting threads, and also works after {@link #close}. */
+    boolean tryCharge(int bytes) {
+        lock.lock();
         try {
-            if (waiting.isEmpty() && reserve(bytes)) {
-                reused = reusable(bytes);
-            } else {
-                reused = awaitTurn(bytes, maxWaitNanos, onWaiting);
-            }
+            return takeAvailable(bytes);
         } finally {
             lock.unlock();
         }
-        return reused != null ? reused : newArray(bytes);
+    }
+
+    /** Gives back memory. A negative amount takes memory, even if it is not free. */
+    void adjust(long freedBytes) {
+        lock.lock();
+        try {
+            availableBytes += freedBytes;
+            wakeFirst();
+        } finally {
+            lock.unlock();
+        }
     }
 
     /** Returns an array to the pool. {@code reusable}: no other thread reads it any more. */
@@ -100,35 +145,54 @@ final class MemoryPool {
         lock.lock();
         try {
             closed = true;
+            availableBytes += (long) idle.size() * pooledBytes;
             idle.clear();
-            waiting.forEach(Condition::signal);
+            wakeFirst();
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /** Reserves the bytes. Returns an idle array of this size, or null. */
+    private byte[] acquire(int bytes, long maxWaitNanos, Runnable onWaiting) throws InterruptedException {
+        lock.lock();
+        try {
+            if (!waiting.isEmpty() || !reserve(bytes)) {
+                return awaitTurn(bytes, maxWaitNanos, onWaiting);
+            }
+            return reusable(bytes);
         } finally {
             lock.unlock();
         }
     }
 
     private byte[] awaitTurn(int bytes, long maxWaitNanos, Runnable onWaiting) throws InterruptedException {
-        Condition turn = lock.newCondition();
-        waiting.addLast(turn);
+        if (maxWaitNanos <= 0) {
+            throw new BufferExhaustedException("no " + bytes + " bytes are free of the " + limitBytes
+                    + " bytes of buffer.memory, and this send may not wait");
+        }
+        Waiter waiter = new Waiter(lock.newCondition(), Math.max(bytes, limitBytes / WAKE_SHARE));
+        waiting.addLast(waiter);
         hasWaiting = true;
         long leftNanos = maxWaitNanos;
         try {
             onWaiting.run();
-            while (waiting.peekFirst() != turn || !reserve(bytes)) {
+            while (waiting.peekFirst() != waiter || !reserve(bytes)) {
                 if (leftNanos <= 0) {
-                    throw new BrokerException(
-                            ErrorCode.REQUEST_TIMED_OUT,
+                    throw new BufferExhaustedException(
                             "no " + bytes + " bytes came free within " + TimeUnit.NANOSECONDS.toMillis(maxWaitNanos)
                                     + " ms (max.block.ms) of the " + limitBytes + " bytes of buffer.memory");
                 }
-                long waitNanos = Math.min(leftNanos, LOOK_NANOS);
-                leftNanos -= waitNanos - turn.awaitNanos(waitNanos);
+                long waitNanos = waiter.wakeAtBytes > bytes ? Math.min(leftNanos, PATIENCE_NANOS) : leftNanos;
+                leftNanos -= waitNanos - waiter.turn.awaitNanos(waitNanos);
+                waiter.wakeAtBytes = bytes;
             }
             return reusable(bytes);
         } finally {
-            waiting.remove(turn);
+            waiting.remove(waiter);
             hasWaiting = !waiting.isEmpty();
             wakeFirst();
+            onWaited.accept(maxWaitNanos - leftNanos);
         }
     }
 
@@ -141,6 +205,10 @@ final class MemoryPool {
         if (bytes == pooledBytes && !idle.isEmpty()) {
             return true; // taken by reusable()
         }
+        return takeAvailable(bytes);
+    }
+
+    private boolean takeAvailable(int bytes) {
         while (availableBytes < bytes && !idle.isEmpty()) {
             idle.pop();
             availableBytes += pooledBytes;
@@ -160,21 +228,16 @@ final class MemoryPool {
         try {
             return new byte[bytes];
         } catch (OutOfMemoryError e) {
-            lock.lock();
-            try {
-                availableBytes += bytes;
-            } finally {
-                lock.unlock();
-            }
+            adjust(bytes);
             throw e;
         }
     }
 
     private void wakeFirst() {
         assert lock.isHeldByCurrentThread();
-        Condition first = waiting.peekFirst();
-        if (first != null && availableBytes + (long) idle.size() * pooledBytes >= limitBytes / WAKE_SHARE) {
-            first.signal();
+        Waiter first = waiting.peekFirst();
+        if (first != null && (closed || unusedBytes() >= first.wakeAtBytes)) {
+            first.turn.signal();
         }
     }
 }

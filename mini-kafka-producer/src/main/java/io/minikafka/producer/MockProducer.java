@@ -1,20 +1,26 @@
 package io.minikafka.producer;
 
 import io.minikafka.common.ConsumerGroupMetadata;
+import io.minikafka.common.Metric;
+import io.minikafka.common.MetricName;
 import io.minikafka.common.OffsetAndMetadata;
 import io.minikafka.common.PartitionInfo;
 import io.minikafka.common.TopicPartition;
+import io.minikafka.common.record.Headers;
 import io.minikafka.common.serialization.Serializer;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.ReentrantLock;
+import org.jspecify.annotations.NullMarked;
 
 /**
  * A producer for unit tests, without a broker. It keeps the records in {@link #history}. Futures complete at once, or with
@@ -39,6 +45,7 @@ public final class MockProducer<K, V> implements Producer<K, V> {
     private final Partitioner partitioner; // null: partition 0
     private final Serializer<K> keySerializer;
     private final Serializer<V> valueSerializer;
+    private final Map<MetricName, Metric> metrics = new ConcurrentHashMap<>();
 
     private final ReentrantLock lock = new ReentrantLock(); // guards the fields below
     private final List<ProducerRecord<K, V>> history = new ArrayList<>();
@@ -92,8 +99,9 @@ public final class MockProducer<K, V> implements Producer<K, V> {
     @Override
     public CompletableFuture<RecordMetadata> send(ProducerRecord<K, V> record, Callback callback) {
         throwIfSet(sendException);
-        byte[] key = keySerializer.serialize(record.topic(), record.key());
-        byte[] value = valueSerializer.serialize(record.topic(), record.value());
+        Headers headers = record.copyOfHeaders();
+        byte[] key = keySerializer.serialize(record.topic(), headers, record.key());
+        byte[] value = valueSerializer.serialize(record.topic(), headers, record.value());
         SendFuture future = new SendFuture(
                 record.timestamp() == null ? System.currentTimeMillis() : record.timestamp(),
                 key == null ? -1 : key.length,
@@ -104,8 +112,10 @@ public final class MockProducer<K, V> implements Producer<K, V> {
             checkOpen();
             TopicPartition partition = new TopicPartition(record.topic(), partition(record, key, value));
             record.freezeHeaders();
-            if (!transactions.add(record)) {
-                history.add(record);
+            ProducerRecord<K, V> sent =
+                    headers.equals(record.headers()) ? record : record.withHeaders(headers.setReadOnly());
+            if (!transactions.add(sent)) {
+                history.add(sent);
             }
             pending.add(new Completion(future, partition, endOffsets.merge(partition, 1L, Long::sum) - 1));
         } finally {
@@ -280,6 +290,18 @@ public final class MockProducer<K, V> implements Producer<K, V> {
         return partitions;
     }
 
+    /** Adds a metric to those that {@link #metrics} returns. */
+    @NullMarked
+    public void setMockMetrics(MetricName name, Metric metric) {
+        metrics.put(name, metric);
+    }
+
+    @Override
+    @NullMarked
+    public Map<MetricName, ? extends Metric> metrics() {
+        return Collections.unmodifiableMap(metrics);
+    }
+
     @Override
     public void close() {
         close(Duration.ZERO);
@@ -287,6 +309,7 @@ public final class MockProducer<K, V> implements Producer<K, V> {
 
     @Override
     public void close(Duration timeout) {
+        Durations.checkTimeout(timeout);
         throwIfSet(closeException);
         lock.lock();
         try {

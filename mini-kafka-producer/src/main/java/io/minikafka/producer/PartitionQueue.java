@@ -8,6 +8,8 @@ import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /**
  * The batches of one partition that wait to be sent, oldest first. The last one takes more records until it is sent.
@@ -18,12 +20,14 @@ import java.util.function.Consumer;
 final class PartitionQueue {
     /** The delay of an empty queue. */
     static final long NEVER = Long.MAX_VALUE;
+    /** The longest wait of a caller that must neither wait nor do the work of the event loop. */
+    static final long NO_WAIT = -1;
 
     private final TopicPartition partition;
     private final Accumulator accumulator;
     private final ReentrantLock lock = new ReentrantLock();
     private final Deque<ProducerBatch> batches = new ArrayDeque<>();
-    private long batchesCreated;
+    private long nextOrder;
     private boolean active; // whether the event loop knows that the queue is not empty
 
     PartitionQueue(TopicPartition partition, Accumulator accumulator) {
@@ -39,7 +43,7 @@ final class PartitionQueue {
      * Writes a record into the open batch. Waits for memory if the record needs a new batch.
      *
      * @param recordBytes size of a batch with this record alone
-     * @param maxWaitNanos longest wait for memory
+     * @param maxWaitNanos longest wait for memory, or {@link #NO_WAIT}
      */
     SendFuture append(
             long timestamp,
@@ -54,6 +58,7 @@ final class PartitionQueue {
         boolean full;
         lock.lock();
         try {
+            accumulator.checkOpen();
             future = tryAppend(timestamp, key, value, headers, callback);
             full = future != null && batches.getLast().isFull();
         } finally {
@@ -70,7 +75,6 @@ final class PartitionQueue {
 
     private SendFuture tryAppend(long timestamp, byte[] key, byte[] value, List<Header> headers, Callback callback) {
         assert lock.isHeldByCurrentThread();
-        accumulator.checkOpen();
         ProducerBatch last = batches.peekLast();
         return last == null || last.wasSent() ? null : last.tryAppend(timestamp, key, value, headers, callback);
     }
@@ -88,15 +92,12 @@ final class PartitionQueue {
         SendFuture future;
         lock.lock();
         try {
+            accumulator.checkOpen();
             future = tryAppend(
                     timestamp, key, value, headers, callback); // another thread may have added a batch meanwhile
             if (future == null) {
-                ProducerBatch batch = accumulator.newBatch(partition, array, batchesCreated);
-                future = batch.tryAppend(timestamp, key, value, headers, callback);
-                batchesCreated++;
-                batches.addLast(batch);
+                future = addBatch(array, accumulator.nowNanos()).tryAppend(timestamp, key, value, headers, callback);
                 array = null;
-                activate();
             }
         } finally {
             lock.unlock();
@@ -104,8 +105,38 @@ final class PartitionQueue {
                 accumulator.release(array);
             }
         }
-        accumulator.batchBegun(recordBytes);
+        if (maxWaitNanos == NO_WAIT) {
+            accumulator.wakeSender();
+        } else {
+            accumulator.batchBegun(recordBytes);
+        }
         return future;
+    }
+
+    /**
+     * Appends a record that was accepted earlier, even if the producer accepts no new ones. On the event loop.
+     *
+     * @param newArray for a new batch, if the record needs one
+     */
+    void append(DeferredRecord record, Supplier<byte[]> newArray) {
+        Callback callback = record.completion(partition);
+        lock.lock();
+        try {
+            if (tryAppend(record.timestamp, record.key, record.value, record.headers, callback) == null) {
+                addBatch(newArray.get(), record.acceptedNanos)
+                        .tryAppend(record.timestamp, record.key, record.value, record.headers, callback);
+            }
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    private ProducerBatch addBatch(byte[] array, long createdNanos) {
+        ProducerBatch batch = accumulator.newBatch(partition, array, createdNanos, nextOrder);
+        nextOrder += array.length; // more than it can have records, and therefore parts
+        batches.addLast(batch);
+        activate();
+        return batch;
     }
 
     private void activate() {
@@ -136,11 +167,11 @@ final class PartitionQueue {
         }
     }
 
-    /** Whether the next batch is a retry that keeps its sequence. */
-    boolean nextHasSequence() {
+    /** Whether there is a next batch, and it meets the condition. */
+    boolean nextIs(Predicate<ProducerBatch> condition) {
         lock.lock();
         try {
-            return !batches.isEmpty() && batches.getFirst().hasSequence();
+            return !batches.isEmpty() && condition.test(batches.getFirst());
         } finally {
             lock.unlock();
         }

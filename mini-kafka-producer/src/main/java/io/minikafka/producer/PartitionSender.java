@@ -18,39 +18,29 @@ import java.util.function.Supplier;
  * <p>With idempotence several batches may be in flight; see {@link SequenceAssigner}. Without it only one batch is in
  * flight, unless there are no retries.
  *
+ * <p>A batch that is too large for the broker is split in halves, which is not counted as a retry. Each part is in flight alone,
+ * because there may be more parts than the broker remembers batches.
+ *
  * <p>Threads: {@code owner}, the event loop.
  */
 final class PartitionSender {
     private final PartitionQueue queue;
-    private final Rules rules;
+    private final DeliveryRules rules;
     private final Optional<SequenceAssigner> sequences; // empty without idempotence
     private final Backoff backoff;
     private final EventExecutor owner;
     private final List<ProducerBatch> inFlight = new ArrayList<>(); // in order; few
     private final AcknowledgedBatches acknowledged = new AcknowledgedBatches();
     private BrokerConnection sentTo; // the leader that has the batches in flight; null before the first
+    private long lastSentOrder;
 
-    PartitionSender(PartitionQueue queue, Rules rules, ProducerEpochs epochs, Backoff backoff, EventExecutor owner) {
+    PartitionSender(
+            PartitionQueue queue, DeliveryRules rules, ProducerEpochs epochs, Backoff backoff, EventExecutor owner) {
         this.queue = queue;
         this.rules = rules;
         this.sequences = rules.idempotent ? Optional.of(new SequenceAssigner(queue, epochs)) : Optional.empty();
         this.backoff = backoff;
         this.owner = owner;
-    }
-
-    /** The settings that apply to each partition. */
-    static final class Rules {
-        final boolean idempotent;
-        final int retries;
-        final long deliveryTimeoutMs;
-        final String limits; // for the message of a batch that is too large
-
-        Rules(ProducerConfig config) {
-            this.idempotent = config.idempotent;
-            this.retries = config.retries;
-            this.deliveryTimeoutMs = config.deliveryTimeoutMs;
-            this.limits = "batch.size " + config.batchSize + ", max.request.size " + config.maxRequestSize;
-        }
     }
 
     PartitionQueue queue() {
@@ -75,7 +65,7 @@ final class PartitionSender {
      */
     Optional<ProducerBatch> take(BrokerConnection leader, long maxBytes, Optional<String> currentTopicId) {
         assert owner.inEventLoop();
-        if (leader != sentTo && !inFlight.isEmpty()) {
+        if (!inFlight.isEmpty() && (leader != sentTo || inFlight.get(0).isPart || queue.nextIs(next -> next.isPart))) {
             return Optional.empty();
         }
         sentTo = leader;
@@ -98,6 +88,7 @@ final class PartitionSender {
             at--; // a retry: later batches may still be in flight
         }
         inFlight.add(at, batch);
+        lastSentOrder = batch.order;
         return Optional.of(batch);
     }
 
@@ -152,7 +143,10 @@ final class PartitionSender {
         boolean isSequenceError = sequences.isPresent() && SequenceAssigner.isSequenceError(error.code());
         boolean newSequence = isSequenceError && isOldest(batch);
         boolean allowed = sequences.isEmpty() || sequences.get().allowsRetry(newSequence);
-        if (allowed && isSequenceError) {
+        if (allowed && error.code() == ErrorCode.MESSAGE_TOO_LARGE && trySplit(batch)) {
+            return true;
+        }
+        if (allowed && isSequenceError && !(newSequence && batch.wholeMayBeWritten)) {
             retryAfterSequenceError(batch, newSequence, nowNanos);
             return true;
         }
@@ -162,16 +156,25 @@ final class PartitionSender {
             queue.reenqueue(batch);
             return true;
         }
-        drop(batch, refusal(batch, error));
+        drop(batch, rules.refusal(batch, error));
         batch.release();
         return false;
     }
 
-    private BrokerException refusal(ProducerBatch batch, BrokerException error) {
-        String attempts = batch.failures == 0 ? "" : " after " + (batch.failures + 1) + " attempts";
-        String limits = error.code() == ErrorCode.MESSAGE_TOO_LARGE ? "; limits: " + rules.limits : "";
-        return new BrokerException(
-                error.code(), batch + " failed" + attempts + limits + ": " + error.getMessage(), error);
+    private boolean trySplit(ProducerBatch batch) {
+        boolean keepsOrder = sequences.isPresent() || batch.order == lastSentOrder;
+        if (batch.recordCount() == 1 || !keepsOrder) {
+            return false;
+        }
+        try {
+            List<ProducerBatch> parts = batch.split();
+            sequences.ifPresent(assigner -> assigner.split(batch, parts));
+            parts.forEach(queue::reenqueue);
+            return true;
+        } catch (BrokerException e) {
+            batch.lastError.addSuppressed(e);
+            return false;
+        }
     }
 
     private boolean isOldest(ProducerBatch batch) {
@@ -205,11 +208,11 @@ final class PartitionSender {
         while (!inFlight.isEmpty() && inFlight.get(0).createdNanos - oldestNanos <= 0) {
             ProducerBatch batch = inFlight.remove(0);
             batch.outcomeUnknown = true;
-            drop(batch, timedOut(batch, lastError));
+            drop(batch, rules.timedOut(batch, lastError));
         }
         ProducerBatch batch;
         while ((batch = queue.pollCreatedBy(oldestNanos)) != null) {
-            drop(batch, timedOut(batch, lastError));
+            drop(batch, rules.timedOut(batch, lastError));
             batch.release();
         }
     }
@@ -223,16 +226,6 @@ final class PartitionSender {
         return ageNanos < 0
                 ? PartitionQueue.NEVER
                 : Math.max(0, TimeUnit.MILLISECONDS.toNanos(rules.deliveryTimeoutMs) - ageNanos);
-    }
-
-    private BrokerException timedOut(ProducerBatch batch, Supplier<Optional<BrokerException>> lastError) {
-        Optional<BrokerException> last = Optional.ofNullable(batch.lastError).or(lastError);
-        return new BrokerException(
-                ErrorCode.REQUEST_TIMED_OUT,
-                batch + " not acknowledged within " + rules.deliveryTimeoutMs + " ms (delivery.timeout.ms); "
-                        + last.map(e -> "last error: " + e.code() + ": " + e.getMessage())
-                                .orElse("no error came before"),
-                last.orElse(null));
     }
 
     private void drop(ProducerBatch batch, BrokerException cause) {
@@ -257,7 +250,7 @@ final class PartitionSender {
     /** Fails the queued batches, because the leader cannot be used at all. */
     void failQueued(BrokerException error) {
         for (ProducerBatch batch : queue.pollAll()) {
-            drop(batch, refusal(batch, error));
+            drop(batch, rules.refusal(batch, error));
             batch.release();
         }
     }

@@ -1,5 +1,6 @@
 package io.minikafka.producer;
 
+import io.minikafka.common.client.ClientConfig;
 import io.minikafka.common.config.ConfigException;
 import io.minikafka.common.config.Key;
 import io.minikafka.common.config.Plugin;
@@ -7,19 +8,23 @@ import io.minikafka.common.serialization.KafkaSerializers;
 import io.minikafka.common.serialization.Serializer;
 import java.time.Clock;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The serializers and the partitioner of a producer: given by the application, or created from the settings. */
+/** The serializers, partitioner and interceptors of a producer: given by the application, or created from the settings. */
 final class Plugins<K, V> implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Plugins.class);
+    private static final String KAFKA_ROUND_ROBIN = "org.apache.kafka.clients.producer.RoundRobinPartitioner";
 
     private final ProducerConfig config;
     private final List<AutoCloseable> made = new ArrayList<>();
     private final Serializer<K> keySerializer;
     private final Serializer<V> valueSerializer;
     private final Partitioner partitioner;
+    private final List<ProducerInterceptor<K, V>> interceptors = new ArrayList<>();
 
     /**
      * A null serializer is created from the settings.
@@ -36,6 +41,7 @@ final class Plugins<K, V> implements AutoCloseable {
                     ? given(valueSerializer)
                     : serializer(ProducerConfig.VALUE_SERIALIZER, config.valueSerializer, false);
             this.partitioner = makePartitioner();
+            config.interceptorClasses.forEach(this::addInterceptor);
         } catch (RuntimeException e) {
             close();
             throw e;
@@ -52,6 +58,10 @@ final class Plugins<K, V> implements AutoCloseable {
 
     Partitioner partitioner() {
         return partitioner;
+    }
+
+    ProducerInterceptors<K, V> interceptors() {
+        return new ProducerInterceptors<>(interceptors);
     }
 
     /** Closes all plugins. Logs a failure and goes on. */
@@ -84,9 +94,42 @@ final class Plugins<K, V> implements AutoCloseable {
         return serializer;
     }
 
+    @SuppressWarnings("unchecked") // as for serializers
+    private void addInterceptor(String className) {
+        String key = ProducerConfig.INTERCEPTOR_CLASSES.name();
+        if (isInterceptor(key, className)) {
+            ProducerInterceptor<K, V> interceptor = Plugin.create(key, className, ProducerInterceptor.class);
+            made.add(interceptor);
+            Map<String, Object> settings = new HashMap<>(config.originals);
+            settings.put(ClientConfig.CLIENT_ID.name(), config.name);
+            interceptor.configure(settings);
+            interceptors.add(interceptor);
+        }
+    }
+
+    /** Other classes only cause a warning, because settings may be shared with Kafka's clients. */
+    private static boolean isInterceptor(String key, String className) {
+        try {
+            if (ProducerInterceptor.class.isAssignableFrom(Plugin.load(key, className))) {
+                return true;
+            }
+            LOG.warn(
+                    "{} names {}, which is ignored; allowed: an {}",
+                    key,
+                    className,
+                    ProducerInterceptor.class.getName());
+        } catch (ConfigException e) {
+            LOG.warn("{}; it is ignored", e.getMessage());
+        }
+        return false;
+    }
+
     private Partitioner makePartitioner() {
         if (config.partitionerClass.isEmpty()) {
             return new DefaultPartitioner(Clock.systemUTC(), config.batchSize);
+        }
+        if (config.partitionerClass.equals(KAFKA_ROUND_ROBIN)) {
+            return new RoundRobinPartitioner();
         }
         Partitioner own =
                 Plugin.create(ProducerConfig.PARTITIONER_CLASS.name(), config.partitionerClass, Partitioner.class);

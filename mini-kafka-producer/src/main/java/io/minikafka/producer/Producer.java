@@ -26,7 +26,8 @@ public interface Producer<K, V> extends AutoCloseable {
 
     /**
      * Puts a record into the buffer and returns. The record is sent when its batch is full or {@code linger.ms} old. Waits
-     * at most {@code max.block.ms} for the topic's metadata, if it is not known yet, and for memory in a full buffer.
+     * at most {@code max.block.ms} for a topic or partition that is not known yet, and for memory in a full buffer. In a
+     * callback it does not wait, as {@link #sendAsync}.
      *
      * <p>Errors of the cluster fail the future with a {@link BrokerException}, and the callback gets the same one. Its code
      * is the broker's, or for example MESSAGE_TOO_LARGE for a record larger than {@code max.request.size}, or
@@ -46,8 +47,10 @@ public interface Producer<K, V> extends AutoCloseable {
      * interceptors and serializers run on the calling thread. Records keep the order of the calls, also if both methods are used.
      *
      * <p>If the topic is not known yet, the record waits in the buffer for at most {@code delivery.timeout.ms}, and the partitioner
-     * runs later, on the producer's I/O thread. If {@code buffer.memory} is exhausted, the returned future has already failed with a
-     * {@link BufferExhaustedException}.
+     * runs later, on another thread. So do not change a key or value object that your own partitioner reads. A record for a
+     * partition that the broker does not know fails with UNKNOWN_TOPIC_OR_PARTITION.
+     *
+     * <p>If {@code buffer.memory} is exhausted, the returned future has already failed with a {@link BufferExhaustedException}.
      *
      * <p>The default implementation calls {@code send}, which suits only producers that never wait.
      */
@@ -117,7 +120,8 @@ public interface Producer<K, V> extends AutoCloseable {
     void flush();
 
     /**
-     * Asks the broker for the partitions of a topic, and waits at most {@code max.block.ms}. The broker creates the
+     * Returns the partitions of a topic from metadata that may be {@code metadata.max.age.ms} old. For a topic that is
+     * not known yet, it asks the broker and waits at most {@code max.block.ms}. The broker creates the
      * topic if it does not exist and automatic creation is on.
      *
      * @throws BrokerException if the name is invalid, or there is no answer in time
@@ -139,6 +143,10 @@ public interface Producer<K, V> extends AutoCloseable {
      * Returns when all records are done and the I/O thread has ended. In a callback it returns at once, and the
      * producer closes after it. If the calling thread is interrupted, the remaining records fail and the interrupt flag
      * stays set. May be called again, for example with a shorter timeout.
+     *
+     * <p>An open transaction is aborted. If another thread waits for a commit or abort, that may finish within the timeout.
+     *
+     * @throws IllegalArgumentException if the timeout is negative; the producer stays open
      */
     void close(Duration timeout);
 }

@@ -2,14 +2,14 @@ package io.minikafka.producer;
 
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.error.BrokerException;
-import io.minikafka.common.record.Compressor;
+import io.minikafka.common.record.Compression;
 import io.minikafka.common.record.Header;
 import io.minikafka.common.record.RecordBatch;
 import io.minikafka.common.record.RecordBatchBuilder;
+import io.minikafka.common.record.RecordCursor;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
 
 /**
  * Records of one partition that are sent together, and the state of their delivery.
@@ -23,15 +23,14 @@ final class ProducerBatch {
     private final byte[] array;
     private final int limit;
     private final RecordBatchBuilder builder;
-    private final boolean transactional;
-    private final Executor callbacks;
+    private final BatchFormat format;
     private final CompletableFuture<Void> done = new CompletableFuture<>();
     private SendFuture first;
     private SendFuture last;
 
     /** The time of the first record; {@code linger.ms} and {@code delivery.timeout.ms} count from here. */
     final long createdNanos;
-    /** Its place among the batches of its partition, also after retries. */
+    /** Its place among the batches of its partition, also after retries. The numbers after it are free for its parts. */
     final long order;
     /** Whether somebody waits in {@code flush}: the batch does not linger. */
     boolean flushing;
@@ -44,6 +43,10 @@ final class ProducerBatch {
     private boolean hasSequence; // whether epoch and sequence are still valid
     /** A request with this batch was not answered: the broker may have written it, or may still do so. */
     boolean outcomeUnknown;
+    /** Whether it results from a {@link #split}. */
+    boolean isPart;
+    /** The broker may have written the batch that this one is a part of, and would not recognize the part as a duplicate. */
+    boolean wholeMayBeWritten;
     /** The number of failed attempts. */
     int failures;
     /** How often the partition started a new epoch because of this batch. */
@@ -55,32 +58,20 @@ final class ProducerBatch {
 
     /** Takes ownership of {@code array}, which belongs to {@code memory}. */
     ProducerBatch(
-            TopicPartition partition, MemoryPool memory, byte[] array, Format format, long createdNanos, long order) {
+            TopicPartition partition,
+            MemoryPool memory,
+            byte[] array,
+            BatchFormat format,
+            long createdNanos,
+            long order) {
         this.partition = partition;
         this.memory = memory;
         this.array = array;
-        this.limit = format.batchSize;
-        this.builder = new RecordBatchBuilder(array, format.batchSize, format.compressor);
-        this.transactional = format.transactional;
-        this.callbacks = format.callbacks;
+        this.limit = Math.min(format.batchSize, array.length);
+        this.builder = new RecordBatchBuilder(array, limit, format.compressor);
+        this.format = format;
         this.createdNanos = createdNanos;
         this.order = order;
-    }
-
-    /** What all batches have in common. Only the event loop uses the compressor. */
-    static final class Format {
-        final int batchSize;
-        final Compressor compressor;
-        final boolean transactional;
-        /** Completes records on the producer's own thread, in order. */
-        final Executor callbacks;
-
-        Format(int batchSize, Compressor compressor, boolean transactional, Executor callbacks) {
-            this.batchSize = batchSize;
-            this.compressor = compressor;
-            this.transactional = transactional;
-            this.callbacks = callbacks;
-        }
     }
 
     /** Returns null if the batch is full. The first record always fits. */
@@ -123,6 +114,10 @@ final class ProducerBatch {
         return built == null ? builder.sizeInBytes() : built.limit();
     }
 
+    int uncompressedBytes() {
+        return builder.sizeInBytes();
+    }
+
     boolean hasSequence() {
         return hasSequence;
     }
@@ -146,7 +141,7 @@ final class ProducerBatch {
      */
     void setProducerState(ProducerIdAndEpoch newEpoch, int newSequence) {
         if (built == null) {
-            built = transactional
+            built = format.transactional
                     ? builder.buildTransactional(newEpoch.producerId, newEpoch.epoch, newSequence)
                     : builder.build(newEpoch.producerId, newEpoch.epoch, newSequence);
         } else if (sequence != newSequence || epoch != newEpoch) {
@@ -172,6 +167,58 @@ final class ProducerBatch {
         arrayInUse |= !arrayReleased;
     }
 
+    /**
+     * Moves the records of a batch that was sent into two new batches, with their futures, sequences and memory. The second header
+     * may overdraw the memory, because the event loop cannot wait.
+     *
+     * @throws BrokerException if the parts cannot be compressed; then nothing has changed
+     */
+    List<ProducerBatch> split() {
+        int half = recordCount() / 2;
+        List<ProducerBatch> parts = List.of(part(0, half), part(half, recordCount()));
+        SendFuture rest = takeFutures();
+        for (ProducerBatch part : parts) {
+            part.first = rest;
+            rest = rest.cutAfter(part.recordCount());
+        }
+        released = true;
+        memory.adjust((long) array.length - parts.get(0).array.length - parts.get(1).array.length);
+        parts.get(0).done.runAfterBoth(parts.get(1).done, completing(done));
+        return parts;
+    }
+
+    /** Static, so that the parts do not keep the array of the whole batch alive. */
+    private static Runnable completing(CompletableFuture<Void> future) {
+        return () -> future.complete(null);
+    }
+
+    private ProducerBatch part(int from, int to) {
+        RecordBatchBuilder trial = new RecordBatchBuilder(new byte[uncompressedBytes()], Compression.NONE);
+        copyRecords(from, to, trial); // their size depends on the first timestamp and offset
+        ProducerBatch part =
+                new ProducerBatch(partition, memory, new byte[trial.sizeInBytes()], format, createdNanos, order + from);
+        copyRecords(from, to, part.builder);
+        part.setProducerState(
+                epoch, sequence == RecordBatch.NO_SEQUENCE ? sequence : (sequence + from) & Integer.MAX_VALUE);
+        part.isPart = true;
+        part.wholeMayBeWritten = outcomeUnknown;
+        part.outcomeUnknown = outcomeUnknown;
+        part.failures = failures;
+        part.lastError = lastError;
+        part.retryAtNanos = createdNanos;
+        return part;
+    }
+
+    private void copyRecords(int from, int to, RecordBatchBuilder target) {
+        try (RecordCursor cursor = RecordBatch.at(built, 0).records(uncompressedBytes())) {
+            for (int i = 0; i < to && cursor.next(); i++) {
+                if (i >= from) {
+                    target.append(cursor.timestamp(), cursor.key(), cursor.value(), cursor.headers());
+                }
+            }
+        }
+    }
+
     /** Completes after all futures and callbacks of the records. */
     CompletableFuture<Void> done() {
         return done;
@@ -184,7 +231,7 @@ final class ProducerBatch {
     /** Completes the records, unless they are done. {@code baseOffset} is -1 if the broker did not tell it. */
     void succeed(long baseOffset, long logAppendTimeMs) {
         SendFuture futures = takeFutures();
-        callbacks.execute(() -> succeedAll(futures, baseOffset, logAppendTimeMs));
+        format.callbacks.execute(() -> succeedAll(futures, baseOffset, logAppendTimeMs));
     }
 
     private void succeedAll(SendFuture futures, long baseOffset, long logAppendTimeMs) {
@@ -202,7 +249,10 @@ final class ProducerBatch {
     /** Fails the records, unless they are done. */
     void fail(BrokerException cause) {
         SendFuture futures = takeFutures();
-        callbacks.execute(() -> failAll(futures, cause));
+        if (futures != null) {
+            format.onFailed.accept(partition.topic(), recordCount());
+        }
+        format.callbacks.execute(() -> failAll(futures, cause));
     }
 
     private void failAll(SendFuture futures, BrokerException cause) {

@@ -1,22 +1,20 @@
 package io.minikafka.producer;
 
 import io.minikafka.common.client.ClientConfig;
+import io.minikafka.common.config.ClientSettings;
 import io.minikafka.common.config.ConfigException;
 import io.minikafka.common.config.Key;
 import io.minikafka.common.config.Parser;
-import io.minikafka.common.config.References;
 import io.minikafka.common.config.Settings;
+import io.minikafka.common.metrics.ClientMetrics;
 import io.minikafka.common.record.Compression;
 import io.minikafka.common.serialization.SchemaSettings;
 import io.minikafka.common.text.UserText;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.Properties;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -59,7 +57,8 @@ public final class ProducerConfig {
             "buffer.memory",
             "33554432",
             Parser.int64(1, Long.MAX_VALUE),
-            "Memory for records that are not yet acknowledged, in bytes. When it is exhausted, send() blocks");
+            "Memory for records that are not yet acknowledged, in bytes. When it is exhausted, send() blocks"
+                    + " and sendAsync() fails");
     public static final Key<Long> MAX_BLOCK_MS = new Key<>(
             "max.block.ms",
             "60000",
@@ -80,7 +79,8 @@ public final class ProducerConfig {
             "delivery.timeout.ms",
             "120000",
             Parser.int64(1, MAX_MS),
-            "Time after send() at which a record fails if it has not been acknowledged, in ms");
+            "Time after send() at which a record fails if it has not been acknowledged, in ms. If it is not set, it"
+                    + " is at least linger.ms plus request.timeout.ms");
     public static final Key<Integer> RETRIES = new Key<>(
             "retries",
             "2147483647",
@@ -104,7 +104,28 @@ public final class ProducerConfig {
             Parser.text(),
             "Class that chooses the partition for records that do not specify one. By default, records with a key are"
                     + " partitioned by its murmur2 hash, and the others are sent round-robin to at most 32 partitions at a time,"
-                    + " moving on as batches fill");
+                    + " moving on as batches fill and skipping partitions without a leader");
+    private static final Key<Boolean> IGNORE_KEYS = new Key<>(
+            "partitioner.ignore.keys",
+            "false",
+            Parser.bool(),
+            "Whether the default partitioner treats all records as if they had no key");
+    private static final Key<Long> AVAILABILITY_TIMEOUT_MS = new Key<>(
+            "partitioner.availability.timeout.ms",
+            "0",
+            Parser.int64(0, Long.MAX_VALUE),
+            "Round-robin partitioning skips a partition while a batch of it is overdue by this time, in ms; 0 means never");
+    private static final Key<Boolean> ADAPTIVE_PARTITIONING = new Key<>(
+            "partitioner.adaptive.partitioning.enable",
+            "true",
+            Parser.bool(),
+            "Whether partitioner.availability.timeout.ms applies");
+    public static final Key<String> INTERCEPTOR_CLASSES = new Key<>(
+            "interceptor.classes",
+            "",
+            Parser.text(),
+            "Comma-separated classes that implement io.minikafka.producer.ProducerInterceptor. Other classes are ignored"
+                    + " with a warning");
     public static final Key<Boolean> ENABLE_IDEMPOTENCE = new Key<>(
             "enable.idempotence",
             "true",
@@ -145,6 +166,10 @@ public final class ProducerConfig {
                             LZ4_LEVEL,
                             ZSTD_LEVEL,
                             PARTITIONER_CLASS,
+                            IGNORE_KEYS,
+                            AVAILABILITY_TIMEOUT_MS,
+                            ADAPTIVE_PARTITIONING,
+                            INTERCEPTOR_CLASSES,
                             ENABLE_IDEMPOTENCE,
                             TRANSACTIONAL_ID,
                             TRANSACTION_TIMEOUT_MS))
@@ -167,9 +192,14 @@ public final class ProducerConfig {
     final Compression compression;
     final int compressionLevel;
     final String partitionerClass;
+    final boolean ignoresKeys;
+    final long availabilityTimeoutNanos;
+    final List<String> interceptorClasses;
     final boolean idempotent;
     final Optional<String> transactionalId;
     final int transactionTimeoutMs;
+    /** For metrics and interceptors: {@code client.id}, or the one that Kafka would generate. */
+    final String name;
     /** The settings as given, for serializers and partitioners with settings of their own. */
     final Map<String, ?> originals;
 
@@ -184,15 +214,31 @@ public final class ProducerConfig {
         this.batchSize = (int) Math.min(settings.get(BATCH_SIZE), Math.min(bufferMemory, maxRequestSize));
         this.maxBlockMs = Math.min(MAX_MS, settings.get(MAX_BLOCK_MS));
         this.maxInFlight = settings.get(MAX_IN_FLIGHT);
-        this.deliveryTimeoutMs = settings.get(DELIVERY_TIMEOUT_MS);
+        this.deliveryTimeoutMs = originals.containsKey(DELIVERY_TIMEOUT_MS.name())
+                ? settings.get(DELIVERY_TIMEOUT_MS)
+                : Math.max(
+                        settings.get(DELIVERY_TIMEOUT_MS),
+                        client.requestTimeout.plusNanos(lingerNanos).toMillis());
         this.retries = acks == 0 ? 0 : settings.get(RETRIES);
         this.compression = Compression.ofName(settings.get(COMPRESSION_TYPE));
         this.compressionLevel = levelFor(compression, settings);
         this.partitionerClass = settings.get(PARTITIONER_CLASS);
+        this.ignoresKeys = settings.get(IGNORE_KEYS);
+        this.availabilityTimeoutNanos = settings.get(ADAPTIVE_PARTITIONING)
+                ? TimeUnit.MILLISECONDS.toNanos(settings.get(AVAILABILITY_TIMEOUT_MS))
+                : 0;
+        this.interceptorClasses = Stream.of(settings.get(INTERCEPTOR_CLASSES).split(",", -1))
+                .map(String::trim)
+                .filter(each -> !each.isEmpty())
+                .distinct()
+                .collect(Collectors.toUnmodifiableList());
         this.idempotent = isIdempotent(settings, originals.containsKey(ENABLE_IDEMPOTENCE.name()));
         this.transactionalId = Optional.of(settings.get(TRANSACTIONAL_ID)).filter(id -> !id.isEmpty());
         this.transactionTimeoutMs = settings.get(TRANSACTION_TIMEOUT_MS);
-        this.originals = Map.copyOf(originals);
+        this.name = client.clientId.isEmpty()
+                ? transactionalId.map(id -> "producer-" + id).orElseGet(() -> ClientMetrics.uniqueId("producer"))
+                : client.clientId;
+        this.originals = originals;
         if (transactionalId.isPresent() && !(idempotent && acks == -1)) {
             throw new ConfigException(TRANSACTIONAL_ID.name() + " is \"" + transactionalId.get() + "\", and acks is \""
                     + settings.get(ACKS) + "\", enable.idempotence is \"" + idempotent
@@ -243,28 +289,19 @@ public final class ProducerConfig {
      * @throws io.minikafka.common.config.ConfigException with one line for each wrong or missing setting
      */
     public static ProducerConfig of(Map<?, ?> properties) {
-        return of(properties, problem -> LOG.warn("{}; only serializers and the partitioner can use it", problem));
+        return of(
+                properties,
+                problem -> LOG.warn("{}; only serializers, interceptors and the partitioner can use it", problem));
     }
 
     static ProducerConfig of(Map<?, ?> properties, Consumer<String> onUnknownName) {
-        Map<String, Object> originals = new HashMap<>();
-        if (properties instanceof Properties) { // whose defaults are not among its entries
-            Properties given = (Properties) properties;
-            given.stringPropertyNames().forEach(name -> originals.put(name, given.getProperty(name)));
-        }
-        Map<String, String> texts = new HashMap<>();
-        properties.forEach((name, value) -> originals.put(String.valueOf(name), value));
-        originals.values().removeIf(Objects::isNull);
-        References.resolve(originals);
-        originals.forEach((name, value) ->
-                texts.put(name, value instanceof Class ? ((Class<?>) value).getName() : value.toString()));
-        Settings.unknown(KEYS, texts).forEach((name, problem) -> {
+        ClientSettings given = ClientSettings.of(properties);
+        Settings settings = given.parse(KEYS, (name, problem) -> {
             if (!SchemaSettings.has(name)) {
                 onUnknownName.accept(problem);
             }
-            texts.remove(name);
         });
-        return new ProducerConfig(Settings.parse(KEYS, texts), originals);
+        return new ProducerConfig(settings, given.originals());
     }
 
     /** Reads settings from a properties file. */

@@ -40,7 +40,8 @@ public interface ProducerInterceptor<K extends @Nullable Object, V extends @Null
      * Called once for each call of {@link #onSend}: before the record's {@link Callback}, or when {@code send} throws an exception.
      * It usually runs on the producer's I/O thread, so it must return quickly.
      *
-     * @param metadata after a failure, it has no offset, and its partition is -1 if none was chosen
+     * @param metadata after a failure, it has no offset, and its partition is -1 if none was chosen. As in Kafka, it is null
+     *     if the application has passed null instead of a record.
      * @param exception null if the record was written
      * @param headers those of the record that the last interceptor returned, with the changes of the serializers; read-only
      */

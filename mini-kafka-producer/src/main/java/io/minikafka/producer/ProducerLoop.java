@@ -3,10 +3,11 @@ package io.minikafka.producer;
 import io.minikafka.common.api.InitProducerId;
 import io.minikafka.common.client.Backoff;
 import io.minikafka.common.client.ClientLoop;
-import io.minikafka.common.client.Cluster;
 import io.minikafka.common.client.ClusterClient;
 import io.minikafka.common.client.Retrier;
 import io.minikafka.common.error.BrokerException;
+import io.minikafka.common.error.ErrorCode;
+import io.minikafka.common.metrics.ClientMetrics;
 import io.minikafka.common.record.Compressor;
 import io.netty.channel.EventLoop;
 import java.time.Duration;
@@ -34,7 +35,12 @@ final class ProducerLoop {
     private final ClusterClient cluster;
     private final Compressor compressor;
     private final Accumulator accumulator;
+    private final DeferredRecords deferred;
+    private final AvailablePartitions available;
+    private final long availabilityTimeoutNanos;
+    private final KnownTopics topics;
     private final TopicMetadata metadata;
+    private final ProducerMetrics metrics;
     private final Sender sender;
     private final Optional<Transactions> transactions;
     private final Wakeup wakeup;
@@ -63,35 +69,43 @@ final class ProducerLoop {
         this.compressor = compressor;
         this.cluster = new ClusterClient(config.client, loop, (method, params) -> {});
         Optional<TransactionManager> manager = config.transactionalId.map(id -> new TransactionManager(wakeSender));
-        this.accumulator = new Accumulator(
-                new ProducerBatch.Format(config.batchSize, compressor, manager.isPresent(), thread::onOwnThread),
-                config.lingerNanos,
-                new MemoryPool(config.bufferMemory, config.batchSize),
-                nanoClock,
-                wakeup,
-                manager);
-        this.metadata = new TopicMetadata(
-                cluster, accumulator, loop, new RetryState(backoff), config.client.metadataMaxAgeMs, wakeSender);
+        MemoryPool memory = new MemoryPool(config.bufferMemory, config.batchSize);
+        this.metrics =
+                new ProducerMetrics(new ClientMetrics(config.client.metrics, "kafka.producer", config.name), memory);
+        BatchFormat format = new BatchFormat(
+                config.batchSize, compressor, manager.isPresent(), thread::onOwnThread, metrics.sender::batchFailed);
+        this.accumulator = new Accumulator(format, config.lingerNanos, memory, nanoClock, wakeup, manager);
+        this.available = new AvailablePartitions(cluster::cluster);
+        this.availabilityTimeoutNanos = config.availabilityTimeoutNanos;
+        this.topics = new KnownTopics(cluster, accumulator, available, metrics.sender, loop);
+        this.metadata = new TopicMetadata(cluster, topics, loop, new RetryState(backoff), wakeSender);
+        this.deferred = new DeferredRecords(
+                accumulator, memory, metadata, format, config.deliveryTimeoutMs, this::recordFailed);
+        this.sender = newSender(config, manager, backoff);
+        metadata.onRefused(sender::failQueued);
+        this.transactions =
+                manager.map(of -> new Transactions(of, requests(config, backoff), accumulator, deferred, sender, loop));
+    }
+
+    private Sender newSender(ProducerConfig config, Optional<TransactionManager> manager, Backoff backoff) {
+        Runnable wakeSender = wakeup::request;
         Leaders leaders = new Leaders(
                 cluster,
                 metadata,
                 id -> new BrokerConnection(
-                        id, cluster, new RetryState(backoff), config.maxInFlight, nanoClock, wakeSender));
+                        id, cluster, new RetryState(backoff), config.maxInFlight, accumulator::nowNanos, wakeSender));
         ProducerEpochs epochs = manager.isPresent()
                 ? manager.get()
                 : new ProducerIdManager(
                         this::initProducerId, this::failQueued, loop, new RetryState(backoff), wakeSender);
-        PartitionSender.Rules rules = new PartitionSender.Rules(config);
-        this.sender = new Sender(
+        DeliveryRules rules = new DeliveryRules(config);
+        return new Sender(
                 config,
                 accumulator,
                 leaders,
                 queue -> new PartitionSender(queue, rules, epochs, backoff, loop),
-                nanoClock,
+                metrics.sender,
                 loop);
-        metadata.onRefused(sender::failQueued);
-        this.transactions =
-                manager.map(of -> new Transactions(of, requests(config, backoff), accumulator, sender, loop));
     }
 
     private TransactionRequests requests(ProducerConfig config, Backoff backoff) {
@@ -126,7 +140,8 @@ final class ProducerLoop {
         Wakeup wakeup = new Wakeup(thread);
         ProducerLoop started = new ProducerLoop(thread, config, nanoClock, compressor, wakeup, onClosed);
         wakeup.calls(started::turn);
-        started.metadata.start();
+        started.topics.start(config.client.metadataMaxAgeMs);
+        started.metrics.register();
         return started;
     }
 
@@ -143,25 +158,33 @@ final class ProducerLoop {
         return loop.inEventLoop();
     }
 
-    /** Asks the broker for a topic; see {@link TopicMetadata#await}. */
-    CompletableFuture<Cluster.Topic> topic(String name) {
-        return metadata.await(name);
+    DeferredRecords deferred() {
+        return deferred;
     }
 
-    /** Asks the broker for a topic once, without waiting. Only on the event loop. */
-    void requestMetadata(String topic) {
-        metadata.requestUpdate(topic);
+    AvailablePartitions available() {
+        return available;
     }
 
-    /** The last error of a metadata request, for messages. */
-    String lastMetadataError() {
-        return metadata.lastError().map(e -> e.code() + ": " + e.getMessage()).orElse("no answer yet");
+    TopicMetadata metadata() {
+        return metadata;
+    }
+
+    ProducerMetrics metrics() {
+        return metrics;
+    }
+
+    /** The future of a record that is in no batch fails, and with it the transaction. */
+    void recordFailed(BrokerException cause) {
+        metrics.recordFailed(cause);
+        transactions.ifPresent(open -> open.manager().recordsFailed(cause));
     }
 
     /** Completes when all records that were appended before are done. */
     CompletableFuture<Void> flush() {
         try {
-            return CompletableFuture.supplyAsync(sender::flush, loop).thenCompose(settled -> settled);
+            return CompletableFuture.supplyAsync(() -> deferred.flush(sender::flush), loop)
+                    .thenCompose(settled -> settled);
         } catch (RejectedExecutionException e) {
             return CompletableFuture.completedFuture(null); // closed: all records are done
         }
@@ -207,8 +230,12 @@ final class ProducerLoop {
         }
         long delayNanos;
         try {
+            delayNanos = deferred.run();
             transactions.ifPresent(Transactions::turn);
-            delayNanos = sender.run();
+            delayNanos = Math.min(delayNanos, sender.run());
+            if (availabilityTimeoutNanos > 0) {
+                available.setStalled(sender.stalled(availabilityTimeoutNanos));
+            }
         } catch (RuntimeException e) { // a bug; queued records still fail after delivery.timeout.ms
             LOG.error("sending failed", e);
             delayNanos = AFTER_BUG_NANOS;
@@ -226,7 +253,9 @@ final class ProducerLoop {
     }
 
     private boolean isIdle() {
-        return sender.isIdle() && (transactions.isEmpty() || transactions.get().abortToClose());
+        return sender.isIdle()
+                && deferred.isEmpty()
+                && (transactions.isEmpty() || transactions.get().abortToClose());
     }
 
     private void schedule(long delayNanos) {
@@ -249,10 +278,14 @@ final class ProducerLoop {
     }
 
     private void finish() {
+        transactions.ifPresent(Transactions::close); // first, or a commit would go on without the records that fail now
         sender.abort("not acknowledged: the producer was closed, and " + closeTimeoutMs + " ms had passed");
-        transactions.ifPresent(Transactions::close);
+        deferred.failAll(new BrokerException(
+                ErrorCode.REQUEST_TIMED_OUT,
+                "the record was not sent: the producer was closed, and " + closeTimeoutMs + " ms had passed"));
         cluster.close();
         compressor.close();
+        metrics.close();
         onClosed.run();
         closed.complete(null);
         thread.stop();

@@ -96,6 +96,18 @@ public final class ProducerRecord<K, V> {
         return headers;
     }
 
+    /** A copy that can be changed, also after the record was sent. */
+    Headers copyOfHeaders() {
+        return headers == null || headers.isEmpty() ? new Headers() : Headers.copyOf(headers);
+    }
+
+    /** An equal record, but for the headers, which it does not copy. */
+    ProducerRecord<K, V> withHeaders(Headers other) {
+        ProducerRecord<K, V> record = new ProducerRecord<>(topic, partition, timestamp, key, value);
+        record.headers = other;
+        return record;
+    }
+
     /** The headers to send. They can no longer be changed. */
     List<Header> freezeHeaders() {
         if (headers == null) {

@@ -26,7 +26,8 @@ final class RecordSizes {
         if (bytes > maxRequestSize || bytes > bufferMemory) {
             throw new BrokerException(
                     ErrorCode.MESSAGE_TOO_LARGE,
-                    "a record for topic " + topic + " partition " + partition + " takes " + bytes + " bytes (key "
+                    "a record for topic " + topic + (partition < 0 ? "" : " partition " + partition) + " takes " + bytes
+                            + " bytes (key "
                             + sizeOf(key) + ", value " + sizeOf(value) + ", " + headers.size()
                             + " headers); allowed: "
                             + (bytes > maxRequestSize

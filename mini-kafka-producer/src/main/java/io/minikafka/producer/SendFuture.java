@@ -26,6 +26,17 @@ final class SendFuture extends CompletableFuture<RecordMetadata> {
         this.callback = callback;
     }
 
+    /** Ends the list that begins here after {@code count} futures. Returns the rest, or null. */
+    SendFuture cutAfter(int count) {
+        SendFuture last = this;
+        for (int i = 1; i < count; i++) {
+            last = last.next;
+        }
+        SendFuture rest = last.next;
+        last.next = null;
+        return rest;
+    }
+
     void succeed(TopicPartition partition, long offset, long logAppendTimeMs) {
         long time = logAppendTimeMs >= 0 ? logAppendTimeMs : timestamp;
         RecordMetadata metadata = new RecordMetadata(partition, offset, time, keySize, valueSize);

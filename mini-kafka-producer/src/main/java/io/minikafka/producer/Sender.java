@@ -11,10 +11,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
-import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
 
 /**
  * Sends batches from the queues to the brokers. One request to a broker has one batch of each partition that is ready.
@@ -30,7 +31,7 @@ final class Sender {
     private final Accumulator accumulator;
     private final Leaders leaders;
     private final Function<PartitionQueue, PartitionSender> newPartition;
-    private final LongSupplier nanoClock;
+    private final SenderMetrics metrics;
     private final EventExecutor owner;
     private final int maxBatchesInCall;
     private final Optional<TransactionalProducer> transaction;
@@ -47,13 +48,13 @@ final class Sender {
             Accumulator accumulator,
             Leaders leaders,
             Function<PartitionQueue, PartitionSender> newPartition,
-            LongSupplier nanoClock,
+            SenderMetrics metrics,
             EventExecutor owner) {
         this.config = config;
         this.accumulator = accumulator;
         this.leaders = leaders;
         this.newPartition = newPartition;
-        this.nanoClock = nanoClock;
+        this.metrics = metrics;
         this.owner = owner;
         this.transaction = config.transactionalId.map(TransactionalProducer::ofBatches);
         this.maxBatchesInCall = config.batchSize == 0 ? 1 : Integer.MAX_VALUE;
@@ -62,7 +63,7 @@ final class Sender {
     /** Sends what can be sent. Returns the longest time until the next call, in nanoseconds. */
     long run() {
         assert owner.inEventLoop();
-        long nowNanos = nanoClock.getAsLong();
+        long nowNanos = accumulator.nowNanos();
         takeActivated();
         for (PartitionSender partition : active) {
             partition.expire(nowNanos, () -> lastError(partition));
@@ -87,6 +88,16 @@ final class Sender {
     /** Whether nothing is queued or in flight. */
     boolean isIdle() {
         return active.isEmpty();
+    }
+
+    /** The partitions with a batch that has waited in its queue for more than {@code timeoutNanos} beyond {@code linger.ms}. */
+    Set<TopicPartition> stalled(long timeoutNanos) {
+        long nowNanos = accumulator.nowNanos();
+        return active.stream()
+                .map(PartitionSender::queue)
+                .filter(queue -> queue.ageNanos(nowNanos) - config.lingerNanos > timeoutNanos)
+                .map(PartitionQueue::partition)
+                .collect(Collectors.toSet());
     }
 
     /** Ends lingering for all batches. Completes when the records in them are done. */
@@ -206,19 +217,22 @@ final class Sender {
     }
 
     private void send(BrokerConnection broker, ProduceCall call) {
+        long sentNanos = accumulator.nowNanos();
         broker.requestSent(call.bytes());
         call.send(config.acks, config.client.requestTimeout, completed -> {
             broker.requestCompleted();
+            metrics.completed(completed, accumulator.nowNanos() - sentNanos);
             handleResponse(completed);
             accumulator.wakeSender();
         });
+        metrics.sent(call, sentNanos);
         if (config.acks == 0) {
             call.elements().forEach(element -> element.partition.sentWithoutAcknowledgement(element.batch));
         }
     }
 
     private void handleResponse(ProduceCall call) {
-        long nowNanos = nanoClock.getAsLong();
+        long nowNanos = accumulator.nowNanos();
         for (ProduceCall.Element element : call.elements()) {
             Optional<BrokerException> error = element.error();
             if (error.isEmpty()) {
@@ -226,9 +240,11 @@ final class Sender {
                         element.batch, element.written().baseOffset, element.written().logAppendTimeMs);
             } else if (error.get().code() == ErrorCode.DUPLICATE_SEQUENCE_NUMBER) { // written, and its offset forgotten
                 element.partition.succeeded(element.batch, RecordMetadata.UNKNOWN_OFFSET, -1);
-            } else if (isRetried(element, error.get(), nowNanos)
-                    && error.get().code().retry() == ErrorCode.Retry.AFTER_METADATA) {
-                retryAtLeader(element, error.get(), nowNanos);
+            } else if (isRetried(element, error.get(), nowNanos)) {
+                metrics.requeued(element, error.get());
+                if (error.get().code().retry() == ErrorCode.Retry.AFTER_METADATA) {
+                    retryAtLeader(element, error.get(), nowNanos);
+                }
             }
         }
     }

@@ -4,6 +4,7 @@ import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -71,7 +72,7 @@ final class SequenceAssigner {
             topicId = currentTopicId;
             resetSequences(epoch); // the new topic has not seen this epoch
         }
-        boolean hasSequence = queue.nextHasSequence();
+        boolean hasSequence = queue.nextIs(ProducerBatch::hasSequence);
         if (epochs.isOver(epoch) || state.needsNewEpoch(hasSequence)) {
             return inFlight == 0 && startNewEpoch();
         }
@@ -89,6 +90,14 @@ final class SequenceAssigner {
             batch.setProducerState(epoch, nextSequence);
             repeatable.addLast(batch);
             nextSequence = (nextSequence + batch.recordCount()) & Integer.MAX_VALUE; // wraps to 0, as brokers count
+        }
+    }
+
+    /** The parts of a batch take its place. They have its sequences. */
+    void split(ProducerBatch whole, List<ProducerBatch> parts) {
+        for (int left = repeatable.size(); left > 0; left--) {
+            ProducerBatch batch = repeatable.removeFirst();
+            repeatable.addAll(batch == whole ? parts : List.of(batch));
         }
     }
 

@@ -15,22 +15,20 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
-import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
- * Keeps the metadata of the producer's topics up to date. Asks the broker when a thread or a queue needs a topic,
- * retries with growing waits, and refreshes all topics after {@code metadata.max.age.ms}.
+ * Asks the broker when a thread or a queue needs a topic, and retries with growing waits.
  *
- * <p>Threads: the event loop, except {@link #await} and {@link #lastError}.
+ * <p>Threads: the event loop, unless a method says otherwise.
  */
 final class TopicMetadata {
     private static final long REPETITION_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private final ClusterClient cluster;
-    private final Accumulator accumulator;
+    private final KnownTopics known;
     private final EventLoop loop;
     private final RetryState retry;
-    private final long maxAgeMs;
     private final Runnable onChange;
 
     private final Set<String> requested = new HashSet<>();
@@ -43,30 +41,25 @@ final class TopicMetadata {
     private BiConsumer<String, BrokerException> onRefused = (topic, cause) -> {};
 
     /** {@code onChange} is called after each answer. */
-    TopicMetadata(
-            ClusterClient cluster,
-            Accumulator accumulator,
-            EventLoop loop,
-            RetryState retry,
-            long maxAgeMs,
-            Runnable onChange) {
+    TopicMetadata(ClusterClient cluster, KnownTopics known, EventLoop loop, RetryState retry, Runnable onChange) {
         this.cluster = cluster;
-        this.accumulator = accumulator;
+        this.known = known;
         this.loop = loop;
         this.retry = retry;
-        this.maxAgeMs = maxAgeMs;
         this.onChange = onChange;
     }
 
-    /** A thread that waits for a topic. */
+    /** A thread that waits for a topic, or records that do. */
     private static final class Waiter {
         final String topic;
-        final CompletableFuture<Cluster.Topic> future;
+        final int partition; // which the topic must have
+        final CompletableFuture<Cluster.Topic> future = new CompletableFuture<>();
         boolean asked; // whether a request has included it
+        boolean survivesClose;
 
-        Waiter(String topic, CompletableFuture<Cluster.Topic> future) {
+        Waiter(String topic, int partition) {
             this.topic = topic;
-            this.future = future;
+            this.partition = partition;
         }
     }
 
@@ -75,20 +68,15 @@ final class TopicMetadata {
         onRefused = listener;
     }
 
-    /** Refreshes all topics at regular intervals from now on. Any thread may call it, once. */
-    void start() {
-        loop.schedule(this::refreshAll, maxAgeMs, TimeUnit.MILLISECONDS);
-    }
-
     /**
-     * Asks the broker for a topic until there is an answer or the caller completes the future. The broker creates the
+     * Asks the broker for a topic until it has the partition or the caller completes the future. The broker creates the
      * topic if it does not exist and automatic creation is on. Any thread may call it.
      *
      * @return fails with a {@link BrokerException} that is not retriable, or with an {@link IllegalStateException} if
      *     the producer is closed
      */
-    CompletableFuture<Cluster.Topic> await(String topic) {
-        Waiter waiter = new Waiter(topic, new CompletableFuture<>());
+    CompletableFuture<Cluster.Topic> await(String topic, int partition) {
+        Waiter waiter = new Waiter(topic, partition);
         try {
             loop.execute(() -> {
                 if (closed) {
@@ -102,6 +90,30 @@ final class TopicMetadata {
             waiter.future.completeExceptionally(closedException());
         }
         return waiter.future;
+    }
+
+    /** As {@link #await}, for records that were accepted: it goes on while the producer closes. */
+    CompletableFuture<Cluster.Topic> awaitForRecords(String topic) {
+        Waiter waiter = new Waiter(topic, 0);
+        waiter.survivesClose = true;
+        waiters.add(waiter);
+        ask();
+        return waiter.future;
+    }
+
+    /** The last metadata of a topic, if it had partitions. Any thread may call it. */
+    Optional<Cluster.Topic> cached(String name) {
+        return cluster.cluster().topic(name).filter(topic -> topic.partitionCount() > 0);
+    }
+
+    /** The error for a wait that has reached its {@code limit}. Any thread may call it. */
+    BrokerException timedOut(String topic, String limit) {
+        Optional<BrokerException> last = lastError();
+        return new BrokerException(
+                ErrorCode.REQUEST_TIMED_OUT,
+                "no metadata of topic " + topic + " within " + limit + "; last error: "
+                        + last.map(e -> e.code() + ": " + e.getMessage()).orElse("no answer yet"),
+                last.orElse(null));
     }
 
     /** A partition with records has no leader, or not the right one, or a callback needs the topic. */
@@ -121,8 +133,10 @@ final class TopicMetadata {
     void close() {
         assert loop.inEventLoop();
         closed = true;
-        waiters.forEach(waiter -> waiter.future.completeExceptionally(closedException()));
-        waiters.clear();
+        known.close();
+        waiters.stream()
+                .filter(waiter -> !waiter.survivesClose)
+                .forEach(waiter -> waiter.future.completeExceptionally(closedException()));
     }
 
     private static IllegalStateException closedException() {
@@ -157,7 +171,7 @@ final class TopicMetadata {
             }
         } else if (!error.retriable()) { // a refused login, for example; another broker may still take queued records
             BrokerException cause = error;
-            topics.forEach(topic -> complete(topic, waiter -> waiter.completeExceptionally(cause)));
+            topics.forEach(topic -> fail(topic, cause));
         }
         long pauseMs;
         if (error == null) {
@@ -181,6 +195,7 @@ final class TopicMetadata {
 
     /** Stores what the broker told of the topic. Returns what is still wrong with it. */
     private Optional<BrokerException> learn(String name, Cluster view) {
+        known.update(name, view);
         Optional<Cluster.Topic> topic = view.topic(name);
         Optional<RpcError> error = topic.flatMap(Cluster.Topic::error);
         if (error.isPresent() || topic.isEmpty() || topic.get().partitionCount() == 0) {
@@ -192,13 +207,14 @@ final class TopicMetadata {
             }
             return Optional.of(cause);
         }
-        accumulator.resize(name, topic.get().partitionCount());
-        complete(name, waiter -> waiter.complete(topic.get()));
+        answeredWaiters(name)
+                .filter(waiter -> waiter.partition < topic.get().partitionCount())
+                .forEach(waiter -> waiter.future.complete(topic.get()));
         return missingLeader(topic.get());
     }
 
     private void refuse(String topic, BrokerException cause) {
-        complete(topic, waiter -> waiter.completeExceptionally(cause));
+        fail(topic, cause);
         onRefused.accept(topic, cause);
     }
 
@@ -213,34 +229,11 @@ final class TopicMetadata {
         return Optional.empty();
     }
 
-    private void complete(String topic, Consumer<CompletableFuture<Cluster.Topic>> how) {
-        waiters.removeIf(waiter -> {
-            boolean concerned = waiter.asked && waiter.topic.equals(topic);
-            if (concerned) {
-                how.accept(waiter.future);
-            }
-            return concerned;
-        });
+    private void fail(String topic, BrokerException cause) {
+        answeredWaiters(topic).forEach(waiter -> waiter.future.completeExceptionally(cause));
     }
 
-    /** Does not create topics: a deleted topic without new records stays deleted. */
-    private void refreshAll() {
-        if (closed) {
-            return;
-        }
-        Set<String> topics = accumulator.topicNames();
-        if (topics.isEmpty()) {
-            start();
-            return;
-        }
-        cluster.refresh(topics, false).whenComplete((view, failure) -> {
-            if (failure == null) {
-                topics.forEach(name -> view.topic(name)
-                        .filter(topic -> topic.partitionCount() > 0)
-                        .ifPresent(topic -> accumulator.resize(name, topic.partitionCount())));
-                onChange.run();
-            }
-            start();
-        });
+    private Stream<Waiter> answeredWaiters(String topic) {
+        return waiters.stream().filter(waiter -> waiter.asked && waiter.topic.equals(topic));
     }
 }

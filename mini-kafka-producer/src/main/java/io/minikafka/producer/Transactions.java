@@ -10,6 +10,7 @@ import io.netty.channel.EventLoop;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 
 /**
@@ -22,28 +23,44 @@ final class Transactions {
     private final TransactionManager manager;
     private final TransactionRequests requests;
     private final Accumulator accumulator;
+    private final DeferredRecords deferred;
     private final Sender sender;
     private final EventLoop loop;
+    private final AtomicInteger waitingThreads = new AtomicInteger(); // written by the threads that wait for a step
 
     private CompletableFuture<Void> step = CompletableFuture.completedFuture(null); // the latest one
     private CompletableFuture<Void> last = step; // the abort of a producer that closes
     private boolean closing;
+    private boolean closed;
 
     Transactions(
             TransactionManager manager,
             TransactionRequests requests,
             Accumulator accumulator,
+            DeferredRecords deferred,
             Sender sender,
             EventLoop loop) {
         this.manager = manager;
         this.requests = requests;
         this.accumulator = accumulator;
+        this.deferred = deferred;
         this.sender = sender;
         this.loop = loop;
     }
 
     TransactionManager manager() {
         return manager;
+    }
+
+    /** Runs a call that waits for a step. Meanwhile, closing lets a commit or abort finish. Any thread may call it. */
+    void whileWaiting(Runnable call) {
+        waitingThreads.incrementAndGet();
+        try {
+            call.run();
+        } finally {
+            waitingThreads.decrementAndGet();
+            accumulator.wakeSender();
+        }
     }
 
     CompletableFuture<Void> init() {
@@ -78,11 +95,16 @@ final class Transactions {
             }
             manager.beginCommit();
             accumulator.awaitAppends();
-            return start(afterStep().thenCompose(none -> sender.flush()).thenCompose(none -> endCommit()));
+            return start(afterStep()
+                    .thenCompose(none -> deferred.flush(sender::flush))
+                    .thenCompose(none -> endCommit()));
         });
     }
 
     private CompletableFuture<Void> endCommit() {
+        if (closed) {
+            throw new IllegalStateException("the producer is closed");
+        }
         if (manager.state() != TransactionState.COMMITTING) {
             throw manager.refusal("commitTransaction");
         }
@@ -96,9 +118,10 @@ final class Transactions {
     private CompletableFuture<Void> abort(Supplier<CompletableFuture<ProducerIdAndEpoch>> request) {
         manager.beginAbort();
         accumulator.awaitAppends();
-        sender.failQueued(new BrokerException(
+        failQueued(new BrokerException(
                 ErrorCode.TRANSACTION_ABORTABLE, "the transaction was aborted before the records were sent"));
-        return start(afterStep().thenCompose(none -> sender.flush()).thenCompose(none -> end(request)));
+        return start(
+                afterStep().thenCompose(none -> deferred.flush(sender::flush)).thenCompose(none -> end(request)));
     }
 
     /** If the coordinator refuses to abort, the producer gets a new epoch as after a start, which also aborts. */
@@ -142,12 +165,25 @@ final class Transactions {
     /** Fails what is queued if the transaction has failed. Called in each turn of the event loop. */
     void turn() {
         if (manager.state() == TransactionState.FAILED || manager.state() == TransactionState.FENCED) {
-            sender.failQueued(BrokerException.of(manager.refusal("send")));
+            failQueued(BrokerException.of(manager.refusal("send")));
         }
     }
 
-    /** Tries once to abort the open transaction of a producer that closes. Returns whether the answer has come. */
+    private void failQueued(BrokerException cause) {
+        sender.failQueued(cause);
+        deferred.failAll(cause);
+    }
+
+    /**
+     * Tries once to abort the open transaction of a producer that closes, unless a thread waits for its commit or abort. Returns
+     * whether the answer has come.
+     */
     boolean abortToClose() {
+        boolean isEnding =
+                manager.state() == TransactionState.COMMITTING || manager.state() == TransactionState.ABORTING;
+        if (isEnding && waitingThreads.get() > 0) {
+            return false;
+        }
         if (!closing) {
             closing = true;
             if (manager.state() == TransactionState.IN_TRANSACTION || manager.state() == TransactionState.FAILED) {
@@ -160,6 +196,7 @@ final class Transactions {
 
     /** Ends the waiting of other threads. */
     void close() {
+        closed = true;
         step.completeExceptionally(new IllegalStateException("the producer is closed"));
     }
 

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
+import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -119,6 +120,19 @@ final class MemoryPoolTest {
 
         await().until(() -> served.equals(List.of(10)));
         pool.release(kept, false);
+    }
+
+    @Test
+    void aWaitingThreadDoesNotPoll() throws InterruptedException {
+        pool.allocate(1000, 0, MemoryPoolTest::nothing);
+        var threadBean = ManagementFactory.getThreadMXBean();
+        long id = Thread.currentThread().getId();
+        long waitsBefore = threadBean.getThreadInfo(id).getWaitedCount();
+
+        assertThatThrownBy(() -> pool.allocate(10, TimeUnit.MILLISECONDS.toNanos(200), MemoryPoolTest::nothing))
+                .isInstanceOf(BufferExhaustedException.class);
+
+        assertThat(threadBean.getThreadInfo(id).getWaitedCount() - waitsBefore).isLessThan(6);
     }
 
     @Test

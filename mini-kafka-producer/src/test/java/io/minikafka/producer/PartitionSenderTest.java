@@ -33,7 +33,8 @@ final class PartitionSenderTest {
     private final PartitionQueue queue = new PartitionQueue(
             PARTITION,
             new Accumulator(
-                    new ProducerBatch.Format(1000, Compressor.open(Compression.NONE, 0), false, Runnable::run),
+                    new BatchFormat(
+                            1000, Compressor.open(Compression.NONE, 0), false, Runnable::run, (topic, records) -> {}),
                     0,
                     new MemoryPool(10_000, 1000),
                     () -> nowNanos,
@@ -41,8 +42,7 @@ final class PartitionSenderTest {
                     Optional.empty()));
     private final PartitionSender sender = new PartitionSender(
             queue,
-            new PartitionSender.Rules(
-                    ProducerConfig.of(Map.of("bootstrap.servers", "h:1", "delivery.timeout.ms", 10_000))),
+            new DeliveryRules(ProducerConfig.of(Map.of("bootstrap.servers", "h:1", "delivery.timeout.ms", 10_000))),
             new ProducerIdManager(
                     () -> CompletableFuture.completedFuture(EPOCH_0),
                     refusal -> {},
@@ -60,7 +60,7 @@ final class PartitionSenderTest {
         Compressor broken = Compressor.open(Compression.ZSTD, 3);
         broken.close();
         Accumulator accumulator = new Accumulator(
-                new ProducerBatch.Format(1000, broken, false, Runnable::run),
+                new BatchFormat(1000, broken, false, Runnable::run, (topic, records) -> {}),
                 0,
                 memory,
                 () -> 0,
@@ -193,9 +193,8 @@ final class PartitionSenderTest {
         assertThat(futures.get(2)).isCompletedWithValueMatching(metadata -> metadata.offset() == 2);
     }
 
-    private static PartitionSender.Rules rules() {
-        return new PartitionSender.Rules(
-                ProducerConfig.of(Map.of("bootstrap.servers", "h:1", "enable.idempotence", false)));
+    private static DeliveryRules rules() {
+        return new DeliveryRules(ProducerConfig.of(Map.of("bootstrap.servers", "h:1", "enable.idempotence", false)));
     }
 
     private static SendFuture append(PartitionQueue queue) throws InterruptedException {

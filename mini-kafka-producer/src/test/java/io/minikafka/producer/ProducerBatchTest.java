@@ -157,7 +157,12 @@ final class ProducerBatchTest {
         Compressor compressor = Compressor.open(compression, compression.defaultLevel());
         compressors.add(compressor);
         return new ProducerBatch(
-                PARTITION, memory, array, new ProducerBatch.Format(1000, compressor, false, Runnable::run), 0, 0);
+                PARTITION,
+                memory,
+                array,
+                new BatchFormat(1000, compressor, false, Runnable::run, (topic, records) -> {}),
+                0,
+                0);
     }
 
     private static SendFuture append(ProducerBatch batch, String value) {

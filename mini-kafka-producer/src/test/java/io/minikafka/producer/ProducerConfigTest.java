@@ -178,6 +178,21 @@ final class ProducerConfigTest {
     }
 
     @Test
+    void theDefaultDeliveryTimeoutLeavesTimeToLingerAndSend() {
+        assertThat(ProducerConfig.of(Map.of("bootstrap.servers", "h:1", "linger.ms", 200_000)).deliveryTimeoutMs)
+                .isEqualTo(230_000);
+    }
+
+    @Test
+    void aNameMayBeAConstantAndAValueAList() {
+        ProducerConfig config =
+                ProducerConfig.of(Map.of("bootstrap.servers", List.of("h:1", "h:2"), ProducerConfig.ACKS, 1));
+
+        assertThat(config.client.bootstrapServers).hasSize(2);
+        assertThat(config.acks).isEqualTo(1);
+    }
+
+    @Test
     void allWrongSettingsAreNamedTogether() {
         assertThatThrownBy(() -> ProducerConfig.of(Map.of(
                         "acks", "2",

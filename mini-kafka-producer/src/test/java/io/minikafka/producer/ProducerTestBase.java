@@ -1,5 +1,11 @@
 package io.minikafka.producer;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import io.minikafka.common.error.BrokerException;
+import io.minikafka.common.error.ErrorCode;
 import io.minikafka.common.serialization.StringSerializer;
 import io.netty.util.LeakPresenceDetector;
 import java.time.Duration;
@@ -12,6 +18,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Timeout;
 
@@ -60,6 +67,32 @@ abstract class ProducerTestBase {
         } catch (InterruptedException | TimeoutException e) {
             throw new AssertionError(e);
         }
+    }
+
+    static void assertFailed(CompletableFuture<RecordMetadata> future, ErrorCode code, String text) {
+        assertThatThrownBy(() -> get(future))
+                .isInstanceOfSatisfying(
+                        BrokerException.class, e -> assertThat(e.code()).isEqualTo(code))
+                .hasMessageContaining(text);
+    }
+
+    /** A metric of the group {@code producer-metrics}. */
+    static double metric(Producer<?, ?> producer, String name) {
+        return (Double) producer.metrics().values().stream()
+                .filter(metric -> metric.metricName().group().equals("producer-metrics")
+                        && metric.metricName().name().equals(name))
+                .findFirst()
+                .orElseThrow()
+                .metricValue();
+    }
+
+    static void awaitEmptyBuffer(Producer<?, ?> producer) {
+        await().untilAsserted(() -> assertThat(metric(producer, "buffer-available-bytes"))
+                .isEqualTo(metric(producer, "buffer-total-bytes")));
+    }
+
+    static List<String> numbers(int count) {
+        return IntStream.range(0, count).mapToObj(Integer::toString).toList();
     }
 
     List<String> values(String topic, int partition) {

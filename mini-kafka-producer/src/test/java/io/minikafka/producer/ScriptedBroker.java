@@ -3,6 +3,7 @@ package io.minikafka.producer;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.api.ApiMethod;
 import io.minikafka.common.api.InitProducerId;
+import io.minikafka.common.api.Metadata;
 import io.minikafka.common.api.Produce;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
@@ -22,6 +23,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 
 /**
  * A broker that speaks the protocol as far as producers need it, keeps what it is sent in memory, checks sequences as
@@ -154,6 +156,20 @@ final class ScriptedBroker implements AutoCloseable {
 
     void metadataErrors(Function<String, Optional<ErrorCode>> errors) {
         server.run(() -> topics.fail(errors));
+    }
+
+    /** From now on, metadata shows only this topic, in which each partition has a leader or not. */
+    void showLeaders(String topic, boolean... led) {
+        List<Metadata.Partition> partitions = IntStream.range(0, led.length)
+                .mapToObj(i -> new Metadata.Partition(i, led[i] ? 1 : -1, 0, List.of(1), List.of(1), List.of()))
+                .toList();
+        Metadata.Result result = new Metadata.Result(
+                "test",
+                1,
+                List.of(new Metadata.Broker(1, "127.0.0.1", server.port())),
+                List.of(new Metadata.Topic(
+                        topic, Optional.of(topicId(topic)), false, 1, partitions, Optional.empty())));
+        server.run(() -> server.answer(ApiMethod.METADATA, Metadata.Request.class, request -> result));
     }
 
     /** Topics that are asked for get so many partitions; 0: are not created. */

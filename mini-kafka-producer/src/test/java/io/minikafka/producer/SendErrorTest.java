@@ -54,11 +54,16 @@ final class SendErrorTest extends ProducerTestBase {
     @Test
     void aPartitionThatTheTopicDoesNotHave() {
         broker.createTopic("orders", 3);
-        MiniKafkaProducer<String, String> producer = producer();
+        MiniKafkaProducer<String, String> producer = producer("max.block.ms", 100);
 
         assertRefused(
                         ErrorCode.UNKNOWN_TOPIC_OR_PARTITION,
+                        () -> get(producer.sendAsync(new ProducerRecord<>("orders", 3, "k", "v"))))
+                .hasMessageContainingAll("partition 3", "topic orders", "it has 3", "0 to 2");
+        assertRefused(
+                        ErrorCode.REQUEST_TIMED_OUT,
                         () -> get(producer.send(new ProducerRecord<>("orders", 3, "k", "v"))))
+                .hasMessageContaining("100 ms (max.block.ms)")
                 .hasMessageContainingAll("partition 3", "topic orders", "it has 3", "0 to 2");
     }
 
@@ -284,15 +289,15 @@ final class SendErrorTest extends ProducerTestBase {
     @Test
     void aCallbackIsToldInsteadOfBlockingItsOwnThread() {
         MiniKafkaProducer<String, String> producer = producer();
-        CompletableFuture<Exception> fromSend = new CompletableFuture<>();
+        CompletableFuture<Exception> fromLookup = new CompletableFuture<>();
         CompletableFuture<Exception> fromFlush = new CompletableFuture<>();
 
         producer.send(new ProducerRecord<>("orders", "v"), (metadata, exception) -> {
-            fromSend.complete(thrownBy(() -> get(producer.send(new ProducerRecord<>("another", "v")))));
+            fromLookup.complete(thrownBy(() -> producer.partitionsFor("another")));
             fromFlush.complete(thrownBy(producer::flush));
         });
 
-        assertThat(fromSend.join()).isInstanceOf(BrokerException.class).hasMessageContaining("topic another");
+        assertThat(fromLookup.join()).isInstanceOf(BrokerException.class).hasMessageContaining("topic another");
         assertThat(fromFlush.join()).isInstanceOf(IllegalStateException.class);
     }
 

@@ -389,6 +389,38 @@ final class TransactionTest extends ProducerTestBase {
     }
 
     @Test
+    void closingLetsTheCommitOfAnotherThreadFinish() {
+        MiniKafkaProducer<String, String> producer = started();
+        producer.beginTransaction();
+        send(producer, "a");
+        broker.fail(first(Integer.MAX_VALUE, "endTxn", ErrorCode.CONCURRENT_TRANSACTIONS));
+        CompletableFuture<Void> committed = CompletableFuture.runAsync(producer::commitTransaction);
+        await().untilAsserted(() -> assertRefused(producer::beginTransaction, "being committed"));
+
+        broker.fail(first(5, "endTxn", ErrorCode.CONCURRENT_TRANSACTIONS));
+        producer.close();
+
+        committed.join();
+        assertThat(broker.coordinator().history()).containsExactly("init 0", "commit 0");
+    }
+
+    @Test
+    void aCommitDoesNotGoOnWithoutTheRecordsThatClosingFails() {
+        MiniKafkaProducer<String, String> producer = started();
+        producer.partitionsFor("out");
+        broker.stop();
+        producer.beginTransaction();
+        CompletableFuture<RecordMetadata> unsent = send(producer, "a");
+        CompletableFuture<Void> committed = CompletableFuture.runAsync(producer::commitTransaction);
+        await().untilAsserted(() -> assertRefused(producer::beginTransaction, "being committed"));
+
+        producer.close(Duration.ZERO);
+
+        assertThat(unsent).isCompletedExceptionally();
+        assertThatThrownBy(committed::join).hasMessageContaining("the producer is closed");
+    }
+
+    @Test
     void closingDoesNotWaitForABrokerThatIsGone() {
         MiniKafkaProducer<String, String> producer = started();
         producer.beginTransaction();

@@ -1,0 +1,227 @@
+package io.minikafka.producer;
+
+import io.minikafka.common.TopicPartition;
+import io.minikafka.common.client.Cluster;
+import io.minikafka.common.error.BrokerException;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedDeque;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BiPredicate;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/**
+ * The records whose sender could not wait for metadata, in a queue for each topic. While a topic has such a queue, all its records
+ * go through it, which keeps their order. They count against {@code buffer.memory}, and expire after {@code delivery.timeout.ms}.
+ *
+ * <p>Threads: any thread may call {@link #has} and {@link #add}; the rest belongs to the event loop. It removes a record only after
+ * that is in its batch, so that no later record can overtake it.
+ */
+final class DeferredRecords {
+    /** About what the objects of a waiting record take. */
+    private static final int OVERHEAD_BYTES = 160;
+
+    private final Accumulator accumulator;
+    private final MemoryPool memory;
+    private final TopicMetadata metadata;
+    private final BatchFormat format;
+    private final long deliveryTimeoutMs;
+    private final Consumer<BrokerException> onFailed;
+
+    private final ReentrantLock lock = new ReentrantLock(); // guards adding a record, and removing a topic
+    private final Map<String, Deque<DeferredRecord>> topics = new ConcurrentHashMap<>(); // no queue is empty
+    /** The memory of the records that have just left. It pays for their batches, so an accepted record never lacks memory. */
+    private long creditBytes;
+
+    /** {@code onFailed} is called for each record that fails here, before its callback. */
+    DeferredRecords(
+            Accumulator accumulator,
+            MemoryPool memory,
+            TopicMetadata metadata,
+            BatchFormat format,
+            long deliveryTimeoutMs,
+            Consumer<BrokerException> onFailed) {
+        this.accumulator = accumulator;
+        this.memory = memory;
+        this.metadata = metadata;
+        this.format = format;
+        this.deliveryTimeoutMs = deliveryTimeoutMs;
+        this.onFailed = onFailed;
+    }
+
+    boolean has(String topic) {
+        return topics.containsKey(topic);
+    }
+
+    /** Accepts a record, or throws as {@link MemoryPool#allocate} and {@link Accumulator#checkOpen} do. */
+    void add(String topic, DeferredRecord record, long maxWaitNanos) throws InterruptedException {
+        long bytes = Math.min(memory.limitBytes(), (long) record.batchBytes() + OVERHEAD_BYTES);
+        record.chargedBytes = (int) Math.min(Integer.MAX_VALUE, bytes);
+        memory.charge(record.chargedBytes, maxWaitNanos, accumulator::wakeSender);
+        lock.lock();
+        try {
+            accumulator.checkOpen();
+            record.acceptedNanos = accumulator.nowNanos();
+            if (has(topic)) {
+                topics.get(topic).addLast(record);
+            } else {
+                topics.put(topic, new ConcurrentLinkedDeque<>(List.of(record)));
+                accumulator.wakeSender();
+            }
+        } catch (RuntimeException e) {
+            memory.adjust(record.chargedBytes);
+            throw e;
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    boolean isEmpty() {
+        return lastRecords().isEmpty();
+    }
+
+    /** Moves records into batches, or fails them. Returns the longest time until the next call, in nanoseconds. */
+    long run() {
+        if (topics.isEmpty()) {
+            return PartitionQueue.NEVER;
+        }
+        removeWhile(this::tryFinish);
+        long delayNanos = PartitionQueue.NEVER;
+        for (Deque<DeferredRecord> records : topics.values()) {
+            DeferredRecord first = records.getFirst();
+            boolean waits = first.metadata != null && !first.metadata.isDone();
+            delayNanos = Math.min(delayNanos, waits ? untilExpiryNanos(first) : 0);
+        }
+        return delayNanos;
+    }
+
+    /** Calls {@code flushBatches} now, and again for each topic when its present records have left. Completes after all calls. */
+    CompletableFuture<Void> flush(Supplier<CompletableFuture<Void>> flushBatches) {
+        List<CompletableFuture<Void>> flushes = new ArrayList<>(List.of(flushBatches.get()));
+        for (DeferredRecord last : lastRecords().values()) {
+            if (last.left == null) {
+                last.left = new CompletableFuture<>();
+            }
+            flushes.add(last.left.thenCompose(none -> flushBatches.get()));
+        }
+        return CompletableFuture.allOf(flushes.toArray(new CompletableFuture<?>[0]));
+    }
+
+    void failAll(BrokerException cause) {
+        removeWhile((topic, record) -> {
+            fail(topic, record, cause);
+            return true;
+        });
+    }
+
+    /** The newest record of each topic. Waits for a thread that has passed {@link Accumulator#checkOpen}. */
+    private Map<String, DeferredRecord> lastRecords() {
+        lock.lock();
+        try {
+            Map<String, DeferredRecord> last = new HashMap<>();
+            topics.forEach((topic, records) -> last.put(topic, records.getLast()));
+            return last;
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /** Leaves out records that come meanwhile, so that neither callbacks nor fast senders can keep the event loop here. */
+    private void removeWhile(BiPredicate<String, DeferredRecord> finished) {
+        lastRecords().forEach((topic, last) -> {
+            Deque<DeferredRecord> records = topics.get(topic);
+            DeferredRecord removed = null;
+            while (removed != last && finished.test(topic, records.getFirst())) {
+                removed = removeFirst(topic, records);
+            }
+        });
+        memory.adjust(creditBytes);
+        creditBytes = 0;
+    }
+
+    private DeferredRecord removeFirst(String topic, Deque<DeferredRecord> records) {
+        DeferredRecord record;
+        DeferredRecord next;
+        lock.lock();
+        try {
+            record = records.removeFirst();
+            next = records.peekFirst();
+            if (next == null) {
+                topics.remove(topic);
+            }
+        } finally {
+            lock.unlock();
+        }
+        if (record.metadata != null && (next == null || next.metadata != record.metadata)) {
+            record.metadata.cancel(false); // no record needs the answer any more
+        }
+        if (record.left != null) {
+            format.callbacks.execute(() -> record.left.complete(null));
+        }
+        return record;
+    }
+
+    /** Returns false if the record has to wait longer. */
+    private boolean tryFinish(String topic, DeferredRecord record) {
+        PartitionQueue[] queues = accumulator.queues(topic);
+        int count = queues == null ? 0 : queues.length;
+        int partition;
+        try {
+            partition = count == 0 ? 0 : record.partition.applyAsInt(count);
+        } catch (Throwable t) { // thrown by the application's partitioner: the other records must still complete
+            fail(topic, record, t instanceof Exception ? (Exception) t : BrokerException.of(t));
+            return true;
+        }
+        if (partition < count) {
+            creditBytes += record.chargedBytes;
+            queues[partition].append(record, () -> newArray(record));
+        } else if (record.metadata != null && record.metadata.isDone()) {
+            fail(
+                    topic,
+                    record,
+                    record.metadata
+                            .handle((known, refusal) -> refusal == null
+                                    ? TopicLookup.noSuchPartition(topic, partition, count)
+                                    : BrokerException.of(refusal))
+                            .join());
+        } else if (untilExpiryNanos(record) == 0) {
+            fail(topic, record, metadata.timedOut(topic, deliveryTimeoutMs + " ms (delivery.timeout.ms)"));
+        } else {
+            if (record.metadata == null) {
+                CompletableFuture<Cluster.Topic> asked = metadata.awaitForRecords(topic);
+                topics.get(topic).forEach(waiting -> waiting.metadata = asked);
+            }
+            return false;
+        }
+        return true;
+    }
+
+    /** If the buffer is full, the batch is only as large as the credit allows. */
+    private byte[] newArray(DeferredRecord record) {
+        int bytes = Math.max(format.batchSize, record.batchBytes());
+        if (creditBytes >= bytes || !memory.tryCharge(bytes)) {
+            bytes = (int) Math.min(bytes, creditBytes);
+            creditBytes -= bytes;
+        }
+        return new byte[bytes];
+    }
+
+    private long untilExpiryNanos(DeferredRecord record) {
+        return Math.max(
+                0, TimeUnit.MILLISECONDS.toNanos(deliveryTimeoutMs) - (accumulator.nowNanos() - record.acceptedNanos));
+    }
+
+    private void fail(String topic, DeferredRecord record, Exception cause) {
+        memory.adjust(record.chargedBytes);
+        onFailed.accept(BrokerException.of(cause));
+        format.callbacks.execute(
+                () -> record.future.fail(new TopicPartition(topic, RecordMetadata.UNKNOWN_PARTITION), cause));
+    }
+}
