@@ -1,0 +1,86 @@
+package io.minikafka.consumer.listener;
+
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.RejectedExecutionException;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Takes tasks from the buffer and runs them on an executor.
+ *
+ * <p>Threads: its own daemon threads, which end with the buffer. An executor that blocks, or runs a task on its caller, therefore
+ * never delays a poll.
+ */
+final class Dispatcher<K extends @Nullable Object, V extends @Nullable Object> {
+    private static final Logger LOG = LoggerFactory.getLogger(Listener.class);
+    private static final Duration REJECTION_BACKOFF = Duration.ofMillis(10);
+    private static final int REJECTIONS_PER_WARNING = 1000;
+
+    private final Buffer<K, V> buffer;
+    private final Attempts<K, V> attempts;
+    private final Shutdown shutdown;
+    private final Runnable onEnded;
+
+    Dispatcher(Buffer<K, V> buffer, Attempts<K, V> attempts, Shutdown shutdown, Runnable onEnded) {
+        this.buffer = buffer;
+        this.attempts = attempts;
+        this.shutdown = shutdown;
+        this.onEnded = onEnded;
+    }
+
+    void start(String name, int threads, Executor executor) {
+        for (int i = 1; i <= threads; i++) {
+            Thread thread = new Thread(() -> dispatch(executor), name + "-" + i);
+            thread.setDaemon(true);
+            thread.start();
+        }
+    }
+
+    private void dispatch(Executor executor) {
+        try {
+            for (Optional<Task<K, V>> task = buffer.take(); task.isPresent(); task = buffer.take()) {
+                Thread.interrupted(); // the previous handler may have left it set
+                submit(task.get(), executor);
+            }
+        } catch (Throwable thrown) {
+            shutdown.fail("the executor", thrown);
+        }
+    }
+
+    private void submit(Task<K, V> task, Executor executor) {
+        long rejections = 0;
+        do {
+            try {
+                executor.execute(() -> run(task));
+                return;
+            } catch (RejectedExecutionException e) {
+                if (executor instanceof ExecutorService && ((ExecutorService) executor).isShutdown()) {
+                    throw e;
+                }
+                if (++rejections % REJECTIONS_PER_WARNING == 0) {
+                    LOG.warn("the executor has rejected {} {} times: {}", task, rejections, e.toString());
+                }
+            }
+        } while (!buffer.awaitCancelled(task, REJECTION_BACKOFF));
+        buffer.end(task, Task.Outcome.UNFINISHED);
+    }
+
+    private void run(Task<K, V> task) {
+        Task.Outcome outcome = Task.Outcome.UNFINISHED;
+        try {
+            if (buffer.begin(task)) {
+                outcome = attempts.run(task, buffer);
+            }
+        } catch (Throwable thrown) {
+            shutdown.fail("the handler of " + task, thrown); // before the next record of the key may begin
+            task.reason = thrown.toString();
+        } finally {
+            buffer.end(task, outcome);
+            onEnded.run();
+        }
+    }
+}

@@ -1,0 +1,174 @@
+package io.minikafka.consumer.listener;
+
+import io.minikafka.common.Metric;
+import io.minikafka.common.MetricName;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Calls a handler for each record of a consumer group or a queue. It owns the poll loop, the commits and the shutdown.
+ *
+ * <pre>{@code
+ * try (Listener listener = Listener.<String, String>forGroup(properties, "orders")
+ *         .concurrency(100)
+ *         .start(record -> ship(record.value()))) {
+ *     listener.await();
+ * }
+ * }</pre>
+ *
+ * <p>Each record is handled at least once. Records of a partition that have the same key are handled one at a time, in order.
+ *
+ * <p>Threads: any thread may call the methods. The listener polls on a thread of its own, which runs no record handler and keeps
+ * the virtual machine alive until the listener has stopped.
+ */
+public final class Listener implements AutoCloseable {
+    private final Source source;
+    private final Buffer<?, ?> buffer;
+    private final Shutdown shutdown;
+    private final Thread poller;
+    private final Thread hook;
+    private final CompletableFuture<@Nullable Void> ended = new CompletableFuture<>(); // never fails
+    private volatile boolean failureThrown; // written by the callers of await and close
+
+    Listener(String name, Source source, Buffer<?, ?> buffer, Shutdown shutdown) {
+        this.source = source;
+        this.buffer = buffer;
+        this.shutdown = shutdown;
+        this.poller = new Thread(this::run, name);
+        this.hook = new Thread(this::stopBeforeExit, name + "-shutdown");
+    }
+
+    /**
+     * Begins a listener for a consumer group. Every {@code auto.commit.interval.ms}, it commits the offsets below which all
+     * records are finished. It ignores {@code enable.auto.commit}.
+     *
+     * @param settings the {@code Properties} or the map of a consumer, with a {@code group.id}
+     */
+    public static <K extends @Nullable Object, V extends @Nullable Object> ListenerBuilder<K, V> forGroup(
+            Map<?, ?> settings, String... topics) {
+        return new ListenerBuilder<>(ListenerBuilder.Kind.GROUP, settings, List.of(topics));
+    }
+
+    /**
+     * Begins a listener for a queue. It renews the lock of each record until the record is finished, and then accepts it. It
+     * ignores {@code share.acknowledgement.mode} and {@code share.acquire.mode}.
+     *
+     * @param settings the {@code Properties} or the map of a share consumer
+     */
+    public static <K extends @Nullable Object, V extends @Nullable Object> ListenerBuilder<K, V> forQueue(
+            Map<?, ?> settings, String... topics) {
+        return new ListenerBuilder<>(ListenerBuilder.Kind.QUEUE, settings, List.of(topics));
+    }
+
+    /**
+     * Waits until the listener has stopped.
+     *
+     * @throws ListenerException if a failure has stopped it
+     * @throws IllegalStateException in one of its handlers, which would wait for itself
+     */
+    public void await() throws InterruptedException {
+        if (isOwnThread()) {
+            throw new IllegalStateException("a handler cannot wait for its own listener; allowed: close()");
+        }
+        poller.join();
+        throwFailure();
+    }
+
+    /**
+     * A future that completes when the listener has stopped, or fails with its {@link ListenerException}. Completing or
+     * cancelling the future does not affect the listener.
+     */
+    public CompletableFuture<@Nullable Void> stopped() {
+        return ended.thenRun(shutdown::throwFailure);
+    }
+
+    /** The metrics of the listener's consumer. Its lag does not include the records in the listener's buffer. */
+    public Map<MetricName, ? extends Metric> metrics() {
+        return source.metrics();
+    }
+
+    /**
+     * Stops the listener: waits for running handlers up to the {@linkplain ListenerBuilder#closeTimeout close timeout}, commits
+     * what is finished, and leaves the group. In a handler, it begins all this and returns at once. May be called again.
+     *
+     * @throws ListenerException if a failure has stopped the listener, unless this method or {@link #await} has thrown it before
+     */
+    @Override
+    public void close() {
+        shutdown.begin();
+        if (!isOwnThread()) {
+            ended.join();
+            if (!failureThrown) {
+                throwFailure();
+            }
+        }
+    }
+
+    void addShutdownHook() {
+        Runtime.getRuntime().addShutdownHook(hook);
+    }
+
+    void start() {
+        poller.setDaemon(false);
+        poller.start();
+    }
+
+    /** Releases everything, also after a start that has failed. */
+    void end() {
+        try {
+            buffer.close();
+            source.close();
+        } catch (Throwable thrown) {
+            shutdown.fail("closing the consumer", thrown);
+        } finally {
+            removeShutdownHook();
+            ended.complete(null);
+        }
+    }
+
+    /** Polls during the shutdown too, which keeps the partitions and the locks of running handlers. */
+    private void run() {
+        try {
+            while (!shutdown.isOver()) {
+                try {
+                    source.poll();
+                } catch (Throwable thrown) {
+                    shutdown.fail("the consumer", thrown);
+                    buffer.awaitIdle(task -> true, Source.TICK);
+                }
+            }
+        } finally {
+            end();
+        }
+    }
+
+    /** The wait is limited because the polling thread may be the one that waits in {@code System.exit}. */
+    private void stopBeforeExit() {
+        shutdown.begin();
+        Duration limit = shutdown.timeout().plus(Source.BROKER_TIMEOUT.multipliedBy(2));
+        ended.copy()
+                .completeOnTimeout(null, limit.toMillis(), TimeUnit.MILLISECONDS)
+                .join();
+    }
+
+    private void removeShutdownHook() {
+        try {
+            Runtime.getRuntime().removeShutdownHook(hook);
+        } catch (IllegalStateException e) {
+            // the virtual machine is shutting down
+        }
+    }
+
+    private boolean isOwnThread() {
+        return Thread.currentThread().equals(poller) || buffer.runsHandler(Thread.currentThread());
+    }
+
+    private void throwFailure() {
+        failureThrown = true;
+        shutdown.throwFailure();
+    }
+}

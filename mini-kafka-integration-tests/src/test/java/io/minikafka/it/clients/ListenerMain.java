@@ -1,0 +1,51 @@
+package io.minikafka.it.clients;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.minikafka.common.serialization.StringDeserializer;
+import io.minikafka.consumer.listener.Listener;
+import java.io.FileOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Random;
+
+/** A listener that appends "begin" and "end" lines for each record to a file that several processes share. */
+final class ListenerMain {
+    private ListenerMain() {}
+
+    /** The arguments are the address, the topic and group, the file, and a seed that also names the process. */
+    public static void main(String[] args) throws Exception {
+        Map<String, String> settings = Map.of(
+                "bootstrap.servers",
+                args[0],
+                "group.id",
+                args[1],
+                "client.id",
+                args[3],
+                "auto.offset.reset",
+                "earliest",
+                "auto.commit.interval.ms",
+                "20",
+                "session.timeout.ms",
+                "2000");
+        Random random = new Random(Long.parseLong(args[3]));
+        try (OutputStream history = new FileOutputStream(args[2], true);
+                Listener listener = Listener.<String, String>forGroup(settings, args[1])
+                        .deserializers(new StringDeserializer(), new StringDeserializer())
+                        .concurrency(8)
+                        .retries(100, Duration.ofMillis(1))
+                        .start(record -> {
+                            if (random.nextInt(50) == 0) {
+                                throw new IOException("a failure to retry");
+                            }
+                            String event = " " + args[3] + " " + record.key() + " " + record.value() + "\n";
+                            history.write(("begin" + event).getBytes(UTF_8));
+                            Thread.sleep(random.nextInt(30) == 0 ? 400 : random.nextInt(10)); // commits pass meanwhile
+                            history.write(("end" + event).getBytes(UTF_8));
+                        })) {
+            listener.await();
+        }
+    }
+}

@@ -1,0 +1,165 @@
+package io.minikafka.it.clients;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.minikafka.broker.Broker;
+import io.minikafka.common.serialization.Deserializer;
+import io.minikafka.common.serialization.StringDeserializer;
+import io.minikafka.consumer.listener.Listener;
+import io.minikafka.consumer.listener.ListenerBuilder;
+import io.minikafka.consumer.listener.RecordHandler;
+import io.minikafka.doubles.RawClient;
+import io.minikafka.doubles.StablePort;
+import io.minikafka.it.TestBroker;
+import io.minikafka.producer.MiniKafkaProducer;
+import io.minikafka.producer.ProducerRecord;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
+import org.awaitility.Awaitility;
+import org.awaitility.core.ThrowingRunnable;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.TestInfo;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** One broker for all tests of a class. Each test has a topic with two partitions and a group, which share a name. */
+@Timeout(120)
+abstract class ListenerTestBase {
+    private static Path data;
+    private static Broker broker;
+    static String address;
+    static Clients clients;
+    static Admin admin;
+
+    final List<Long> begun = new CopyOnWriteArrayList<>();
+    final List<Long> handled = new CopyOnWriteArrayList<>();
+    final CountDownLatch gate = new CountDownLatch(1);
+    final Exception failure = new IOException("the warehouse is closed");
+    private final List<Listener> listeners = new ArrayList<>();
+    String name;
+
+    @BeforeAll
+    static void startsTheBroker(@TempDir Path folder) {
+        data = folder;
+        startBroker(0);
+        address = TestBroker.addressOf(broker);
+        clients = new Clients(address);
+    }
+
+    private static void startBroker(int port) {
+        broker = StablePort.bind(
+                port,
+                at -> TestBroker.start(
+                        data,
+                        "port=" + at.getPort(),
+                        "offsets.topic.num.partitions=1",
+                        "group.consumer.heartbeat.interval.ms=100"));
+        admin = new Admin(TestBroker.addressOf(broker));
+    }
+
+    @AfterAll
+    static void stopsTheBroker() {
+        admin.close();
+        broker.close();
+    }
+
+    @BeforeEach
+    final void createsTheTopic(TestInfo test) throws Exception {
+        name = test.getTestMethod().orElseThrow().getName();
+        admin.createTopic(name, 2);
+    }
+
+    @AfterEach
+    final void noThreadOutlivesItsListener() {
+        gate.countDown();
+        listeners.forEach(Listener::close);
+        eventually(() -> assertThat(Thread.getAllStackTraces().keySet())
+                .noneMatch(thread -> thread.getName().startsWith("mini-kafka-listener-" + name)));
+    }
+
+    static void duringAnOutage(Runnable action) {
+        int port = broker.address().getPort();
+        stopsTheBroker();
+        try {
+            action.run();
+        } finally {
+            startBroker(port);
+        }
+    }
+
+    static RawClient connect() throws IOException {
+        return new RawClient(broker.address());
+    }
+
+    final Map<String, String> settings(String... more) {
+        Map<String, String> settings = clients.settings(more);
+        settings.put("group.id", name);
+        settings.put("key.deserializer", StringDeserializer.class.getName());
+        settings.put("value.deserializer", StringDeserializer.class.getName());
+        return settings;
+    }
+
+    /** Notes the offsets in {@link #begun} and {@link #handled}. */
+    final Listener start(ListenerBuilder<String, String> builder, RecordHandler<String, String> handler) {
+        Listener listener = builder.start(record -> {
+            begun.add(record.offset());
+            handler.handle(record);
+            handled.add(record.offset());
+        });
+        listeners.add(listener);
+        return listener;
+    }
+
+    /** The handler waits for the gate at the key "slow", and throws at the key "bad". */
+    final Listener start(ListenerBuilder<String, String> builder) {
+        return start(builder, record -> {
+            if ("slow".equals(record.key())) {
+                gate.await();
+            } else if ("bad".equals(record.key())) {
+                throw failure;
+            }
+        });
+    }
+
+    /** The key "bad" cannot be deserialized. */
+    static ListenerBuilder<String, String> strict(ListenerBuilder<String, String> builder) {
+        Deserializer<String> keys = (topic, bytes) -> Optional.of(new String(bytes, UTF_8))
+                .filter(key -> !key.equals("bad"))
+                .orElseThrow();
+        return builder.deserializers(keys, new StringDeserializer());
+    }
+
+    final void produce(int partition, String... keys) {
+        try (MiniKafkaProducer<String, String> producer = clients.producer()) {
+            for (String key : keys) {
+                producer.send(new ProducerRecord<>(name, partition, key, "value"));
+            }
+        }
+    }
+
+    final void awaitHandled(Long... offsets) {
+        eventually(() -> assertThat(handled).containsExactlyInAnyOrder(offsets));
+    }
+
+    static void eventually(ThrowingRunnable assertion) {
+        Awaitility.await()
+                .pollInterval(Duration.ofMillis(10))
+                .atMost(Duration.ofSeconds(40))
+                .untilAsserted(assertion);
+    }
+
+    static void throughout(Duration time, ThrowingRunnable assertion) {
+        Awaitility.await().during(time).atMost(Duration.ofSeconds(40)).untilAsserted(assertion);
+    }
+}
