@@ -40,6 +40,7 @@ public final class Benchmarks {
             "test-kit",
             "security",
             "schemas",
+            "listener",
             "queue-rules",
             "queue-failover",
             "queue",
@@ -84,6 +85,7 @@ public final class Benchmarks {
         all.add(new TestKitBenchmark());
         all.add(new SecurityBenchmark());
         all.add(new SchemasBenchmark());
+        all.add(new ListenerBenchmark());
         all.add(new QueueRulesBenchmark());
         all.add(new QueueFailoverBenchmark());
         all.addAll(QueueBenchmark.all());
