@@ -11,8 +11,6 @@ public interface AcknowledgementCommitCallback {
      * Runs for each partition of a commit, inside a later call of the application to the consumer. It must not call the
      * consumer, except for {@code wakeup}. What it throws is logged.
      *
-     * @param offsets as in Kafka, also those that the consumer has acknowledged itself because they have no record, such as the
-     *     offsets of transaction markers
      * @param exception null if the broker has confirmed the acknowledgements; else the records may come again
      */
     void onComplete(Map<TopicPartition, Set<Long>> offsets, Exception exception);

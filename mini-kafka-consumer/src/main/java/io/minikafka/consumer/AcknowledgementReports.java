@@ -3,6 +3,7 @@ package io.minikafka.consumer;
 import java.util.ArrayDeque;
 import java.util.Map;
 import java.util.Queue;
+import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -43,9 +44,13 @@ final class AcknowledgementReports {
     }
 
     private void call(Acknowledger.Sent<?, ?> sent) {
+        Set<Long> offsets = sent.offsets();
+        if (offsets.isEmpty()) {
+            return; // only gaps
+        }
         inCallback = true;
         try {
-            callback.onComplete(Map.of(sent.partition, sent.offsets()), sent.failure.orElse(null));
+            callback.onComplete(Map.of(sent.partition, offsets), sent.failure.orElse(null));
         } catch (RuntimeException e) {
             LOG.error("the acknowledgement callback has failed", e);
         } finally {

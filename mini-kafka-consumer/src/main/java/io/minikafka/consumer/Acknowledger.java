@@ -57,7 +57,7 @@ final class Acknowledger<K, V> {
         Set<Long> offsets() {
             Set<Long> offsets = new TreeSet<>();
             for (Acknowledge.Range range : ranges) {
-                for (long offset = range.first; offset <= range.last; offset++) {
+                for (long offset = range.first; offset <= range.last && range.type != Acknowledge.Type.GAP; offset++) {
                     offsets.add(offset);
                 }
             }

@@ -95,6 +95,14 @@ final class HeldRecords<K, V> {
         return count;
     }
 
+    boolean hasRecordsToRelease() {
+        return parts.values().stream()
+                .flatMap(part -> part.deliveries.stream())
+                .anyMatch(delivery -> delivery.state != State.GONE
+                        && delivery.decision != Acknowledge.Type.ACCEPT
+                        && delivery.decision != Acknowledge.Type.REJECT);
+    }
+
     boolean isFinished() {
         return parts.values().stream()
                 .allMatch(part -> part.deliveries.stream().allMatch(delivery -> delivery.state == State.GONE));

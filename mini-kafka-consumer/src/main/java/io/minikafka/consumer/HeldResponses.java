@@ -40,6 +40,11 @@ final class HeldResponses<K, V> implements Iterable<HeldRecords<K, V>> {
         return Optional.empty();
     }
 
+    /** Whether leaving the group makes a record available again. */
+    boolean hasRecordsToRelease() {
+        return responses.stream().anyMatch(HeldRecords::hasRecordsToRelease);
+    }
+
     /** For {@code poll}, before which all records were decided. */
     ConsumerRecords<K, V> takeNewAndRenewed() {
         ConsumerRecords<K, V> records = take(EnumSet.of(State.NEW, State.RENEWED));

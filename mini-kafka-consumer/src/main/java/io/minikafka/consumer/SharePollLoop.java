@@ -99,14 +99,26 @@ final class SharePollLoop<K, V> {
         long deadline = waits.deadline(timeout);
         mailbox.runTasks();
         subscribe(List.of());
+        if (held.hasRecordsToRelease()) {
+            awaitFetch(timeout.dividedBy(2));
+        }
         releaseAll();
         CompletableFuture<Void> left;
         try {
-            waits.until(acknowledger::isIdle, "the last commit", timeout, Waits.Wakeup.KEPT);
+            waits.until(acknowledger::isIdle, "the last commit", until(deadline), Waits.Wakeup.KEPT);
         } finally {
             left = network.leave();
         }
         waits.await(left, "leaving the group", until(deadline), Waits.Wakeup.KEPT);
+    }
+
+    /** A request that still waits at the broker would take released records again, which costs each a delivery. */
+    private void awaitFetch(Duration timeout) {
+        try {
+            waits.until(() -> !fetching, "the last fetch", timeout, Waits.Wakeup.KEPT);
+        } catch (BrokerException | InterruptException e) {
+            // the decisions have to be sent anyway, and the interrupt flag ends the next wait
+        }
     }
 
     private Duration until(long deadline) {

@@ -1,5 +1,7 @@
 package io.minikafka.consumer;
 
+import io.minikafka.common.api.Receive;
+import io.minikafka.common.api.ApiMethod;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -39,6 +41,21 @@ final class ShareAcquireTest extends ShareConsumerTestBase {
         worker.unsubscribe();
 
         assertThat(receives).hasSize(1);
+    }
+
+    @Test
+    void closeReleasesOnlyAfterAWaitingRequestHasEnded() {
+        start("explicit", 0, 0);
+        acquire(1);
+        server.run(() -> server.serve(ApiMethod.RECEIVE, Receive.Request.class, (request, call) -> server.schedule(() -> {
+            acknowledged.add("the request ends");
+            call.result(new Receive.Result(List.of(), List.of(), lockMs));
+        }, 100)));
+        worker.acquire(1, Duration.ZERO);
+
+        worker.close();
+
+        assertThat(acknowledged).containsExactly("the request ends", "0-0 release");
     }
 
     @Test

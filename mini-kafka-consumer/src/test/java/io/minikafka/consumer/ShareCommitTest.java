@@ -106,7 +106,7 @@ final class ShareCommitTest extends ShareConsumerTestBase {
         offer(0, 0);
         poll();
 
-        assertThatThrownBy(worker::unsubscribe).hasMessage("the last commit took longer than 1 ms");
+        assertThatThrownBy(worker::unsubscribe).hasMessageStartingWith("the last commit took longer");
 
         await().until(() -> epochs.contains(-1));
     }

@@ -12,7 +12,6 @@ import org.apache.kafka.clients.admin.NewPartitions;
 import org.apache.kafka.clients.consumer.AcknowledgeType;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.ShareConsumer;
-import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.errors.InvalidRecordStateException;
 import org.junit.jupiter.api.Test;
 
@@ -88,22 +87,6 @@ final class ShareDeliveryContractTest extends ShareContract {
 
         assertThat(worker.commitSync().values()).containsExactly(Optional.empty());
         assertThat(confirmed).isEmpty();
-    }
-
-    @Test
-    void theCallbackAlsoGetsTheOffsetsOfTransactionMarkers() {
-        var producer = producer("transactional.id", unique("writer"));
-        producer.initTransactions();
-        producer.beginTransaction();
-        producer.send(new ProducerRecord<>(jobs, "job"));
-        producer.commitTransaction();
-        var worker = worker();
-        List<Long> confirmed = confirmedOffsets(worker);
-
-        await().pollInSameThread().untilAsserted(() -> {
-            worker.poll(Duration.ofMillis(50));
-            assertThat(confirmed).containsExactlyInAnyOrder(0L, 1L);
-        });
     }
 
     @Test
