@@ -65,7 +65,6 @@ final class AssignmentHandler {
         if (applied.isFenced()) {
             throw applied.failure;
         }
-        subscription.throwIfInvalid();
         if (subscriptionChanged) {
             subscriptionChanged = false;
             startSubscription();
@@ -93,7 +92,7 @@ final class AssignmentHandler {
             subscriptionChanged();
             mailbox.signal();
             calls.throwFirst();
-        }
+        } subscription.throwIfInvalid();
     }
 
     /** Whether the partitions are certain to belong to this consumer. If not, this sends a heartbeat to find out. */

@@ -79,7 +79,7 @@ public final class ConsumerConfig {
             "fetch.max.bytes",
             "52428800",
             Parser.int32(0, Integer.MAX_VALUE),
-            "Maximum amount of data that one fetch returns, in bytes");
+            "Maximum amount of data that one fetch returns, in bytes. prefetch.max.bytes can lower it");
     public static final Key<Integer> MAX_PARTITION_FETCH_BYTES = new Key<>(
             "max.partition.fetch.bytes",
             "1048576",

@@ -62,7 +62,8 @@ final class PrefetchMemory {
         }
     }
 
-    private static long capacityOf(List<FetchResult> results) {
+    @SuppressWarnings("ReferenceEquality") // equals would compare the contents
+private static long capacityOf(List<FetchResult> results) {
         long bytes = 0;
         ByteBuf counted = null;
         for (FetchResult result : results) {
