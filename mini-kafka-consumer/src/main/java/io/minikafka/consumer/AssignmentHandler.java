@@ -92,7 +92,8 @@ final class AssignmentHandler {
             subscriptionChanged();
             mailbox.signal();
             calls.throwFirst();
-        } subscription.throwIfInvalid();
+        }
+        subscription.throwIfInvalid();
     }
 
     /** Whether the partitions are certain to belong to this consumer. If not, this sends a heartbeat to find out. */

@@ -63,7 +63,7 @@ final class PrefetchMemory {
     }
 
     @SuppressWarnings("ReferenceEquality") // equals would compare the contents
-private static long capacityOf(List<FetchResult> results) {
+    private static long capacityOf(List<FetchResult> results) {
         long bytes = 0;
         ByteBuf counted = null;
         for (FetchResult result : results) {

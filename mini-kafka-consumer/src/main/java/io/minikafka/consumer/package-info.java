@@ -1,7 +1,8 @@
 /**
  * The consumer that applications embed.
  *
- * <p>It uses two threads, which share no mutable state. The application's polling thread owns subscription, positions
+ * <p>It uses two threads, which share only metrics, {@code PrefetchMemory} and {@code PartitionProgress}.
+ * The application's polling thread owns subscription, positions
  * and buffered records, and runs every callback ({@link io.minikafka.consumer.MiniKafkaConsumer}, {@code PollLoop},
  * {@code Partitions}, {@code FetchCollector}, {@code PositionResolver}, {@code OffsetCommitter}, {@code
  * AssignmentHandler}). One daemon thread, the event loop, owns connections, fetch requests and group membership ({@code

@@ -146,7 +146,8 @@ final class ConsumerGroupContractTest extends ConsumerContract {
     @CsvSource({", DEFAULT, 0", ", REMAIN_IN_GROUP, 1", "static, DEFAULT, 1", "static, LEAVE_GROUP, 0"})
     void theOptionsOfACloseDecideWhetherTheMemberLeaves(
             String instanceId, GroupMembershipOperation operation, int remaining) throws Exception {
-        var consumer = subscribed("group.instance.id", instanceId);
+        // With the consumer protocol, Kafka's dynamic member leaves despite REMAIN_IN_GROUP.
+        var consumer = subscribed("group.instance.id", instanceId, "group.protocol", "classic");
         values(consumer, 3);
         consumer.commitSync();
 

@@ -158,7 +158,7 @@ final class ConsumerReadingContractTest extends ConsumerContract {
 
     @Test
     void withoutABrokerQueriesTimeOutButKnownPartitionsAreReturned() {
-        var consumer = assigned();
+        var consumer = assigned("metadata.recovery.strategy", "none"); // or Kafka discards its metadata
         values(consumer, 3);
 
         stopBroker();
