@@ -124,7 +124,12 @@ final class FailedResults {
         List<Metadata.Topic> topics = each(
                 result.topics,
                 topic -> new Metadata.Topic(
-                        topic.name, topic.topicId, topic.internal, 0, List.of(), Optional.of(error)));
+                        topic.name,
+                        topic.topicId,
+                        topic.internal,
+                        topic.replicationFactor,
+                        List.of(),
+                        Optional.of(error)));
         return new Metadata.Result(result.clusterId, result.controllerId, result.brokers, topics);
     }
 }

@@ -24,6 +24,7 @@ public final class Faults {
     private final HeldAnswers held = new HeldAnswers();
     private final Set<String> clients = ConcurrentHashMap.newKeySet(); // ids of all that have sent a request
     private final Set<String> silent = ConcurrentHashMap.newKeySet(); // client ids
+    private final Set<String> expired = ConcurrentHashMap.newKeySet(); // silent ones whose commit was refused
     private final List<Fault> unfinished = new ArrayList<>(); // without a last call that says what happens
     private final List<ScriptedFault> scripted = new ArrayList<>();
     private final RequestTally requests = new RequestTally();
@@ -105,12 +106,12 @@ public final class Faults {
             return Optional.of(hit -> hit.fail(KafkaError.NOT_LEADER_OR_FOLLOWER));
         }
         if (silent.contains(request.client())) {
-            if (request.api().endsWith("Heartbeat")) {
-                return Optional.of(HitRequest::ignoreHeartbeat);
-            }
-            if (request.api().equals("JoinGroup")) { // a new session, which no earlier jump of the clock has shortened
+            if (request.joins()) { // a new session, which no earlier jump of the clock has shortened
+                expired.remove(request.client());
                 clock.endSilence(request.client());
                 clock.silence(request.client());
+            } else if (request.api().endsWith("Heartbeat") && !expired.contains(request.client())) {
+                return Optional.of(HitRequest::ignoreHeartbeat);
             }
         }
         synchronized (scripted) {
@@ -118,8 +119,16 @@ public final class Faults {
             return scripted.stream()
                     .filter(fault -> fault.hits(request))
                     .findFirst()
-                    .map(ScriptedFault::action);
+                    .map(ScriptedFault::action)
+                    .or(() -> watchedCommit(request));
         }
+    }
+
+    /** With the consumer protocol only a heartbeat makes a member join again, so heartbeats pass after a refused commit. */
+    private Optional<Consumer<HitRequest<?>>> watchedCommit(SeenRequest request) {
+        return request.api().equals("OffsetCommit") && silent.contains(request.client())
+                ? Optional.of(hit -> hit.commit(() -> expired.add(request.client())))
+                : Optional.empty();
     }
 
     /** Ends all faults, also for clients that still wait for an answer. */
@@ -132,6 +141,7 @@ public final class Faults {
         leaders.clear();
         silent.forEach(clock::endSilence);
         silent.clear();
+        expired.clear();
         held.release();
         disk.makeRoom();
     }

@@ -1,5 +1,6 @@
 package io.minikafka.test;
 
+import io.minikafka.broker.request.Client;
 import io.minikafka.broker.request.Exchange;
 import io.minikafka.broker.request.RequestHook;
 import io.minikafka.common.TopicPartition;
@@ -28,6 +29,9 @@ final class FirstFetches implements RequestHook {
     private final RequestHook next;
     private final Map<String, Set<TopicPartition>> byClient = new ConcurrentHashMap<>(); // topics by name or id
     private final Map<String, String> streamsMemberIds = new ConcurrentHashMap<>(); // by client id
+    private final Map<Read, Client> rpcReaders = new ConcurrentHashMap<>(); // the connection of the last fetch
+
+    private record Read(String clientId, TopicPartition partition) {}
 
     /** @param next serves the requests */
     FirstFetches(RequestHook next) {
@@ -37,16 +41,19 @@ final class FirstFetches implements RequestHook {
     /** Whether the client has read the partition since it was last assigned partitions. */
     boolean has(String clientId, String topic, UUID topicId, int partition) {
         Set<TopicPartition> reads = byClient.getOrDefault(clientId, Set.of());
-        return reads.contains(new TopicPartition(topic, partition)) || reads.contains(byId(topicId, partition));
+        Client reader = rpcReaders.get(new Read(clientId, new TopicPartition(topic, partition)));
+        return reads.contains(new TopicPartition(topic, partition))
+                || reads.contains(byId(topicId, partition))
+                || (reader != null && (reader.isOpen() || !reader.isKeptOpen()));
     }
 
     @Override
     public <R> void serve(String clientId, Object request, Exchange<R> exchange, Consumer<Exchange<R>> handler) {
-        see(clientId, request);
+        see(clientId, request, exchange.client());
         next.serve(clientId, request, exchange, handler);
     }
 
-    private void see(String clientId, Object request) {
+    private void see(String clientId, Object request, Client connection) {
         if (request instanceof FetchRequest fetch) {
             Set<TopicPartition> reads = of(clientId);
             fetch.topics.forEach(topic -> topic.partitions.forEach(asked -> {
@@ -54,7 +61,7 @@ final class FirstFetches implements RequestHook {
                 reads.add(byId(topic.topicId, asked.partition));
             }));
         } else if (request instanceof Fetch.Request fetch) {
-            fetch.partitions.forEach(asked -> of(clientId).add(asked.partition));
+            fetch.partitions.forEach(asked -> rpcReaders.put(new Read(clientId, asked.partition), connection));
         } else if (request instanceof JoinGroupRequest) { // it may get other partitions, or look for its positions anew
             byClient.remove(clientId);
         } else if (request instanceof StreamsGroupHeartbeatRequest member) {
@@ -62,8 +69,18 @@ final class FirstFetches implements RequestHook {
         } else if (request instanceof ConsumerGroupHeartbeatRequest member && member.topicPartitions != null) {
             of(clientId).retainAll(owned(member));
         } else if (request instanceof ConsumerGroupHeartbeat.Request member) {
-            of(clientId).retainAll(member.owned);
+            seeRpcMember(clientId, member, connection);
         }
+    }
+
+    /** Mini Kafka's consumers of one group have the same client id by default, so reads on other open connections stay. */
+    private void seeRpcMember(String clientId, ConsumerGroupHeartbeat.Request member, Client connection) {
+        rpcReaders.forEach((read, reader) -> {
+            boolean isOther = !reader.equals(connection) && reader.isOpen() && reader.isKeptOpen();
+            if (read.clientId.equals(clientId) && !isOther && !member.owned.contains(read.partition)) {
+                rpcReaders.remove(read, reader);
+            }
+        });
     }
 
     /**

@@ -6,6 +6,7 @@ import io.minikafka.wire.message.ConsumerGroupHeartbeatRequest;
 import io.minikafka.wire.message.ConsumerGroupHeartbeatResponse;
 import io.minikafka.wire.message.HeartbeatRequest;
 import io.minikafka.wire.message.HeartbeatResponse;
+import io.minikafka.wire.message.JoinGroupRequest;
 import io.minikafka.wire.message.ShareGroupHeartbeatRequest;
 import io.minikafka.wire.message.ShareGroupHeartbeatResponse;
 import io.minikafka.wire.message.StreamsGroupHeartbeatRequest;
@@ -57,5 +58,15 @@ final class Heartbeats {
                     heartbeat.memberId, heartbeat.memberEpoch, INTERVAL_MS, Optional.empty()));
         }
         return Optional.empty();
+    }
+
+    /** Whether a request of any protocol joins a group. */
+    static boolean joins(Object request) {
+        return request instanceof JoinGroupRequest
+                || (request instanceof ConsumerGroupHeartbeatRequest consumer && consumer.memberEpoch == 0)
+                || (request instanceof ShareGroupHeartbeatRequest worker && worker.memberEpoch == 0)
+                || (request instanceof StreamsGroupHeartbeatRequest streams && streams.memberEpoch == 0)
+                || (request instanceof ConsumerGroupHeartbeat.Request rpcConsumer && rpcConsumer.memberEpoch == 0)
+                || (request instanceof ShareGroupHeartbeat.Request rpcWorker && rpcWorker.memberEpoch == 0);
     }
 }

@@ -3,14 +3,17 @@ package io.minikafka.test;
 import io.minikafka.broker.log.LogRegion;
 import io.minikafka.broker.request.Exchange;
 import io.minikafka.broker.request.Responder;
+import io.minikafka.common.api.ApiMessage;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import io.minikafka.common.rpc.RpcError;
+import io.minikafka.wire.message.OffsetCommitResponse;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 
 /**
  * A request that a fault hits. One of the methods decides what becomes of it. On the client's event loop.
@@ -33,16 +36,42 @@ record HitRequest<R>(Object request, Exchange<R> exchange, Consumer<Exchange<R>>
 
     /** Clients ignore metadata without brokers, so the answer has them, and the error for each topic. */
     private void failTopics(RpcError error) {
+        serve(result -> FailedResults.ofTopics(result, error), failure -> {});
+    }
+
+    /** Serves a commit, and runs {@code onExpired} before an answer which says that the member is not in its group. */
+    void commit(Runnable onExpired) {
+        Consumer<ErrorCode> check = code -> {
+            if (code == ErrorCode.UNKNOWN_MEMBER_ID) {
+                onExpired.run();
+            }
+        };
+        serve(
+                result -> {
+                    if (result instanceof OffsetCommitResponse response) {
+                        response.topics.forEach(
+                                topic -> topic.partitions.forEach(each -> check.accept(ErrorCode.of(each.errorCode))));
+                    } else if (result instanceof ApiMessage message) {
+                        message.firstError().ifPresent(check);
+                    }
+                    return result;
+                },
+                check);
+    }
+
+    /** Serves a request whose result has no records, and answers what {@code onResult} returns. */
+    private void serve(UnaryOperator<Object> onResult, Consumer<ErrorCode> onError) {
         handler.accept(exchange.answeredTo(new Responder<>() {
             @Override
             @SuppressWarnings("unchecked") // the same class
             public Optional<ErrorCode> result(R result, List<LogRegion> regions) {
-                exchange.reply((R) FailedResults.ofTopics(result, error));
+                exchange.reply((R) onResult.apply(result));
                 return Optional.empty();
             }
 
             @Override
             public void error(BrokerException failure) {
+                onError.accept(failure.code());
                 exchange.fail(failure);
             }
 

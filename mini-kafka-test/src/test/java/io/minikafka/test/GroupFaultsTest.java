@@ -106,9 +106,10 @@ final class GroupFaultsTest {
         }
     }
 
-    @Test
-    void aSilentMemberThatJoinsAgainHasANewSession(MiniKafka kafka) {
-        try (KafkaConsumer<String, String> consumer = consumer(kafka, "classic")) {
+    @ParameterizedTest
+    @ValueSource(strings = {"classic", "consumer"})
+    void aSilentMemberThatJoinsAgainHasANewSession(String protocol, MiniKafka kafka) {
+        try (KafkaConsumer<String, String> consumer = consumer(kafka, protocol)) {
             kafka.client("billing-1").silence();
             kafka.clock().advance(Duration.ofMinutes(1));
             assertThatThrownBy(consumer::commitSync).isInstanceOf(CommitFailedException.class);
