@@ -42,6 +42,12 @@ public final class Plugin {
             throw new ConfigException(
                     key + " names " + className + ", whose constructor failed: " + e.getCause(), e.getCause());
         } catch (ReflectiveOperationException e) {
+            if (!loaded.getModule().isExported(loaded.getPackageName(), Plugin.class.getModule())) {
+                throw new ConfigException(
+                        key + " names " + className + ", whose package is not exported; add \"exports "
+                                + loaded.getPackageName() + ";\" to " + loaded.getModule(),
+                        e);
+            }
             throw new ConfigException(
                     key + " names " + className + ", which has no public constructor without arguments", e);
         }

@@ -53,6 +53,8 @@ final class PluginTest {
         assertRefused("no.such.Thing", Callable.class, "cannot be loaded");
         assertRefused(Good.class.getName(), Runnable.class, "is no java.lang.Runnable");
         assertRefused(Failing.class.getName(), Callable.class, "not today");
+        assertRefused(
+                "sun.security.provider.Sun", Object.class, "\"exports sun.security.provider;\" to module java.base");
         assertRefused(Demanding.class.getName(), Callable.class, "no public constructor without arguments");
     }
 
