@@ -1,5 +1,7 @@
 package io.minikafka.cli.connection;
 
+import static io.minikafka.common.config.ClientSettings.mayBePemLine;
+
 import io.minikafka.admin.AdminConfig;
 import io.minikafka.cli.failure.CliException;
 import io.minikafka.common.config.Key;
@@ -65,6 +67,9 @@ record ConfigFile(String option, Path path, SortedMap<String, String> settings) 
         SortedMap<String, String> settings = new TreeMap<>();
         read.stringPropertyNames()
                 .forEach(name -> settings.put(name, SettingText.toNumber(name, read.getProperty(name))));
+        settings.keySet()
+                .removeIf(name ->
+                        mayBePemLine(name, settings.keySet()) && !knownNames().contains(name));
         return new ConfigFile(option, path, settings);
     }
 

@@ -2,8 +2,10 @@ package io.minikafka.cli.connection;
 
 import io.minikafka.cli.failure.CliException;
 import io.minikafka.cli.failure.ExitCode;
+import io.minikafka.common.client.ClientConfig;
 import java.io.IOException;
 import java.net.ConnectException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
@@ -61,7 +63,9 @@ public final class Reach {
     /** @throws CliException if the text is not HOST:PORT */
     static InetSocketAddress unresolved(String text) {
         int colon = text.lastIndexOf(':');
-        String host = colon > 0 ? text.substring(0, colon).replaceAll("^\\[|]$", "") : "";
+        String host = colon > 0
+                ? ClientConfig.withoutListener(text.substring(0, colon)).replaceAll("^\\[|]$", "")
+                : "";
         String port = text.substring(colon + 1);
         if (host.isEmpty() || !port.matches("[0-9]{1,5}") || Integer.parseInt(port) > MAX_PORT) {
             throw CliException.usage(
@@ -75,10 +79,17 @@ public final class Reach {
         if (address.isUnresolved()) {
             throw new UnknownHostException("unknown host " + address.getHostString());
         }
-        try (Socket socket = new Socket()) {
-            socket.connect(address, timeoutMs);
+        List<IOException> failures = new ArrayList<>();
+        for (InetAddress each : InetAddress.getAllByName(address.getHostString())) {
+            InetSocketAddress tried = new InetSocketAddress(each, address.getPort());
+            try (Socket socket = new Socket()) {
+                socket.connect(tried, timeoutMs);
+                return tried;
+            } catch (IOException e) {
+                failures.add(e);
+            }
         }
-        return address;
+        throw failures.get(0);
     }
 
     private static String reason(IOException failure) {

@@ -5,6 +5,7 @@ import io.minikafka.cli.failure.ExitCode;
 import io.minikafka.common.config.Settings;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.tls.ClientTls;
+import io.minikafka.common.tls.RestrictedSockets;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.HttpURLConnection;
@@ -50,7 +51,7 @@ public final class ReadinessPage {
                 + ":" + address.getPort() + "/health/ready");
         HttpURLConnection http = (HttpURLConnection) uri.toURL().openConnection(Proxy.NO_PROXY);
         if (http instanceof HttpsURLConnection https) {
-            https.setSSLSocketFactory(tls.get().getSocketFactory());
+            https.setSSLSocketFactory(new RestrictedSockets(tls.get(), settings));
             if (settings.get(ClientTls.IDENTIFICATION).isEmpty()) {
                 https.setHostnameVerifier((name, session) -> true); // as the other clients
             }

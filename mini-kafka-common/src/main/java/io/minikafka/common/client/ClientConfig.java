@@ -106,9 +106,14 @@ public final class ClientConfig {
         return new ClientConfig(settings);
     }
 
+    /** Removes a prefix such as {@code PLAINTEXT://} from an address. As in Kafka, it does not choose the protocol. */
+    public static String withoutListener(String address) {
+        return address.replaceFirst("^[\\w.%-]+://", "");
+    }
+
     /** Does not resolve the name: each connection does so, and finds a broker that has moved. */
     private static InetSocketAddress hostAndPort(String given) {
-        String text = given.replaceFirst("^[\\w.%-]+://", ""); // a listener's name, which Kafka ignores too
+        String text = withoutListener(given);
         int colon = text.lastIndexOf(':');
         if (colon < 1) {
             throw new IllegalArgumentException(text);
