@@ -41,7 +41,7 @@ final class Plugins<K, V> implements AutoCloseable {
                     ? given(valueSerializer)
                     : serializer(ProducerConfig.VALUE_SERIALIZER, config.valueSerializer, false);
             this.partitioner = makePartitioner();
-            config.interceptorClasses.forEach(this::addInterceptor);
+            config.interceptorClasses.stream().distinct().forEach(this::addInterceptor);
         } catch (RuntimeException e) {
             close();
             throw e;

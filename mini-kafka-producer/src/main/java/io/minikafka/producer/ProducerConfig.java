@@ -120,12 +120,11 @@ public final class ProducerConfig {
             "true",
             Parser.bool(),
             "Whether partitioner.availability.timeout.ms applies");
-    public static final Key<String> INTERCEPTOR_CLASSES = new Key<>(
+    public static final Key<List<String>> INTERCEPTOR_CLASSES = new Key<>(
             "interceptor.classes",
             "",
-            Parser.text(),
-            "Comma-separated classes that implement io.minikafka.producer.ProducerInterceptor. Other classes are ignored"
-                    + " with a warning");
+            Parser.anyNumberOf(Parser.text()),
+            "Classes that implement ProducerInterceptor, in the order in which they are called");
     public static final Key<Boolean> ENABLE_IDEMPOTENCE = new Key<>(
             "enable.idempotence",
             "true",
@@ -227,11 +226,7 @@ public final class ProducerConfig {
         this.availabilityTimeoutNanos = settings.get(ADAPTIVE_PARTITIONING)
                 ? TimeUnit.MILLISECONDS.toNanos(settings.get(AVAILABILITY_TIMEOUT_MS))
                 : 0;
-        this.interceptorClasses = Stream.of(settings.get(INTERCEPTOR_CLASSES).split(",", -1))
-                .map(String::trim)
-                .filter(each -> !each.isEmpty())
-                .distinct()
-                .collect(Collectors.toUnmodifiableList());
+        this.interceptorClasses = settings.get(INTERCEPTOR_CLASSES);
         this.idempotent = isIdempotent(settings, originals.containsKey(ENABLE_IDEMPOTENCE.name()));
         this.transactionalId = Optional.of(settings.get(TRANSACTIONAL_ID)).filter(id -> !id.isEmpty());
         this.transactionTimeoutMs = settings.get(TRANSACTION_TIMEOUT_MS);

@@ -39,13 +39,17 @@ final class ProducerContractTest extends ClientContract {
         var producer = producer();
         long startMs = System.currentTimeMillis();
 
-        RecordMetadata given = producer.send(new ProducerRecord<>(created, 0, 42L, null, "tea")).get();
+        RecordMetadata given = producer.send(new ProducerRecord<>(created, 0, 42L, null, "tea"))
+                .get();
 
         assertThat(given.timestamp()).isEqualTo(42);
         assertThat(given.serializedKeySize()).isEqualTo(-1);
         assertThat(given.serializedValueSize()).isEqualTo(3);
         assertThat(send(producer, created).get().timestamp()).isGreaterThanOrEqualTo(startMs);
-        assertThat(producer.send(new ProducerRecord<>(appended, 0, 42L, null, "tea")).get().timestamp()).isGreaterThanOrEqualTo(startMs);
+        assertThat(producer.send(new ProducerRecord<>(appended, 0, 42L, null, "tea"))
+                        .get()
+                        .timestamp())
+                .isGreaterThanOrEqualTo(startMs);
     }
 
     @Test
@@ -66,10 +70,14 @@ final class ProducerContractTest extends ClientContract {
         var producer = producer();
         CompletableFuture<Void> flushed = new CompletableFuture<>();
 
-        producer.send(new ProducerRecord<>(topic(1), "tea"), (metadata, failure) -> flushed.completeAsync(() -> {
-            producer.flush();
-            return null;
-        }, Runnable::run));
+        producer.send(
+                new ProducerRecord<>(topic(1), "tea"),
+                (metadata, failure) -> flushed.completeAsync(
+                        () -> {
+                            producer.flush();
+                            return null;
+                        },
+                        Runnable::run));
 
         assertThatThrownBy(flushed::join).hasMessageContaining("callback");
     }
@@ -79,7 +87,9 @@ final class ProducerContractTest extends ClientContract {
         String topic = topic(1, "max.message.bytes", 10_000);
         var producer = producer("linger.ms", LONG_LINGER_MS);
 
-        var sent = IntStream.range(0, 1000).mapToObj(i -> producer.send(new ProducerRecord<>(topic, "x".repeat(100)))).toList();
+        var sent = IntStream.range(0, 1000)
+                .mapToObj(i -> producer.send(new ProducerRecord<>(topic, "x".repeat(100))))
+                .toList();
         producer.flush();
 
         for (int i = 0; i < sent.size(); i++) {
@@ -92,7 +102,8 @@ final class ProducerContractTest extends ClientContract {
         var producer = producer("max.request.size", 100);
         CompletableFuture<RecordMetadata> called = new CompletableFuture<>();
 
-        var large = producer.send(new ProducerRecord<>(topic(1), "x".repeat(100)), (metadata, failure) -> called.complete(metadata));
+        var large = producer.send(
+                new ProducerRecord<>(topic(1), "x".repeat(100)), (metadata, failure) -> called.complete(metadata));
 
         assertThatThrownBy(large::get).hasCauseInstanceOf(RecordTooLargeException.class);
         assertThat(called.join().hasOffset()).isFalse();
@@ -115,7 +126,8 @@ final class ProducerContractTest extends ClientContract {
         Thread.currentThread().interrupt();
         var sent = send(producer, topic);
 
-        assertThatThrownBy(() -> producer.send(new ProducerRecord<>(topic, 1, null, "tea"))).isInstanceOf(InterruptException.class);
+        assertThatThrownBy(() -> producer.send(new ProducerRecord<>(topic, 1, null, "tea")))
+                .isInstanceOf(InterruptException.class);
         assertThat(Thread.interrupted()).isTrue();
         assertThat(sent.get().offset()).isEqualTo(1);
     }
@@ -128,7 +140,9 @@ final class ProducerContractTest extends ClientContract {
         var sent = CompletableFuture.supplyAsync(() -> patient.send(record));
         assertThatThrownBy(producer("max.block.ms", 200).send(record)::get).hasCauseInstanceOf(TimeoutException.class);
 
-        admin().createPartitions(Map.of(topic, NewPartitions.increaseTo(2))).all().get();
+        admin().createPartitions(Map.of(topic, NewPartitions.increaseTo(2)))
+                .all()
+                .get();
 
         assertThat(sent.get().get().partition()).isEqualTo(1);
     }
@@ -136,15 +150,18 @@ final class ProducerContractTest extends ClientContract {
     @Test
     void withoutABrokerOnlyCallsThatNeedMetadataOrMemoryTimeOut() {
         String topic = topic(2);
-        var producer = producer("max.block.ms", 100, "buffer.memory", 1000, "batch.size", 1000, "metadata.recovery.strategy", "none");
-        await().ignoreException(TimeoutException.class).until(() -> !producer.partitionsFor(topic).isEmpty());
+        var producer = producer(
+                "max.block.ms", 100, "buffer.memory", 1000, "batch.size", 1000, "metadata.recovery.strategy", "none");
+        await().ignoreException(TimeoutException.class)
+                .until(() -> !producer.partitionsFor(topic).isEmpty());
 
         stopBroker();
 
         assertThat(producer.partitionsFor(topic)).hasSize(2);
         assertThatThrownBy(() -> producer.partitionsFor("unknown")).isInstanceOf(TimeoutException.class);
         var buffered = producer.send(new ProducerRecord<>(topic, 0, null, "tea"));
-        assertThatThrownBy(producer.send(new ProducerRecord<>(topic, 1, null, "tea"))::get).hasCauseInstanceOf(TimeoutException.class);
+        assertThatThrownBy(producer.send(new ProducerRecord<>(topic, 1, null, "tea"))::get)
+                .hasCauseInstanceOf(TimeoutException.class);
         Thread.currentThread().interrupt();
         assertThatThrownBy(producer::flush).isInstanceOf(InterruptException.class);
         assertThat(Thread.interrupted()).isTrue();
@@ -196,11 +213,17 @@ final class ProducerContractTest extends ClientContract {
         var producer = producer("client.id", "shop", "metric.reporters", "");
         send(producer, topic).get();
 
-        try (var kafka = new KafkaProducer<>(Map.<String, Object>of("bootstrap.servers", bootstrapServers(), "client.id", "shop"), new StringSerializer(), new StringSerializer())) {
+        try (var kafka = new KafkaProducer<>(
+                Map.<String, Object>of("bootstrap.servers", bootstrapServers(), "client.id", "shop"),
+                new StringSerializer(),
+                new StringSerializer())) {
             send(kafka, topic).get();
-            assertThat(producer.metrics().keySet()).filteredOn(name -> name.group().matches("producer(-topic)?-metrics")).isSubsetOf(kafka.metrics().keySet());
+            assertThat(producer.metrics().keySet())
+                    .filteredOn(name -> name.group().matches("producer(-topic)?-metrics"))
+                    .isSubsetOf(kafka.metrics().keySet());
         }
-        assertThat(producer.metrics().values()).filteredOn(metric -> metric.metricName().name().equals("record-send-total"))
+        assertThat(producer.metrics().values())
+                .filteredOn(metric -> metric.metricName().name().equals("record-send-total"))
                 .map(metric -> metric.metricName().group() + " " + metric.metricValue())
                 .containsExactlyInAnyOrder("producer-metrics 1.0", "producer-topic-metrics 1.0");
     }

@@ -31,7 +31,8 @@ final class TransactionContractTest extends ClientContract {
         assertThatThrownBy(producer::initTransactions).isInstanceOf(IllegalStateException.class);
         assertThatThrownBy(producer::commitTransaction).isInstanceOf(IllegalStateException.class);
         assertThatThrownBy(producer::abortTransaction).isInstanceOf(IllegalStateException.class);
-        assertThatThrownBy(() -> producer.send(new ProducerRecord<>(topic(1), "tea"))).isInstanceOf(IllegalStateException.class);
+        assertThatThrownBy(() -> producer.send(new ProducerRecord<>(topic(1), "tea")))
+                .isInstanceOf(IllegalStateException.class);
         assertThatThrownBy(inTransaction(unique("id"))::beginTransaction).isInstanceOf(IllegalStateException.class);
     }
 
@@ -98,7 +99,8 @@ final class TransactionContractTest extends ClientContract {
     void splitBatchesAreCommittedOnceAndInOrder() {
         String topic = topic(1, "max.message.bytes", 10_000);
         var producer = inTransaction(topic);
-        List<String> values = IntStream.range(0, 500).mapToObj(i -> i + "x".repeat(100)).toList();
+        List<String> values =
+                IntStream.range(0, 500).mapToObj(i -> i + "x".repeat(100)).toList();
 
         values.forEach(value -> producer.send(new ProducerRecord<>(topic, value)));
         producer.commitTransaction();
@@ -178,6 +180,8 @@ final class TransactionContractTest extends ClientContract {
     private void assertCommitted(String topic, List<String> values) {
         var consumer = consumer("isolation.level", "read_committed", "group.id", null);
         consumer.assign(List.of(new TopicPartition(topic, 0)));
-        assertThat(read(consumer::poll, values.size())).map(ConsumerRecord::value).isEqualTo(values);
+        assertThat(read(consumer::poll, values.size()))
+                .map(ConsumerRecord::value)
+                .isEqualTo(values);
     }
 }
