@@ -158,7 +158,8 @@ final class ConsumerReadingContractTest extends ConsumerContract {
 
     @Test
     void withoutABrokerQueriesTimeOutButKnownPartitionsAreReturned() {
-        var consumer = assigned("metadata.recovery.strategy", "none"); // or Kafka discards its metadata
+        // With other settings, Kafka discards its metadata, and may report the lost connection instead.
+        var consumer = assigned("metadata.recovery.strategy", "none", "group.protocol", "classic");
         values(consumer, 3);
 
         stopBroker();
