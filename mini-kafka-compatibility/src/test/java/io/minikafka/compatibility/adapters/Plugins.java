@@ -1,5 +1,6 @@
 package io.minikafka.compatibility.adapters;
 
+import org.apache.kafka.common.utils.Utils;
 import io.minikafka.common.config.Plugin;
 import java.util.HashMap;
 import java.util.List;
@@ -140,7 +141,7 @@ public final class Plugins {
 
         @Override
         public T deserialize(String topic, io.minikafka.common.record.Headers headers, byte[] data) {
-            return withHeaders(headers, converted -> kafkas.deserialize(topic, converted, data));
+            return withHeaders(headers, converted -> kafkas.deserialize(topic, converted, Utils.wrapNullable(data)));
         }
 
         @Override
