@@ -44,9 +44,9 @@ final class AcknowledgementReports {
     }
 
     private void call(Acknowledger.Sent<?, ?> sent) {
-        Set<Long> offsets = sent.offsets();
+        Set<Long> offsets = sent.reportedOffsets();
         if (offsets.isEmpty()) {
-            return; // only gaps
+            return;
         }
         inCallback = true;
         try {

@@ -23,6 +23,11 @@ import java.util.stream.Collectors;
  * the next request; the broker's lock limit bounds those in flight. On the polling thread.
  */
 final class Acknowledger<K, V> {
+    /** Kafka reports lost locks with one code if a poll sends the acknowledgements, and with another if a commit does. */
+    static final ErrorCode LOST_IN_POLL = ErrorCode.SHARE_SESSION_NOT_FOUND;
+
+    static final ErrorCode LOST_IN_COMMIT = ErrorCode.NOT_LEADER_OR_FOLLOWER;
+
     /** Keeps a request small, also if each range has a reason. */
     private static final int MAX_RANGES = 500;
 
@@ -41,6 +46,7 @@ final class Acknowledger<K, V> {
         private final Connection connection;
         private final List<Delivery<K, V>> renewed = new ArrayList<>();
         private final List<Acknowledge.Range> ranges = new ArrayList<>();
+        private final List<Acknowledge.Range> reported = new ArrayList<>();
         Optional<BrokerException> failure = Optional.empty();
 
         private Sent(TopicPartition partition, Connection connection) {
@@ -54,10 +60,10 @@ final class Acknowledger<K, V> {
                     .sum();
         }
 
-        Set<Long> offsets() {
+        Set<Long> reportedOffsets() {
             Set<Long> offsets = new TreeSet<>();
-            for (Acknowledge.Range range : ranges) {
-                for (long offset = range.first; offset <= range.last && range.type != Acknowledge.Type.GAP; offset++) {
+            for (Acknowledge.Range range : reported) {
+                for (long offset = range.first; offset <= range.last; offset++) {
                     offsets.add(offset);
                 }
             }
@@ -123,14 +129,18 @@ final class Acknowledger<K, V> {
         return outcomes;
     }
 
-    /** Sends all decisions that were not sent yet. */
-    List<Sent<K, V>> send(HeldResponses<K, V> held) {
+    /**
+     * Sends all decisions that were not sent yet.
+     *
+     * @param ifLost the error for records whose connection has ended
+     */
+    List<Sent<K, V>> send(HeldResponses<K, V> held, ErrorCode ifLost) {
         List<Sent<K, V>> all = new ArrayList<>();
-        held.forEach(response -> all.addAll(send(response)));
+        held.forEach(response -> all.addAll(send(response, ifLost)));
         return all;
     }
 
-    private List<Sent<K, V>> send(HeldRecords<K, V> held) {
+    private List<Sent<K, V>> send(HeldRecords<K, V> held, ErrorCode ifLost) {
         List<Sent<K, V>> all = new ArrayList<>();
         Map<Sent<K, V>, Acknowledge.Partition> request = new LinkedHashMap<>();
         int room = MAX_RANGES;
@@ -144,13 +154,13 @@ final class Acknowledger<K, V> {
                     room -= sent.ranges.size();
                 }
                 if (room == 0) {
-                    send(held, request);
+                    send(held, request, ifLost);
                     room = MAX_RANGES;
                 }
             }
         }
         if (!request.isEmpty()) {
-            send(held, request);
+            send(held, request, ifLost);
         }
         return all;
     }
@@ -168,8 +178,12 @@ final class Acknowledger<K, V> {
                 at++;
             }
             boolean renews = first.decision == Acknowledge.Type.RENEW;
-            sent.ranges.add(new Acknowledge.Range(
-                    first.first, deliveries.get(at - 1).last, first.decision, first.delayMs, first.reason));
+            Acknowledge.Range range = new Acknowledge.Range(
+                    first.first, deliveries.get(at - 1).last, first.decision, first.delayMs, first.reason);
+            sent.ranges.add(range);
+            if (first.reported) {
+                sent.reported.add(range);
+            }
             for (Delivery<K, V> delivery : deliveries.subList(start, at)) {
                 delivery.state = renews ? State.RENEWED : State.GONE;
                 delivery.decision = null;
@@ -182,11 +196,11 @@ final class Acknowledger<K, V> {
     }
 
     /** Sends the request and empties it. */
-    private void send(HeldRecords<K, V> held, Map<Sent<K, V>, Acknowledge.Partition> request) {
+    private void send(HeldRecords<K, V> held, Map<Sent<K, V>, Acknowledge.Partition> request, ErrorCode ifLost) {
         List<Sent<K, V>> elements = List.copyOf(request.keySet());
         inFlight.addAll(elements);
         elements.forEach(sent -> renewalsInFlight += sent.renewed.size());
-        network.acknowledge(held.connection, new Acknowledge.Request(groupId, List.copyOf(request.values())))
+        network.acknowledge(held.connection, new Acknowledge.Request(groupId, List.copyOf(request.values())), ifLost)
                 .whenComplete((result, thrown) -> mailbox.post(() -> {
                     for (int i = 0; i < elements.size(); i++) {
                         Sent<K, V> sent = elements.get(i);

@@ -25,6 +25,7 @@ final class Delivery<K, V> {
     Acknowledge.Type decision; // null while there is none to send
     long delayMs = Acknowledge.BACKOFF;
     String reason = "";
+    boolean reported = true; // whether the callback hears of the decision
 
     private Delivery(long first, long last, ConsumerRecord<K, V> record, RuntimeException failure, State state) {
         this.first = first;
@@ -46,6 +47,7 @@ final class Delivery<K, V> {
     static <K, V> Delivery<K, V> gap(long first, long last) {
         Delivery<K, V> gap = new Delivery<>(first, last, null, null, State.RETURNED);
         gap.decision = Acknowledge.Type.GAP;
+        gap.reported = false;
         return gap;
     }
 
@@ -55,10 +57,17 @@ final class Delivery<K, V> {
         reason = newReason;
     }
 
+    /** Releases the record. The callback does not hear of it, because a success would look as if it had been processed. */
+    void giveBack() {
+        decision = Acknowledge.Type.RELEASE;
+        reported = false;
+    }
+
     /** Whether one range can have the decisions of this delivery and of the next one. */
     boolean isContinuedBy(Delivery<K, V> next) {
         return next.first == last + 1
                 && next.decision == decision
+                && next.reported == reported
                 && next.delayMs == delayMs
                 && next.reason.equals(reason);
     }

@@ -153,7 +153,7 @@ final class HeldRecords<K, V> {
                 part.deliveries.stream()
                         .filter(delivery -> states.contains(delivery.state))
                         .filter(delivery -> delivery.decision == null || delivery.decision == Acknowledge.Type.RENEW)
-                        .forEach(delivery -> delivery.decision = Acknowledge.Type.RELEASE);
+                        .forEach(Delivery::giveBack);
             }
         });
     }

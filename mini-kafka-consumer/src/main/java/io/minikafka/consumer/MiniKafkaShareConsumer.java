@@ -7,6 +7,7 @@ import io.minikafka.common.api.Acknowledge;
 import io.minikafka.common.config.ClientSettings;
 import io.minikafka.common.config.ConfigException;
 import io.minikafka.common.error.BrokerException;
+import io.minikafka.common.error.ErrorCode;
 import io.minikafka.common.serialization.Deserializer;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -121,7 +122,7 @@ public final class MiniKafkaShareConsumer<K, V> implements ShareConsumer<K, V> {
                                             + " is not acknowledged; in explicit mode, all records must be before the next poll");
                         }));
             }
-            commit();
+            commit(Acknowledger.LOST_IN_POLL);
             return pollLoop.poll(timeout);
         });
     }
@@ -135,7 +136,7 @@ public final class MiniKafkaShareConsumer<K, V> implements ShareConsumer<K, V> {
         return inside(() -> {
             requireExplicit("acquire");
             requireSubscription();
-            commit();
+            commit(Acknowledger.LOST_IN_POLL);
             return pollLoop.acquire(maxRecords, timeout);
         });
     }
@@ -181,13 +182,13 @@ public final class MiniKafkaShareConsumer<K, V> implements ShareConsumer<K, V> {
     @Override
     public Map<TopicPartition, Optional<BrokerException>> commitSync(Duration timeout) {
         Arguments.timeout(timeout);
-        return inside(() -> acknowledger.await(commit(), timeout));
+        return inside(() -> acknowledger.await(commit(Acknowledger.LOST_IN_COMMIT), timeout));
     }
 
     @Override
     public void commitAsync() {
         inside(() -> {
-            commit();
+            commit(Acknowledger.LOST_IN_COMMIT);
             acknowledger.report();
         });
     }
@@ -238,7 +239,7 @@ public final class MiniKafkaShareConsumer<K, V> implements ShareConsumer<K, V> {
         try (parser) {
             try (network) {
                 pollLoop.leave(Collections.min(List.of(timeout, config.client.requestTimeout)));
-            } catch (BrokerException | InterruptException e) {
+            } catch (BrokerException e) {
                 // the locks end with the connections, and the session expires
             } finally {
                 pollLoop.close();
@@ -246,11 +247,11 @@ public final class MiniKafkaShareConsumer<K, V> implements ShareConsumer<K, V> {
         }
     }
 
-    private List<Acknowledger.Sent<K, V>> commit() {
+    private List<Acknowledger.Sent<K, V>> commit(ErrorCode ifLost) {
         if (!config.explicit) {
             pollLoop.held().forEach(HeldRecords::acceptReturned);
         }
-        return acknowledger.send(pollLoop.held());
+        return acknowledger.send(pollLoop.held(), ifLost);
     }
 
     private void fail(ConsumerRecord<K, V> record, AcknowledgeType type, String reason) {

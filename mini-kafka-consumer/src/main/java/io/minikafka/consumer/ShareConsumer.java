@@ -117,6 +117,8 @@ public interface ShareConsumer<K, V> extends AutoCloseable {
     /**
      * As {@link #unsubscribe}, for at most {@code timeout} and {@code request.timeout.ms}; then ends the consumer. It accepts
      * nothing implicitly.
+     *
+     * @throws InterruptException if the thread is interrupted. The consumer is closed, but acknowledgements may be lost
      */
     void close(Duration timeout);
 }

@@ -63,11 +63,11 @@ final class ShareNetwork implements AutoCloseable {
     }
 
     /** Sends the request once: the locks belong to this connection, and end with it. */
-    CompletableFuture<Acknowledge.Result> acknowledge(Connection connection, Acknowledge.Request request) {
+    CompletableFuture<Acknowledge.Result> acknowledge(
+            Connection connection, Acknowledge.Request request, ErrorCode ifEnded) {
         if (!connection.isOpen()) {
             return CompletableFuture.failedFuture(new BrokerException(
-                    ErrorCode.NOT_LEADER_OR_FOLLOWER,
-                    "the locks have ended with the connection to " + connection.remoteAddress()));
+                    ifEnded, "the locks have ended with the connection to " + connection.remoteAddress()));
         }
         return client.call(connection, request);
     }

@@ -169,7 +169,7 @@ final class SharePollLoop<K, V> {
 
     private void releaseUnsubscribed(Set<State> states) {
         held.forEach(records -> records.release(topic -> !topics.contains(topic), states));
-        acknowledger.send(held);
+        acknowledger.send(held, Acknowledger.LOST_IN_COMMIT);
     }
 
     private void readResponse() {

@@ -1,11 +1,11 @@
 package io.minikafka.consumer;
 
-import io.minikafka.common.api.Receive;
-import io.minikafka.common.api.ApiMethod;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.minikafka.common.api.ApiMethod;
+import io.minikafka.common.api.Receive;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import io.minikafka.common.rpc.RpcError;
@@ -47,10 +47,15 @@ final class ShareAcquireTest extends ShareConsumerTestBase {
     void closeReleasesOnlyAfterAWaitingRequestHasEnded() {
         start("explicit", 0, 0);
         acquire(1);
-        server.run(() -> server.serve(ApiMethod.RECEIVE, Receive.Request.class, (request, call) -> server.schedule(() -> {
-            acknowledged.add("the request ends");
-            call.result(new Receive.Result(List.of(), List.of(), lockMs));
-        }, 100)));
+        server.run(() -> server.serve(
+                ApiMethod.RECEIVE,
+                Receive.Request.class,
+                (request, call) -> server.schedule(
+                        () -> {
+                            acknowledged.add("the request ends");
+                            call.result(new Receive.Result(List.of(), List.of(), lockMs));
+                        },
+                        100)));
         worker.acquire(1, Duration.ZERO);
 
         worker.close();

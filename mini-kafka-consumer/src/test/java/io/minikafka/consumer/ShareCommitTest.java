@@ -38,15 +38,20 @@ final class ShareCommitTest extends ShareConsumerTestBase {
 
     @Test
     void locksOfAConnectionThatHasEndedAreReportedAsLost() {
-        start("explicit", 0, 0);
-        ConsumerRecord<String, String> job = poll().get(0);
+        start("explicit", 0, 1);
+        worker.setAcknowledgementCommitCallback((offsets, failure) ->
+                heard.add(((BrokerException) failure).code().name()));
+        List<ConsumerRecord<String, String>> jobs = poll();
         server.cutConnections();
-        offer(1, 1);
+        offer(2, 2);
         assertThat(worker.acquire(1, LONG)).hasSize(1); // on a new connection
 
-        worker.acknowledge(job);
+        worker.acknowledge(jobs.get(0));
+        worker.acquire(0, Duration.ZERO);
+        worker.acknowledge(jobs.get(1));
 
         assertThat(worker.commitSync().get(JOBS).map(BrokerException::code)).contains(ErrorCode.NOT_LEADER_OR_FOLLOWER);
+        assertThat(heard).containsExactly("SHARE_SESSION_NOT_FOUND", "NOT_LEADER_OR_FOLLOWER");
     }
 
     @Test

@@ -148,6 +148,17 @@ final class ShareCallsContractTest extends ShareContract {
     }
 
     @Test
+    void anInterruptedCloseThrowsAndStillCloses() {
+        var worker = worker();
+        giveJobTo(worker);
+
+        Thread.currentThread().interrupt();
+
+        assertThatThrownBy(worker::close).isInstanceOf(InterruptException.class);
+        assertThatIllegalStateException().isThrownBy(worker::subscription);
+    }
+
+    @Test
     void metricsCountRecordsAndAcknowledgements() throws Exception {
         configureGroup("share.renew.acknowledge.enable", "false");
         write(jobs, 0, "a", "b", "c");

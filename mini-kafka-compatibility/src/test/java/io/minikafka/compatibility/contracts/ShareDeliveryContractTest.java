@@ -72,7 +72,7 @@ final class ShareDeliveryContractTest extends ShareContract {
         worker.wakeup();
         worker.close();
 
-        assertThat(confirmed).contains(0L, 1L);
+        assertThat(confirmed).containsExactlyInAnyOrder(0L, 1L);
         assertThat(members()).isZero();
         assertThat(read(worker()::poll, 1)).extracting(ConsumerRecord::value).containsExactly("undecided");
     }
