@@ -33,6 +33,39 @@
 
     <profiles>
         <profile>
+            <!-- Adds the module descriptor to the finished jar, so that the compiler and the tests keep using the class path.
+                 The names of the modules are those that Java derived from the file names of the released jars. -->
+            <id>module-descriptor</id>
+            <activation>
+                <file>
+                    <exists>${basedir}/src/main/module/module-info.java</exists>
+                </file>
+            </activation>
+            <build>
+                <plugins>
+                    <plugin>
+                        <groupId>org.moditect</groupId>
+                        <artifactId>moditect-maven-plugin</artifactId>
+                        <version>1.3.0.Final</version>
+                        <executions>
+                            <execution>
+                                <goals>
+                                    <goal>add-module-info</goal>
+                                </goals>
+                                <phase>package</phase>
+                                <configuration>
+                                    <overwriteExistingFiles>true</overwriteExistingFiles>
+                                    <module>
+                                        <moduleInfoFile>src/main/module/module-info.java</moduleInfoFile>
+                                    </module>
+                                </configuration>
+                            </execution>
+                        </executions>
+                    </plugin>
+                </plugins>
+            </build>
+        </profile>
+        <profile>
             <!-- The launcher builds with -Dlint.skip: a warning of a newer JDK must not keep anybody from running a broker. -->
             <id>lint</id>
             <activation>
@@ -181,6 +214,8 @@
         <micrometer.version>1.17.2</micrometer.version>
         <!-- As micrometer-registry-prometheus wants it. -->
         <prometheus.version>1.7.0</prometheus.version>
+        <opentelemetry.version>1.67.0</opentelemetry.version>
+        <jspecify.version>1.0.1</jspecify.version>
         <picocli.version>4.7.7</picocli.version>
         <re2j.version>1.8</re2j.version>
         <jose4j.version>0.9.7</jose4j.version>
@@ -411,6 +446,31 @@
                 <version>${micrometer.version}</version>
                 <type>pom</type>
                 <scope>import</scope>
+            </dependency>
+            <dependency>
+                <groupId>io.opentelemetry</groupId>
+                <artifactId>opentelemetry-api</artifactId>
+                <version>${opentelemetry.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.opentelemetry</groupId>
+                <artifactId>opentelemetry-context</artifactId>
+                <version>${opentelemetry.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.opentelemetry</groupId>
+                <artifactId>opentelemetry-sdk</artifactId>
+                <version>${opentelemetry.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.opentelemetry</groupId>
+                <artifactId>opentelemetry-sdk-trace</artifactId>
+                <version>${opentelemetry.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>org.jspecify</groupId>
+                <artifactId>jspecify</artifactId>
+                <version>${jspecify.version}</version>
             </dependency>
             <dependency>
                 <groupId>info.picocli</groupId>

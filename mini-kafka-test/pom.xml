@@ -120,6 +120,21 @@
             <groupId>io.minikafka</groupId>
             <artifactId>mini-kafka-test-support</artifactId>
         </dependency>
+        <dependency>
+            <groupId>io.minikafka</groupId>
+            <artifactId>mini-kafka-producer</artifactId>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
+            <groupId>io.minikafka</groupId>
+            <artifactId>mini-kafka-consumer</artifactId>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
+            <groupId>io.minikafka</groupId>
+            <artifactId>mini-kafka-admin</artifactId>
+            <scope>test</scope>
+        </dependency>
     </dependencies>
 
     <build>

@@ -45,6 +45,7 @@ public final class SiblingJar {
     public static <T> List<T> services(Class<T> service, String jarName, String user) {
         List<T> found = new ArrayList<>();
         ClassLoader own = service.getClassLoader();
+        SiblingJar.class.getModule().addUses(service);
         ServiceLoader.load(service, own).forEach(found::add);
         if (!found.isEmpty()) {
             return found;
