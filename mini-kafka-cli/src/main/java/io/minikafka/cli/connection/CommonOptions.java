@@ -115,6 +115,7 @@ public final class CommonOptions {
     public Map<String, String> clientSettings() {
         Map<String, String> settings = new HashMap<>();
         settings.put("client.id", "mini-kafka-cli");
+        settings.put("metric.reporters", ""); // starting JMX would delay every command
         settings.putAll(configFile == null ? login() : config().settings());
         settings.put("bootstrap.servers", bootstrap());
         return settings;
