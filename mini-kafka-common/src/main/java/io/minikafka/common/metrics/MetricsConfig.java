@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
-/** The settings for the metrics of a producer or a consumer. Immutable. */
+/** The settings for the metrics and traces of a producer or a consumer. Immutable. */
 public final class MetricsConfig {
     static final String JMX_REPORTER = "org.apache.kafka.common.metrics.JmxReporter";
 
@@ -29,7 +29,13 @@ public final class MetricsConfig {
             Parser.int32(1, Integer.MAX_VALUE),
             "Number of samples from which rates, averages and maximums are computed");
 
-    public static final List<Key<?>> KEYS = List.of(REPORTERS, SAMPLE_WINDOW_MS, NUM_SAMPLES);
+    public static final Key<String> OPENTELEMETRY = new Key<>(
+            "opentelemetry.instance",
+            "",
+            Parser.text(),
+            "The OpenTelemetry object for the tracing interceptors. Without it, they use the global one");
+
+    public static final List<Key<?>> KEYS = List.of(REPORTERS, SAMPLE_WINDOW_MS, NUM_SAMPLES, OPENTELEMETRY);
 
     final List<String> reporters;
     final long windowNanos;
