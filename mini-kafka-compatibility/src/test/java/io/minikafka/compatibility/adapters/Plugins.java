@@ -1,6 +1,5 @@
 package io.minikafka.compatibility.adapters;
 
-import org.apache.kafka.common.utils.Utils;
 import io.minikafka.common.config.Plugin;
 import java.util.HashMap;
 import java.util.List;
@@ -17,6 +16,7 @@ import org.apache.kafka.common.PartitionInfo;
 import org.apache.kafka.common.header.Headers;
 import org.apache.kafka.common.serialization.Deserializer;
 import org.apache.kafka.common.serialization.Serializer;
+import org.apache.kafka.common.utils.Utils;
 
 /**
  * Lets our clients use plugins that implement Kafka's interfaces. The settings name a bridge in place of each such class, so that it is

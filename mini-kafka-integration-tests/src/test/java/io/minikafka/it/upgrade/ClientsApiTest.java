@@ -9,6 +9,7 @@ import io.minikafka.common.config.ConfigException;
 import io.minikafka.common.config.Key;
 import io.minikafka.common.error.ErrorCode;
 import io.minikafka.common.formats.SchemaType;
+import io.minikafka.common.micrometer.MiniKafkaClientMetrics;
 import io.minikafka.common.mirror.NewMirror;
 import io.minikafka.common.record.Header;
 import io.minikafka.common.record.Headers;
@@ -16,8 +17,11 @@ import io.minikafka.common.record.TimestampType;
 import io.minikafka.common.schema.Schema;
 import io.minikafka.common.serialization.Serializer;
 import io.minikafka.consumer.Consumer;
+import io.minikafka.consumer.listener.Listener;
+import io.minikafka.consumer.opentelemetry.TracingConsumerInterceptor;
 import io.minikafka.doubles.PublicApi;
 import io.minikafka.producer.Producer;
+import io.minikafka.producer.opentelemetry.TracingProducerInterceptor;
 import io.minikafka.serializers.AvroSerializer;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -34,6 +38,10 @@ final class ClientsApiTest {
     private static final List<Class<?>> PACKAGES = List.of(
             Producer.class,
             Consumer.class,
+            Listener.class,
+            MiniKafkaClientMetrics.class,
+            TracingProducerInterceptor.class,
+            TracingConsumerInterceptor.class,
             Admin.class,
             TopicPartition.class,
             Acl.class,
