@@ -29,6 +29,7 @@ final class GroupSource<K extends @Nullable Object, V extends @Nullable Object>
     private static final Duration ERROR_BACKOFF = Duration.ofSeconds(1);
 
     private final Consumer<K, V> consumer;
+    private final SerializedKeys<K> keys;
     private final Buffer<K, V> buffer;
     private final Shutdown shutdown;
     private final ListenerConfig config;
@@ -40,11 +41,13 @@ final class GroupSource<K extends @Nullable Object, V extends @Nullable Object>
 
     GroupSource(
             Consumer<K, V> consumer,
+            SerializedKeys<K> keys,
             Buffer<K, V> buffer,
             Shutdown shutdown,
             ListenerConfig config,
             Predicate<RecordDeserializationException> skipsUnreadable) {
         this.consumer = consumer;
+        this.keys = keys;
         this.buffer = buffer;
         this.shutdown = shutdown;
         this.config = config;
@@ -126,8 +129,9 @@ final class GroupSource<K extends @Nullable Object, V extends @Nullable Object>
             consumer.resume(partitions);
             resumed = Set.copyOf(partitions);
         }
+        keys.pollBegins();
         ConsumerRecords<K, V> records = consumer.poll(timeout);
-        records.forEach(record -> buffer.add(new Task<>(record)));
+        records.forEach(record -> buffer.add(new Task<>(record, keys.orderKeyOf(record))));
         if (!partitions.isEmpty()) {
             records.nextOffsets().forEach((partition, next) -> commits.advance(partition, next.offset()));
         }

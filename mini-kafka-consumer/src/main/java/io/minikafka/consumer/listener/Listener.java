@@ -44,7 +44,7 @@ public final class Listener implements AutoCloseable {
 
     /**
      * Begins a listener for a consumer group. Every {@code auto.commit.interval.ms}, it commits the offsets below which all
-     * records are finished. It ignores {@code enable.auto.commit}.
+     * records are finished. It ignores {@code enable.auto.commit}, with a warning if that is true.
      *
      * @param settings the {@code Properties} or the map of a consumer, with a {@code group.id}
      */
@@ -55,7 +55,7 @@ public final class Listener implements AutoCloseable {
 
     /**
      * Begins a listener for a queue. It renews the lock of each record until the record is finished, and then accepts it. It
-     * ignores {@code share.acknowledgement.mode} and {@code share.acquire.mode}.
+     * ignores {@code share.acknowledgement.mode} and {@code share.acquire.mode}, with a warning if they differ from its own.
      *
      * @param settings the {@code Properties} or the map of a share consumer
      */

@@ -2,18 +2,16 @@ package io.minikafka.consumer.listener;
 
 import io.minikafka.common.config.ClientSettings;
 import io.minikafka.common.serialization.Deserializer;
-import io.minikafka.consumer.Consumer;
 import io.minikafka.consumer.MiniKafkaConsumer;
 import io.minikafka.consumer.MiniKafkaShareConsumer;
 import io.minikafka.consumer.RecordDeserializationException;
-import io.minikafka.consumer.ShareConsumer;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Executor;
-import java.util.function.Function;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -39,8 +37,8 @@ public final class ListenerBuilder<K extends @Nullable Object, V extends @Nullab
     private final Kind kind;
     private final Map<String, Object> settings;
     private final List<String> topics;
-    private Function<Map<String, ?>, Consumer<K, V>> consumers = MiniKafkaConsumer::new;
-    private Function<Map<String, ?>, ShareConsumer<K, V>> shareConsumers = MiniKafkaShareConsumer::new;
+    private @Nullable Deserializer<K> keyDeserializer;
+    private @Nullable Deserializer<V> valueDeserializer;
     private int concurrency = 1;
     private @Nullable Executor executor;
     private Optional<Integer> bufferRecords = Optional.empty();
@@ -67,8 +65,8 @@ public final class ListenerBuilder<K extends @Nullable Object, V extends @Nullab
 
     /** Uses these deserializers in place of those that the settings name, without configuring them. The listener closes them. */
     public ListenerBuilder<K, V> deserializers(Deserializer<K> keys, Deserializer<V> values) {
-        consumers = all -> new MiniKafkaConsumer<>(all, keys, values);
-        shareConsumers = all -> new MiniKafkaShareConsumer<>(all, keys, values);
+        keyDeserializer = keys;
+        valueDeserializer = values;
         return this;
     }
 
@@ -76,8 +74,7 @@ public final class ListenerBuilder<K extends @Nullable Object, V extends @Nullab
      * How many handlers may run at once, from 1 to 10,000. The default is 1, which keeps the order of each partition.
      *
      * <p>With more, only the order of each key is kept, and records without a key have no order. Keys are told apart by their
-     * {@code hashCode}, which must depend only on their content; arrays are told apart by their elements. All keys whose class
-     * does not override {@code hashCode} count as one key.
+     * serialized bytes. An interceptor that replaces a record must pass on its {@code headers()} object, or the listener stops.
      */
     public ListenerBuilder<K, V> concurrency(int handlers) {
         concurrency = inRange("concurrency", handlers, 1, MAX_CONCURRENCY);
@@ -147,11 +144,12 @@ public final class ListenerBuilder<K extends @Nullable Object, V extends @Nullab
 
     /**
      * Skips a record that cannot be deserialized, once {@code onSkip} has returned; a queue rejects it. By default such a record
-     * stops the listener. If the cause is that the schema registry does not respond, the record is read again in either case.
+     * stops the listener. If the cause is that the schema registry does not respond, the record is read again in either case,
+     * which costs a job of a queue one delivery.
      *
      * @param onSkip runs on the polling thread, so it must be quick. If it throws, the listener stops
      */
-    public ListenerBuilder<K, V> skipUnreadable(java.util.function.Consumer<RecordDeserializationException> onSkip) {
+    public ListenerBuilder<K, V> skipUnreadable(Consumer<RecordDeserializationException> onSkip) {
         Objects.requireNonNull(onSkip, "onSkip");
         skipsUnreadable = failure -> {
             onSkip.accept(failure);
@@ -187,14 +185,26 @@ public final class ListenerBuilder<K extends @Nullable Object, V extends @Nullab
         ListenerConfig config = new ListenerConfig(settings, maxRecords);
         Buffer<K, V> buffer = new Buffer<>(concurrency, maxRecords, bufferBytes);
         Shutdown shutdown = new Shutdown(config.groupId, buffer, closeTimeout);
+        SerializedKeys<K> keys = new SerializedKeys<>(keyDeserializer, concurrency);
         Source source = kind == Kind.GROUP
-                ? new GroupSource<>(consumers.apply(config.ofConsumer()), buffer, shutdown, config, skipsUnreadable)
-                : new QueueSource<>(shareConsumers.apply(config.ofShareConsumer()), buffer, skipsUnreadable);
+                ? new GroupSource<>(
+                        new MiniKafkaConsumer<>(config.ofConsumer(), keys, valueDeserializer),
+                        keys,
+                        buffer,
+                        shutdown,
+                        config,
+                        skipsUnreadable)
+                : new QueueSource<>(
+                        new MiniKafkaShareConsumer<>(config.ofShareConsumer(), keys, valueDeserializer),
+                        keys,
+                        buffer,
+                        skipsUnreadable);
         Attempts<K, V> attempts = new Attempts<>(handler, retries, backoff, onFailed, failedOutcome);
         Dispatcher<K, V> dispatcher = new Dispatcher<>(buffer, attempts, shutdown, source::handlerEnded);
         String name = "mini-kafka-listener-" + config.groupId;
         Listener listener = new Listener(name, source, buffer, shutdown);
         try {
+            keys.load(config.resolved);
             source.subscribe(topics);
             if (executor == null) {
                 dispatcher.start(name + "-handler", concurrency, Runnable::run);

@@ -2,6 +2,7 @@ package io.minikafka.consumer.listener;
 
 import io.minikafka.common.config.ClientSettings;
 import io.minikafka.common.config.ConfigException;
+import io.minikafka.common.config.Key;
 import io.minikafka.common.config.Settings;
 import io.minikafka.consumer.ConsumerConfig;
 import io.minikafka.consumer.ShareConsumerConfig;
@@ -9,9 +10,14 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The consumer's settings that the listener reads or overrides. The consumer checks all others. Immutable. */
 final class ListenerConfig {
+    private static final Logger LOG = LoggerFactory.getLogger(Listener.class);
+
+    final ClientSettings resolved;
     final String groupId;
     final Duration commitInterval;
     final Duration maxPollInterval;
@@ -21,14 +27,14 @@ final class ListenerConfig {
     private final Map<String, Object> given;
 
     ListenerConfig(Map<String, Object> given, int bufferRecords) {
-        Settings settings = ClientSettings.of(given, ConsumerConfig.FETCH_SEARCH, ConsumerConfig.FETCH_WHERE)
-                .parse(
-                        List.of(
-                                ConsumerConfig.GROUP_ID,
-                                ConsumerConfig.AUTO_COMMIT_INTERVAL_MS,
-                                ConsumerConfig.MAX_POLL_INTERVAL_MS,
-                                ConsumerConfig.MAX_POLL_RECORDS),
-                        (name, problem) -> {});
+        this.resolved = ClientSettings.of(given, ConsumerConfig.FETCH_SEARCH, ConsumerConfig.FETCH_WHERE);
+        Settings settings = resolved.parse(
+                List.of(
+                        ConsumerConfig.GROUP_ID,
+                        ConsumerConfig.AUTO_COMMIT_INTERVAL_MS,
+                        ConsumerConfig.MAX_POLL_INTERVAL_MS,
+                        ConsumerConfig.MAX_POLL_RECORDS),
+                (name, problem) -> {});
         this.given = given;
         this.groupId = settings.get(ConsumerConfig.GROUP_ID);
         this.commitInterval = Duration.ofMillis(settings.get(ConsumerConfig.AUTO_COMMIT_INTERVAL_MS));
@@ -39,18 +45,31 @@ final class ListenerConfig {
         }
     }
 
-    /** Auto commit would commit records that are still in the buffer. */
     Map<String, Object> ofConsumer() {
         Map<String, Object> all = new HashMap<>(given);
-        all.put(ConsumerConfig.ENABLE_AUTO_COMMIT.name(), "false");
-        all.put(ConsumerConfig.MAX_POLL_RECORDS.name(), Integer.toString(maxPollRecords));
+        override(all, ConsumerConfig.ENABLE_AUTO_COMMIT, "false", "it commits finished records itself");
+        override(all, ConsumerConfig.MAX_POLL_RECORDS, Integer.toString(maxPollRecords), "that is half of its buffer");
         return all;
     }
 
     Map<String, Object> ofShareConsumer() {
         Map<String, Object> all = new HashMap<>(given);
-        all.put(ShareConsumerConfig.SHARE_ACKNOWLEDGEMENT_MODE.name(), "explicit");
-        all.put(ShareConsumerConfig.SHARE_ACQUIRE_MODE.name(), "record_limit");
+        override(all, ShareConsumerConfig.SHARE_ACKNOWLEDGEMENT_MODE, "explicit", "it accepts only finished records");
+        override(all, ShareConsumerConfig.SHARE_ACQUIRE_MODE, "record_limit", "it takes records for free handlers");
         return all;
+    }
+
+    private void override(Map<String, Object> all, Key<?> key, String value, String reason) {
+        String asked = resolved.text(key);
+        if (!asked.isEmpty() && !asked.equalsIgnoreCase(value)) {
+            LOG.warn(
+                    "the listener of group {} ignores {}={} and uses {}, because {}",
+                    groupId,
+                    key,
+                    asked,
+                    value,
+                    reason);
+        }
+        all.put(key.name(), value);
     }
 }

@@ -28,6 +28,7 @@ final class QueueSource<K extends @Nullable Object, V extends @Nullable Object> 
     private static final int RENEWALS_PER_LOCK = 3;
 
     private final ShareConsumer<K, V> consumer;
+    private final SerializedKeys<K> keys;
     private final Buffer<K, V> buffer;
     private final Predicate<RecordDeserializationException> skipsUnreadable;
     /** The records that are not acknowledged yet, by partition and offset. */
@@ -37,9 +38,11 @@ final class QueueSource<K extends @Nullable Object, V extends @Nullable Object> 
 
     QueueSource(
             ShareConsumer<K, V> consumer,
+            SerializedKeys<K> keys,
             Buffer<K, V> buffer,
             Predicate<RecordDeserializationException> skipsUnreadable) {
         this.consumer = consumer;
+        this.keys = keys;
         this.buffer = buffer;
         this.skipsUnreadable = skipsUnreadable;
     }
@@ -53,6 +56,7 @@ final class QueueSource<K extends @Nullable Object, V extends @Nullable Object> 
     public void poll() {
         acknowledgeFinished();
         Duration timeout = held.isEmpty() ? TICK : renewIfDue();
+        keys.pollBegins();
         try {
             consumer.acquire(buffer.demand(), timeout).forEach(this::add);
         } catch (WakeupException e) {
@@ -92,7 +96,7 @@ final class QueueSource<K extends @Nullable Object, V extends @Nullable Object> 
         if (held.isEmpty()) {
             renewedNanos = System.nanoTime();
         }
-        Task<K, V> task = new Task<>(record);
+        Task<K, V> task = new Task<>(record, keys.orderKeyOf(record));
         Task<K, V> lost = held.put(Map.entry(record.topicPartition(), record.offset()), task);
         if (lost != null) {
             buffer.drop(lost::equals);

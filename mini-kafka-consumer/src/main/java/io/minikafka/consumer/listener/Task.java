@@ -3,31 +3,10 @@ package io.minikafka.consumer.listener;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.record.Header;
 import io.minikafka.consumer.ConsumerRecord;
-import java.util.Arrays;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** One delivery of a record, from the poll to the end of its handler. */
 final class Task<K extends @Nullable Object, V extends @Nullable Object> {
-    private static final Logger LOG = LoggerFactory.getLogger(Listener.class);
-
-    private static final ClassValue<Boolean> HASHES_CONTENT = new ClassValue<>() {
-        @Override
-        protected Boolean computeValue(Class<?> type) {
-            try {
-                if (type.isArray() || type.getMethod("hashCode").getDeclaringClass() != Object.class) {
-                    return true;
-                }
-            } catch (NoSuchMethodException e) {
-                throw new IllegalStateException(e);
-            }
-            LOG.warn("{} does not override hashCode, so the listener treats all its keys as one key", type);
-            return false;
-        }
-    };
-
     enum Outcome {
         UNFINISHED,
         HANDLED,
@@ -37,7 +16,7 @@ final class Task<K extends @Nullable Object, V extends @Nullable Object> {
 
     final ConsumerRecord<K, V> record;
     final long bytes;
-    /** Equal for tasks that must not overlap. It has only the key's hash, because a handler may change the key. */
+    /** Equal for tasks that must not overlap. */
     final Object orderKey;
 
     // The buffer's lock guards the next three fields, and is held when the two after them are written.
@@ -51,11 +30,10 @@ final class Task<K extends @Nullable Object, V extends @Nullable Object> {
     volatile Outcome outcome = Outcome.UNFINISHED;
     volatile String reason = ""; // of the last failed attempt; written by the handler's thread
 
-    Task(ConsumerRecord<K, V> record) {
+    Task(ConsumerRecord<K, V> record, Object orderKey) {
         this.record = record;
         this.bytes = bytesOf(record);
-        Object key = record.key();
-        this.orderKey = key == null ? new Object() : List.of(record.topicPartition(), hashOf(key));
+        this.orderKey = orderKey;
     }
 
     TopicPartition partition() {
@@ -66,10 +44,6 @@ final class Task<K extends @Nullable Object, V extends @Nullable Object> {
     @Override
     public String toString() {
         return partition() + " at offset " + record.offset();
-    }
-
-    private static int hashOf(Object key) {
-        return HASHES_CONTENT.get(key.getClass()) ? Arrays.deepHashCode(new Object[] {key}) : 0;
     }
 
     private static long bytesOf(ConsumerRecord<?, ?> record) {

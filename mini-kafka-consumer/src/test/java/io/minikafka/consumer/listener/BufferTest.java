@@ -6,7 +6,6 @@ import io.minikafka.common.TopicPartition;
 import io.minikafka.consumer.ConsumerRecord;
 import java.time.Duration;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -16,33 +15,6 @@ final class BufferTest {
     private static final int HANDLERS = 10;
 
     private final Buffer<Object, String> buffer = new Buffer<>(HANDLERS, 100, 1000);
-
-    @Test
-    void arraysWithTheSameBytesAreOneKeyEvenIfAHandlerChangesThem() {
-        byte[] first = {1};
-        add(0, first);
-        first[0] = 9;
-        add(1, new byte[] {1});
-        add(2, new byte[] {2});
-
-        assertThat(busyHandlers()).isEqualTo(2);
-    }
-
-    @Test
-    void keysThatCannotBeComparedAreOneKey() {
-        add(0, new Object());
-        add(1, new Object());
-
-        assertThat(busyHandlers()).isEqualTo(1);
-    }
-
-    @Test
-    void recordsWithoutAKeyHaveNoOrder() {
-        add(0, null);
-        add(1, null);
-
-        assertThat(busyHandlers()).isEqualTo(2);
-    }
 
     @Test
     void aHandlerOfALostPartitionBlocksItsKeyAndDoesNotFinishTheNextDelivery() {
@@ -86,8 +58,8 @@ final class BufferTest {
         assertThat(buffer.begin(queued)).isFalse();
     }
 
-    private void add(long offset, @Nullable Object key) {
-        buffer.add(new Task<>(new ConsumerRecord<>("orders", 0, offset, key, "value")));
+    private void add(long offset, String key) {
+        buffer.add(new Task<>(new ConsumerRecord<>("orders", 0, offset, key, "value"), key));
     }
 
     private Task<Object, String> begin() {

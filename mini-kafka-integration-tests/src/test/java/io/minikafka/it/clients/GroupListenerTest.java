@@ -47,6 +47,39 @@ final class GroupListenerTest extends ListenerTestBase {
     }
 
     @Test
+    void keysWithTheSameBytesKeepTheirOrderEvenIfTheirObjectsDiffer() {
+        produce(0, "a", "a", "b");
+        AtomicInteger read = new AtomicInteger();
+        Deserializer<String> neverEqual = (topic, bytes) -> "key " + read.incrementAndGet();
+
+        start(group().concurrency(3).deserializers(neverEqual, new StringDeserializer()), record -> {
+            if (record.offset() == 0) {
+                gate.await();
+            }
+        });
+
+        throughout(MOMENT, () -> assertThat(handled).containsExactly(2L));
+        gate.countDown();
+        awaitCommitted(3);
+        assertThat(handled).containsExactly(2L, 0L, 1L);
+    }
+
+    @Test
+    void aListenerThatHasLostItsPartitionsJoinsAgain() {
+        produce(0, "a", "bad", "b");
+        AtomicBoolean first = new AtomicBoolean(true);
+
+        start(strict(group("max.poll.interval.ms", "1000")).skipUnreadable(unreadable -> {
+            if (first.getAndSet(false)) { // blocks the polling thread
+                eventually(() -> assertThat(admin.epochs(name)).isEmpty());
+            }
+        }));
+
+        awaitCommitted(3);
+        assertThat(handled).contains(0L, 2L);
+    }
+
+    @Test
     void commitsPassAbortedRecordsAndMarkers() {
         try (MiniKafkaProducer<String, String> producer = clients.producer("transactional.id", name)) {
             producer.initTransactions();
@@ -291,6 +324,10 @@ final class GroupListenerTest extends ListenerTestBase {
         assertThatThrownBy(() -> Listener.forGroup(settings())).hasMessageStartingWith("the topics are []");
         assertThatThrownBy(() -> start(Listener.forGroup(new Properties(), name)))
                 .hasMessageContaining("group.id is missing");
+        Map<String, String> noKeys = settings();
+        noKeys.remove("key.deserializer");
+        assertThatThrownBy(() -> start(Listener.forGroup(noKeys, name)))
+                .hasMessageContaining("key.deserializer is missing");
     }
 
     private ListenerBuilder<String, String> group(String... more) {

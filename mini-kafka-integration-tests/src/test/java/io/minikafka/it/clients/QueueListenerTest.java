@@ -110,6 +110,17 @@ final class QueueListenerTest extends ListenerTestBase {
     }
 
     @Test
+    void theJobsBehindAnUnreadableOneKeepTheOrderOfTheirKeys() {
+        produce(0, "slow", "bad", "slow", "a");
+
+        start(strict(queue()).concurrency(4).skipUnreadable(unreadable -> {}));
+
+        throughout(Duration.ofMillis(300), () -> assertThat(begun).containsExactlyInAnyOrder(0L, 3L));
+        gate.countDown();
+        awaitFinishedBelow(4);
+    }
+
+    @Test
     void aJobWhoseLockIsLostComesAgainAfterItsRunningHandler() {
         produce(0, "slow");
         start(queue().concurrency(2));
