@@ -146,6 +146,17 @@ public final class Produce implements Callable<Integer> {
                 throw new CliException(e.exitCode(), e.getMessage(), next, e);
             }
             createTopic(then);
+            if (partition != null) {
+                checkPartitionOfNewTopic();
+            }
+        }
+    }
+
+    /** The producer would wait for a missing partition. Retries, because a broker may not have heard of the topic yet. */
+    private void checkPartitionOfNewTopic() {
+        try (Session session = new Session(common, AclOperation.WRITE)) {
+            var created = session.retrying(() -> session.get(session.admin().describeTopic(topic)));
+            PartitionNumber.check(topic, partition, created.partitions().size());
         }
     }
 

@@ -92,6 +92,16 @@ final class RecordsCommandsTest extends CliTestBase {
     }
 
     @Test
+    void aMissingPartitionIsRefusedAlsoForANewTopic() {
+        String[] command = {"produce", "fresh", "--create", "-p", "99"};
+        String refusal = "produce: topic fresh has no partition 99; it has 0 to ";
+
+        assertFails(run("x\n", Terminals.NONE, command), 2, refusal);
+        assertFails(run("x\n", Terminals.NONE, command), 2, refusal); // now the topic exists
+        produce("fresh-too", "x\n", "--create", "-p", "0");
+    }
+
+    @Test
     void readingBeginsAtAnOffsetOrATime() {
         create("places", 1);
         produce("places", """
