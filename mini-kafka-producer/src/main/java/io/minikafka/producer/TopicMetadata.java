@@ -82,6 +82,7 @@ final class TopicMetadata {
                 if (closed) {
                     waiter.future.completeExceptionally(closedException());
                 } else {
+                    requested.add(topic); // for the next call, if this one has given up before the request is sent
                     waiters.add(waiter);
                     ask();
                 }

@@ -147,6 +147,25 @@ final class SendErrorTest extends ProducerTestBase {
     }
 
     @Test
+    void aSendThatMayNotWaitStillFetchesMetadataForTheNext() {
+        broker.autoCreate(0);
+        broker.createTopic("bills", 1);
+        MiniKafkaProducer<String, String> producer = producer("max.block.ms", 0);
+        ProducerRecord<String, String> bill = new ProducerRecord<>("bills", "v");
+        CompletableFuture<CompletableFuture<RecordMetadata>> first = new CompletableFuture<>();
+
+        // The producer's thread is busy until the send has given up.
+        producer.sendAsync(new ProducerRecord<>("orders", "v"))
+                .thenRun(() -> first.completeAsync(() -> producer.send(bill)).join());
+        broker.createTopic("orders", 1);
+
+        assertFailed(first.join(), ErrorCode.REQUEST_TIMED_OUT, "0 ms (max.block.ms)");
+        await().until(() -> producer.metrics().keySet().stream()
+                .anyMatch(name -> name.tags().containsValue("bills")));
+        await().ignoreExceptions().until(() -> get(producer.send(bill)).offset() == 0);
+    }
+
+    @Test
     void noBrokerAtAll() {
         MiniKafkaProducer<String, String> producer = producer("max.block.ms", 3000);
         broker.stop();
