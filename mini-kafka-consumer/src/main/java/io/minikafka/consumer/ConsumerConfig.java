@@ -214,7 +214,6 @@ public final class ConsumerConfig {
     final int fetchMaxBytes;
     final int maxPartitionFetchBytes;
     final int fetchMaxWaitMs;
-
     final boolean checkCrcs;
     final Duration defaultApiTimeout;
     final IsolationLevel isolationLevel;
@@ -242,7 +241,6 @@ public final class ConsumerConfig {
         this.fetchMaxBytes = settings.get(FETCH_MAX_BYTES);
         this.maxPartitionFetchBytes = settings.get(MAX_PARTITION_FETCH_BYTES);
         this.fetchMaxWaitMs = settings.get(FETCH_MAX_WAIT_MS);
-
         this.checkCrcs = settings.get(CHECK_CRCS);
         this.defaultApiTimeout = Duration.ofMillis(settings.get(DEFAULT_API_TIMEOUT_MS));
         this.isolationLevel =

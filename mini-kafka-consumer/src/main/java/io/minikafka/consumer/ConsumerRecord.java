@@ -130,7 +130,6 @@ public final class ConsumerRecord<K, V> {
 
     /** The headers. Changes are only seen in this object. */
     public Headers headers() {
-
         return headers;
     }
 

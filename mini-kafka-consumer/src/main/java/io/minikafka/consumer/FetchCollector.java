@@ -40,7 +40,6 @@ final class FetchCollector<K, V> {
             RecordParser<K, V> parser,
             FetchInbox inbox,
             ConsumerConfig config) {
-
         this.partitions = partitions;
         this.positions = positions;
         this.network = network;

@@ -60,6 +60,9 @@ final class FetchResponses {
         for (int i = 0; i < elements.size(); i++) {
             Fetch.Records element = elements.get(i);
             FetchSlot slot = slots.release(sent.targets.get(i));
+            if (slot != null) {
+                slot.target.progress.learn(element.offsets, limits.isolationLevel);
+            }
             if (slot != null && !isKept && (element.size > 0 || isFound(element))) {
                 slot.dropped = true;
                 slots.repeat(slot, 0);
@@ -73,7 +76,6 @@ final class FetchResponses {
 
     private void read(
             FetchSlot slot, Fetch.Records element, ByteBuf attachment, long idleDelayMs, List<FetchResult> answers) {
-        slot.target.progress.learn(element.offsets, limits.isolationLevel);
         if (slot.replica.isPresent() && (element.error.isPresent() || element.diverging.isPresent())) {
             returnToLeader(slot);
         } else if (element.error.isPresent()) {

@@ -33,7 +33,6 @@ import java.util.concurrent.TimeUnit;
  * <p>Threads: the event loop owns everything and calls every method. The inbox takes ownership of the results.
  */
 final class Fetcher {
-
     static final long MERGE_MS = 20;
     /** A request for an old target may still be in flight when the next one is sent, but not two. */
     private static final int MAX_OUTSTANDING = 2;

@@ -5,7 +5,6 @@ import io.minikafka.common.api.ConsumerGroupHeartbeat;
 import io.minikafka.common.client.Backoff;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
-import io.minikafka.consumer.Delivery.State;
 import io.netty.channel.EventLoop;
 import io.netty.util.concurrent.Future;
 import java.time.Duration;

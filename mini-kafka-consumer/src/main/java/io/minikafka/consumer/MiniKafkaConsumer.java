@@ -428,7 +428,6 @@ public final class MiniKafkaConsumer<K, V> implements Consumer<K, V> {
 
     private void commitAsyncInside(Map<TopicPartition, OffsetAndMetadata> offsets, OffsetCommitCallback callback) {
         parts.subscriber.requireGroup();
-
         parts.commits.commitAsync(offsets, callback);
     }
 

@@ -18,6 +18,9 @@ final class PartitionProgress {
     volatile long endOffset = UNKNOWN;
 
     void learn(Fetch.Offsets offsets, IsolationLevel isolation) {
+        if (offsets.highWatermark == UNKNOWN) {
+            return; // an error, such as a change of the leader
+        }
         startOffset = offsets.logStartOffset;
         endOffset = isolation == IsolationLevel.READ_COMMITTED ? offsets.lastStableOffset : offsets.highWatermark;
     }

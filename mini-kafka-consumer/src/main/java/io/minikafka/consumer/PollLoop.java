@@ -37,8 +37,8 @@ final class PollLoop<K, V> {
         waits.pollBegins();
         pace.pollBegins(waits.nowNanos(), waits.takeAwaitedCall());
         ConsumerRecords<K, V> records = pollUntil(waits.deadline(timeout));
-        pace.pollEnds(waits.nowNanos(), !records.isEmpty());
-        if (records.isEmpty()) {
+        pace.pollEnds(waits.nowNanos(), records.hasProgress());
+        if (!records.hasProgress()) {
             mailbox.releaseLoop();
         }
         return records;

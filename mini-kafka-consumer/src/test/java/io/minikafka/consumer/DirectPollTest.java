@@ -40,6 +40,8 @@ final class DirectPollTest extends GroupTestBase {
                 "earliest",
                 "fetch.max.wait.ms",
                 "120000",
+                "isolation.level",
+                "read_committed",
                 "enable.auto.commit",
                 "false"));
         consumer = new MiniKafkaConsumer<>(
@@ -89,6 +91,19 @@ final class DirectPollTest extends GroupTestBase {
         assertThat(loopCallsOf(() -> consumer.poll(SHORT))).doesNotContain("runUntil");
 
         catchUp();
+        receiveDirectly();
+    }
+
+    @Test
+    void aPollThatOnlyPassesAMarkerDoesNotCountAsIdle() {
+        assignAndCatchUp();
+        broker.log("orders", 0, log -> {
+            log.appendTransaction(7, false, List.of("aborted"));
+            return null;
+        });
+
+        assertThat(consumer.poll(FOREVER)).isEmpty();
+
         receiveDirectly();
     }
 

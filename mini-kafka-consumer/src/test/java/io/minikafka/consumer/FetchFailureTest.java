@@ -33,6 +33,20 @@ final class FetchFailureTest extends ConsumerTestBase {
         broker.topic("orders", 2);
     }
 
+    @Test
+    void theLastKnownLagOutlastsAFailedFetch() {
+        broker.append("orders", 0, "a", "b", "c");
+        var consumer = consumer("max.poll.records", "1", "fetch.max.wait.ms", "600000");
+        consumer.assign(List.of(partition(0)));
+        pollValues(consumer, 1);
+        await().until(broker::hasWaitingFetch);
+
+        broker.deleteTopic("orders");
+        await().until(() -> metric(consumer, "fetch-total") >= 2);
+
+        assertThat(consumer.currentLag(partition(0))).hasValue(2);
+    }
+
     private void corrupt(int partition, int batch, int position) {
         broker.log("orders", partition, log -> {
             ByteBuffer bytes = log.batch(batch);

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.api.ApiMethod;
+import io.minikafka.common.api.Fetch;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
@@ -60,6 +61,23 @@ final class PrefetchTest extends ConsumerTestBase {
     }
 
     @Test
+    void theDefaultLimitRepeatsNoFetchOfEightPartitions() {
+        int batches = 8 * 20;
+        for (int i = 0; i < batches; i++) {
+            broker.append("orders", i % 8, "x".repeat(100_000));
+        }
+        var withDefaults = consumer("max.poll.records", "1", "fetch.max.wait.ms", "600000");
+        withDefaults.assign(ALL.subList(0, 8));
+
+        pollValues(withDefaults, batches);
+
+        assertThat(broker.requests(Fetch.Request.class).stream()
+                        .flatMap(request -> request.partitions.stream())
+                        .map(asked -> asked.partition + " at " + asked.offset))
+                .doesNotHaveDuplicates();
+    }
+
+    @Test
     void manyWaitingFetchesThatAreAllAnsweredStayWithinTheLimit() {
         consumer.pause(ALL);
         for (TopicPartition partition : ALL) {
@@ -73,6 +91,9 @@ final class PrefetchTest extends ConsumerTestBase {
         await().until(() -> metric(consumer, "fetch-total") >= PARTITIONS);
 
         assertThat(metric(consumer, "prefetched-bytes")).isBetween(1.0, (double) LIMIT);
+        assertThat(ALL)
+                .allSatisfy(
+                        partition -> assertThat(consumer.currentLag(partition)).hasValue(1));
         readWithinTheLimit(PARTITIONS);
     }
 
