@@ -138,7 +138,7 @@ public final class ClientTls {
             return Optional.empty();
         }
         try {
-            return Optional.of(new ClientTls(nettyContext(settings), settings.get(IDENTIFICATION)));
+            return Optional.of(new ClientTls(NettyContext.of(settings), settings.get(IDENTIFICATION)));
         } catch (IOException | GeneralSecurityException e) {
             throw new ConfigException("TLS cannot be used: " + e.getMessage(), e);
         }
@@ -192,24 +192,27 @@ public final class ClientTls {
         return settings.get(SECURITY_PROTOCOL).startsWith(SASL);
     }
 
-    private static SslContext nettyContext(Settings settings) throws IOException, GeneralSecurityException {
-        TlsAlgorithms algorithms = new TlsAlgorithms(settings);
-        ClientStores stores = new ClientStores(settings, algorithms);
-        if (!algorithms.needsJava()) {
-            SslContextBuilder builder = SslContextBuilder.forClient().trustManager(stores.trustManagers());
-            stores.keyManagers().ifPresent(builder::keyManager);
-            return builder.protocols(algorithms.protocols()).build();
+    /** A class of its own, so that a client without TLS loads no class of netty-handler. */
+    private static final class NettyContext {
+        static SslContext of(Settings settings) throws IOException, GeneralSecurityException {
+            TlsAlgorithms algorithms = new TlsAlgorithms(settings);
+            ClientStores stores = new ClientStores(settings, algorithms);
+            if (!algorithms.needsJava()) {
+                SslContextBuilder builder = SslContextBuilder.forClient().trustManager(stores.trustManagers());
+                stores.keyManagers().ifPresent(builder::keyManager);
+                return builder.protocols(algorithms.protocols()).build();
+            }
+            SSLContext java = algorithms.context(stores.keyManagers(), stores.trustManagers());
+            return new JdkSslContext(
+                    java,
+                    /* isClient= */ true,
+                    algorithms.suites(java).map(Arrays::asList).orElse(null),
+                    IdentityCipherSuiteFilter.INSTANCE,
+                    ApplicationProtocolConfig.DISABLED,
+                    ClientAuth.NONE,
+                    algorithms.protocols(),
+                    /* startTls= */ false);
         }
-        SSLContext java = algorithms.context(stores.keyManagers(), stores.trustManagers());
-        return new JdkSslContext(
-                java,
-                /* isClient= */ true,
-                algorithms.suites(java).map(Arrays::asList).orElse(null),
-                IdentityCipherSuiteFilter.INSTANCE,
-                ApplicationProtocolConfig.DISABLED,
-                ClientAuth.NONE,
-                algorithms.protocols(),
-                /* startTls= */ false);
     }
 
     /** The first handler of a connection to {@code broker}. */
