@@ -22,10 +22,14 @@ import java.util.stream.Stream;
  * detailed of them, because Prometheus needs the same tags on all meters of a name, and because a sum would count twice.
  */
 final class ClientMeters {
+    /** Clients change a registry one at a time, or a name could get meters with different tags. */
+    private static final Object CHANGES = new Object();
+
     private final MeterRegistry registry;
     private final Tags tags;
     private final Map<Metric, Meter> meters = new HashMap<>();
     private Set<Metric> known = Set.of();
+    private List<Meter> knownMeters = List.of();
 
     ClientMeters(MeterRegistry registry, Tags tags) {
         this.registry = registry;
@@ -35,10 +39,17 @@ final class ClientMeters {
     /** Adds and removes meters so that they show these metrics. */
     void show(Collection<? extends Metric> metrics) {
         Set<Metric> current = Set.copyOf(metrics);
-        if (current.equals(known)) {
-            return;
+        // Another client may have removed meters that had the same id as ours, or more detail.
+        if (!current.equals(known) || !registry.getMeters().equals(knownMeters)) {
+            known = current;
+            synchronized (CHANGES) {
+                update(current);
+                knownMeters = registry.getMeters();
+            }
         }
-        known = current;
+    }
+
+    private void update(Set<Metric> current) {
         for (Metric metric : List.copyOf(meters.keySet())) {
             if (!current.contains(metric)) {
                 registry.remove(meters.remove(metric));

@@ -98,6 +98,24 @@ final class ClientMonitoringTest extends RunningBroker {
         }
     }
 
+    @Test
+    void aClientTakesOverTheMetersOfAClosedOneWithTheSameId() {
+        try (var old = clients.producer("client.id", "shop", "buffer.memory", "2000000");
+                var next = clients.producer("client.id", "shop", "buffer.memory", "3000000");
+                var nextBinder = new MiniKafkaClientMetrics(next::metrics)) {
+            try (var oldBinder = new MiniKafkaClientMetrics(old::metrics)) {
+                oldBinder.bindTo(registry);
+                nextBinder.bindTo(registry);
+            }
+
+            await().ignoreExceptions()
+                    .until(() -> registry.get("kafka.producer.buffer.total.bytes")
+                                    .gauge()
+                                    .value()
+                            == 3_000_000);
+        }
+    }
+
     private static List<String> shapes(MeterRegistry registry) {
         return registry.getMeters().stream()
                 .map(Meter::getId)
