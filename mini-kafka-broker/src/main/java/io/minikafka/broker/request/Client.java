@@ -183,7 +183,7 @@ public final class Client implements MemberConnection {
 
     /** The client has told its name. A request that tells nothing leaves the name as it is. */
     public void named(ClientName clientName) {
-        if (!clientName.equals(ClientName.UNKNOWN)) {
+        if (clientName.name().isPresent() || clientName.version().isPresent()) {
             name = clientName;
             named.accept(clientName);
         }
