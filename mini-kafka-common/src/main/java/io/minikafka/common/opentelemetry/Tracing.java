@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Creates spans for records, and moves a trace context into and out of their headers. Thread-safe. */
 public final class Tracing {
-    /** Looks the instance up at each use, because the application may register it after it has created the client. */
+    /** Looks the instance up at each use, so that the application may register it at any time before the first record. */
     public static final Tracing GLOBAL = new Tracing(GlobalOpenTelemetry::get);
 
     private static final TextMapGetter<Headers> GETTER = new TextMapGetter<>() {
