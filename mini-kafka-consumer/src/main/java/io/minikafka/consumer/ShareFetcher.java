@@ -22,7 +22,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Asks the leaders of the subscribed topics for records: one broker at a time and in turns, so that a worker never holds
- * more than it has asked for. A request only waits after all leaders have had nothing.
+ * more than it has asked for. A request only waits after all other leaders have had nothing, so the first wait is at the
+ * broker that had records last.
  *
  * <p>Threads: the event loop.
  */
@@ -126,7 +127,7 @@ final class ShareFetcher {
                 config.groupId,
                 List.copyOf(topics),
                 Math.min(maxRecords, Receive.MAX_RECORDS),
-                leaders.size() == 1 || emptyInARow >= leaders.size() ? config.fetchMaxWaitMs : 0,
+                emptyInARow >= leaders.size() - 1 ? config.fetchMaxWaitMs : 0,
                 config.fetchMaxBytes,
                 config.batchOptimized ? Receive.Format.WHOLE_BATCHES : Receive.Format.BATCHES,
                 true);

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.minikafka.common.api.Acknowledge;
 import io.minikafka.common.api.ApiMethod;
+import io.minikafka.common.api.Metadata;
 import io.minikafka.common.api.Receive;
 import io.minikafka.common.config.ConfigException;
 import io.minikafka.common.error.BrokerException;
@@ -198,6 +199,28 @@ final class ShareConsumerTest extends ShareConsumerTestBase {
         await().until(() -> epochs.contains(-1));
         offer(1, 1);
         assertThat(poll()).hasSize(1);
+    }
+
+    @Test
+    void theFirstRequestThatWaitsGoesToTheBrokerThatHadRecordsLast() {
+        List<Metadata.Broker> brokers = new ArrayList<>();
+        List<Metadata.Partition> partitions = new ArrayList<>();
+        for (int id = 0; id < 3; id++) {
+            brokers.add(new Metadata.Broker(id, "127.0.0.1", server.port()));
+            partitions.add(new Metadata.Partition(id, id, 0, List.of(id), List.of(id), List.of()));
+        }
+        var topic = new Metadata.Topic("jobs", Optional.empty(), false, 1, partitions, Optional.empty());
+        server.run(() -> server.answer(
+                ApiMethod.METADATA,
+                Metadata.Request.class,
+                request -> new Metadata.Result("test", 1, brokers, List.of(topic))));
+        start("implicit", 0, 0);
+        poll();
+
+        await().pollInSameThread()
+                .until(() -> worker.poll(Duration.ofMillis(10)).isEmpty() && receives.size() > 3);
+
+        assertThat(receives).extracting(request -> request.maxWaitMs).startsWith(0, 0, 0, 500);
     }
 
     @Test
