@@ -38,6 +38,7 @@ final class Buffer<K extends @Nullable Object, V extends @Nullable Object> {
     private final Map<TopicPartition, Long> lastBegunSequence = new HashMap<>();
     private long bytes;
     private long nextSequence;
+    private boolean demandEnded;
     private boolean sealed;
     private boolean closed;
 
@@ -160,6 +161,11 @@ final class Buffer<K extends @Nullable Object, V extends @Nullable Object> {
         });
     }
 
+    /** There is no room from now on, but records that were already requested are still handled. */
+    void endDemand() {
+        change(() -> demandEnded = true);
+    }
+
     /** Tasks that are added from now on are cancelled. */
     void seal() {
         change(() -> sealed = true);
@@ -176,7 +182,7 @@ final class Buffer<K extends @Nullable Object, V extends @Nullable Object> {
     }
 
     private int room() {
-        return sealed || bytes >= maxBytes ? 0 : maxRecords - unfinished.size();
+        return demandEnded || sealed || bytes >= maxBytes ? 0 : maxRecords - unfinished.size();
     }
 
     private void remove(Task<K, V> task) {

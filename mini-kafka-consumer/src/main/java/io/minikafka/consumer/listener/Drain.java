@@ -16,9 +16,11 @@ final class Drain {
     private final Buffer<?, ?> buffer;
     private final Predicate<Task<?, ?>> chosen;
     private final Duration timeout;
+    private final Duration catchUp;
     private final long startNanos = System.nanoTime();
 
-    private Drain(Buffer<?, ?> buffer, Predicate<Task<?, ?>> chosen, Duration timeout) {
+    private Drain(Buffer<?, ?> buffer, Predicate<Task<?, ?>> chosen, Duration timeout, Duration catchUp) {
+        this.catchUp = catchUp;
         this.buffer = buffer;
         this.chosen = chosen;
         this.timeout = timeout;
@@ -26,13 +28,22 @@ final class Drain {
 
     static Drain begin(Buffer<?, ?> buffer, Predicate<Task<?, ?>> chosen, Duration timeout) {
         buffer.cancelTail(chosen);
-        return new Drain(buffer, chosen, timeout);
+        return new Drain(buffer, chosen, timeout, MAX_CATCH_UP);
+    }
+
+    /** Still runs all tasks during the first half of the timeout, because a job that goes back to its queue loses a delivery. */
+    static Drain ofJobs(Buffer<?, ?> buffer, Duration timeout) {
+        return new Drain(buffer, task -> true, timeout, timeout);
+    }
+
+    boolean isCatchUpOver() {
+        return System.nanoTime() - startNanos >= Math.min(catchUp.toNanos(), timeout.toNanos() / 2);
     }
 
     /** Returns whether the handlers have ended, or their time has. */
     boolean await(Duration wait) {
         long elapsedNanos = System.nanoTime() - startNanos;
-        if (elapsedNanos >= Math.min(MAX_CATCH_UP.toNanos(), timeout.toNanos() / 2)) {
+        if (isCatchUpOver()) {
             buffer.cancel(chosen);
         }
         if (buffer.awaitIdle(chosen, wait)) {

@@ -184,7 +184,7 @@ public final class ListenerBuilder<K extends @Nullable Object, V extends @Nullab
                 kind == Kind.GROUP ? GROUP_BUFFER_RECORDS : QUEUE_RECORDS_PER_HANDLER * concurrency);
         ListenerConfig config = new ListenerConfig(settings, maxRecords);
         Buffer<K, V> buffer = new Buffer<>(concurrency, maxRecords, bufferBytes);
-        Shutdown shutdown = new Shutdown(config.groupId, buffer, closeTimeout);
+        Shutdown shutdown = new Shutdown(kind, config.groupId, buffer, closeTimeout);
         SerializedKeys<K> keys = new SerializedKeys<>(keyDeserializer, concurrency);
         Source source = kind == Kind.GROUP
                 ? new GroupSource<>(

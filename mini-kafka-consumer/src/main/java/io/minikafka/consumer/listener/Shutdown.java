@@ -14,21 +14,28 @@ import org.slf4j.LoggerFactory;
 final class Shutdown {
     private static final Logger LOG = LoggerFactory.getLogger(Listener.class);
 
+    private final ListenerBuilder.Kind kind;
     private final String groupId;
     private final Buffer<?, ?> buffer;
     private final Duration timeout;
     private final AtomicReference<@Nullable Drain> drain = new AtomicReference<>();
     private final AtomicReference<@Nullable ListenerException> failure = new AtomicReference<>();
 
-    Shutdown(String groupId, Buffer<?, ?> buffer, Duration timeout) {
+    Shutdown(ListenerBuilder.Kind kind, String groupId, Buffer<?, ?> buffer, Duration timeout) {
+        this.kind = kind;
         this.groupId = groupId;
         this.buffer = buffer;
         this.timeout = timeout;
     }
 
     void begin() {
-        buffer.seal();
-        drain.compareAndSet(null, Drain.begin(buffer, task -> true, timeout));
+        if (kind == ListenerBuilder.Kind.QUEUE) {
+            buffer.endDemand();
+            drain.compareAndSet(null, Drain.ofJobs(buffer, timeout));
+        } else {
+            buffer.seal();
+            drain.compareAndSet(null, Drain.begin(buffer, task -> true, timeout));
+        }
     }
 
     /** No handler begins after this. The failure is logged too, because an application need not wait for its listener. */
@@ -54,7 +61,14 @@ final class Shutdown {
     /** Whether the listener may close its consumer now. */
     boolean isOver() {
         Drain begun = drain.get();
-        return begun != null && begun.await(Duration.ZERO);
+        if (begun == null) {
+            return false;
+        }
+        boolean over = begun.await(Duration.ZERO);
+        if (begun.isCatchUpOver()) {
+            buffer.seal(); // a late job must not overtake a cancelled one
+        }
+        return over;
     }
 
     Duration timeout() {

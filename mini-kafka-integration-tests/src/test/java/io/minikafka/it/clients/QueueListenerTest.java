@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -45,6 +46,24 @@ final class QueueListenerTest extends ListenerTestBase {
         awaitFinishedBelow(5);
         assertThat(handled).containsExactly(2L, 3L, 4L, 0L, 1L);
         assertThat(listener.metrics()).isNotEmpty();
+    }
+
+    @Test
+    void aClosingListenerFinishesTheJobsThatItHasTaken() throws InterruptedException {
+        produce(0, "slow", "slow", "a");
+        CompletableFuture<Listener> self = new CompletableFuture<>();
+        self.complete(start(queue().concurrency(3), record -> {
+            if (record.key().equals("a")) {
+                self.join().close();
+                gate.countDown();
+            }
+            gate.await();
+        }));
+
+        self.join().await();
+
+        assertThat(handled).containsExactlyInAnyOrder(0L, 1L, 2L);
+        awaitFinishedBelow(3);
     }
 
     @Test
