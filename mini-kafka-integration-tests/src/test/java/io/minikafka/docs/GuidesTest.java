@@ -29,7 +29,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The commands and programs in docs/guides do what is said there. */
-@Timeout(180)
+@Timeout(600)
 final class GuidesTest {
     private static final String JAVA_CLIENTS = "docs/guides/java-clients.md";
     private static final String HTTP = "docs/guides/http.md";

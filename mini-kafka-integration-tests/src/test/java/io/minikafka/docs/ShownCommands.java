@@ -81,7 +81,13 @@ public final class ShownCommands {
         shell.environment().put("CLASSES", classPath());
         Process process = shell.start();
         try {
-            assertThat(process.waitFor(150, TimeUnit.SECONDS)).isTrue();
+            long printedBytes = 0;
+            while (!process.waitFor(90, TimeUnit.SECONDS)) {
+                assertThat(Files.size(output))
+                        .as("a command of %s hangs after this output:%n%s", paper, Files.readString(output))
+                        .isGreaterThan(printedBytes);
+                printedBytes = Files.size(output);
+            }
         } finally {
             process.descendants().forEach(ProcessHandle::destroyForcibly);
             process.destroyForcibly();

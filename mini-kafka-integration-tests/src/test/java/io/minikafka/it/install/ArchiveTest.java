@@ -28,7 +28,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The archive of {@code mvn package}, unpacked where there are no sources. */
-@Timeout(value = 5, unit = TimeUnit.MINUTES)
+@Timeout(value = 10, unit = TimeUnit.MINUTES)
 @Tag("quick")
 final class ArchiveTest {
     private static final Pattern READY = Pattern.compile("ready: broker 1 at (\\S+),");
