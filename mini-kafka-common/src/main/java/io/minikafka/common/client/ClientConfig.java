@@ -44,6 +44,11 @@ public final class ClientConfig {
             "300000",
             Parser.int64(0, Long.MAX_VALUE),
             "Age at which metadata is refreshed, in ms, to find new partitions; 0 means retry.backoff.ms");
+    public static final Key<String> METADATA_RECOVERY_STRATEGY = new Key<>(
+            "metadata.recovery.strategy",
+            "rebootstrap",
+            Parser.text(),
+            "With none, a client that can reach no known broker does not return to bootstrap.servers; with any other value it does");
     public static final Key<Integer> CONNECTION_SETUP_TIMEOUT_MS = new Key<>(
             "socket.connection.setup.timeout.ms",
             "10000",
@@ -63,6 +68,7 @@ public final class ClientConfig {
             RETRY_BACKOFF_MS,
             RETRY_BACKOFF_MAX_MS,
             METADATA_MAX_AGE_MS,
+            METADATA_RECOVERY_STRATEGY,
             CONNECTION_SETUP_TIMEOUT_MS,
             RECEIVE_MAX_BYTES));
 
@@ -77,6 +83,7 @@ public final class ClientConfig {
     public final MetricsConfig metrics;
     public final Optional<ClientTls> tls;
     final Optional<Credentials> credentials;
+    final boolean rebootstraps;
 
     private ClientConfig(Settings settings) {
         this.bootstrapServers = settings.get(BOOTSTRAP_SERVERS);
@@ -86,6 +93,7 @@ public final class ClientConfig {
         this.retryBackoffMaxMs = Math.max(retryBackoffMs, Math.min(MAX_MS, settings.get(RETRY_BACKOFF_MAX_MS)));
         long maxAgeMs = Math.min(MAX_MS, settings.get(METADATA_MAX_AGE_MS));
         this.metadataMaxAgeMs = maxAgeMs == 0 ? Math.max(1, retryBackoffMs) : maxAgeMs;
+        this.rebootstraps = !settings.get(METADATA_RECOVERY_STRATEGY).equalsIgnoreCase("none");
         this.connectionSetupTimeout = Duration.ofMillis(settings.get(CONNECTION_SETUP_TIMEOUT_MS));
         this.receiveMaxBytes = settings.get(RECEIVE_MAX_BYTES);
         this.metrics = new MetricsConfig(settings);

@@ -239,7 +239,9 @@ public final class ClusterClient implements AutoCloseable {
 
     private List<InetSocketAddress> candidates() {
         Set<InetSocketAddress> addresses = new LinkedHashSet<>(cluster.addresses());
-        addresses.addAll(config.bootstrapServers);
+        if (config.rebootstraps || addresses.isEmpty()) {
+            addresses.addAll(config.bootstrapServers);
+        }
         return connections.bestFirst(addresses);
     }
 
