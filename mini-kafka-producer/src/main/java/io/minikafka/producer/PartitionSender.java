@@ -261,7 +261,7 @@ final class PartitionSender {
         all.addAll(queue.pollAll());
         for (ProducerBatch batch : all) {
             String last = batch.lastError == null ? "" : "; last error: " + batch.lastError.getMessage();
-            batch.fail(new BrokerException(ErrorCode.REQUEST_TIMED_OUT, batch + " " + reason + last, batch.lastError));
+            batch.fail(new ProducerClosedException(batch + " " + reason + last, batch.lastError));
         }
         acknowledged.completeWhile(batch -> true);
     }

@@ -6,7 +6,6 @@ import io.minikafka.common.client.ClientLoop;
 import io.minikafka.common.client.ClusterClient;
 import io.minikafka.common.client.Retrier;
 import io.minikafka.common.error.BrokerException;
-import io.minikafka.common.error.ErrorCode;
 import io.minikafka.common.metrics.ClientMetrics;
 import io.minikafka.common.record.Compressor;
 import io.netty.channel.EventLoop;
@@ -280,9 +279,8 @@ final class ProducerLoop {
     private void finish() {
         transactions.ifPresent(Transactions::close); // first, or a commit would go on without the records that fail now
         sender.abort("not acknowledged: the producer was closed, and " + closeTimeoutMs + " ms had passed");
-        deferred.failAll(new BrokerException(
-                ErrorCode.REQUEST_TIMED_OUT,
-                "the record was not sent: the producer was closed, and " + closeTimeoutMs + " ms had passed"));
+        deferred.failAll(new ProducerClosedException(
+                "the record was not sent: the producer was closed, and " + closeTimeoutMs + " ms had passed", null));
         cluster.close();
         compressor.close();
         metrics.close();
