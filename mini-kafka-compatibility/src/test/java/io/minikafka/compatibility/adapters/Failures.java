@@ -20,7 +20,7 @@ import org.apache.kafka.common.errors.WakeupException;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.TimestampType;
 
-/** Converts our exceptions to Kafka's, by their class or error code alone. The message stays, and ours is attached as suppressed. */
+/** Converts our exceptions to Kafka's, by their class or error code alone. Ours is attached as suppressed. */
 final class Failures {
     private Failures() {}
 
@@ -59,8 +59,13 @@ final class Failures {
         return new UnsupportedOperationException("our client has no method " + method);
     }
 
-    /** Returns the argument if it is null or of none of our classes. */
+    /** Returns the argument if it is null or needs no conversion. */
     static Exception toKafka(Exception failure) {
+        if (failure instanceof IllegalStateException) {
+            return Wording.of(failure)
+                    .<Exception>map(message -> new IllegalStateException(message, failure))
+                    .orElse(failure);
+        }
         KafkaException kafkas = counterpart(failure);
         if (kafkas == null) {
             return failure;
@@ -101,9 +106,11 @@ final class Failures {
     }
 
     private static KafkaException withCode(BrokerException failure) {
-        String message = failure.getMessage();
+        String message = Wording.of(failure).orElse(failure.getMessage());
         if (failure instanceof io.minikafka.consumer.CommitFailedException) {
             return new CommitFailedException(message);
+        } else if (failure instanceof io.minikafka.producer.ProducerClosedException) {
+            return new KafkaException(message);
         } else if (failure instanceof io.minikafka.producer.BufferExhaustedException) {
             return new BufferExhaustedException(message);
         } else if (failure instanceof io.minikafka.consumer.NoOffsetForPartitionException e) {

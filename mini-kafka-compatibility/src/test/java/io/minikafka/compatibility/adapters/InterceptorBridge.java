@@ -56,7 +56,8 @@ public abstract class InterceptorBridge
     @SuppressWarnings("unchecked") // a setting has no type arguments
     public io.minikafka.producer.ProducerRecord<Object, Object> onSend(
             io.minikafka.producer.ProducerRecord<Object, Object> record) {
-        return ToOurs.record(((ProducerInterceptor<Object, Object>) kafkas).onSend(ToKafka.record(record)));
+        return ToOurs.record(
+                ((ProducerInterceptor<Object, Object>) kafkas).onSend(Elements.one(record, ToKafka::record)));
     }
 
     @Override

@@ -31,7 +31,10 @@ public final class Batch implements TestExecutionListener {
 
     public static void main(String[] args) throws ReflectiveOperationException {
         if (Subject.CURRENT == Subject.CLIENTS) {
-            Replacements.install();
+            Replacements.replaceClients();
+        }
+        if (Stream.of(args).anyMatch(method -> method.startsWith("kafka.api."))) {
+            Replacements.replaceHarness();
         }
         ((Logger) LoggerFactory.getLogger("org.apache.kafka")).setLevel(Level.WARN);
         LauncherFactory.create()

@@ -47,7 +47,21 @@ public final class MiniClusterExtension implements TestTemplateInvocationContext
                 context.getRequiredTestMethod().getName(),
                 0);
         return wanted.stream()
+                .limit(isRepeatedForTheBroker(wanted) ? 1 : wanted.size())
                 .map(cluster -> new Invocation(new MiniCluster(cluster.type(), Layout.of(method, cluster.config()))));
+    }
+
+    /** Whether the clusters vary the interval in which Kafka's broker computes assignments. That changes nothing for our clients. */
+    private static boolean isRepeatedForTheBroker(List<ClusterInstance> wanted) {
+        return Subject.CURRENT == Subject.CLIENTS
+                && Stream.of("group.consumer.assignment.interval.ms", "group.share.assignment.interval.ms")
+                        .anyMatch(name -> wanted.stream()
+                                        .map(cluster -> cluster.config()
+                                                .serverProperties()
+                                                .get(name))
+                                        .distinct()
+                                        .count()
+                                == wanted.size());
     }
 
     private record Invocation(MiniCluster cluster)

@@ -9,10 +9,10 @@ import org.junit.jupiter.api.extension.InvocationInterceptor;
 import org.junit.jupiter.api.extension.ReflectiveInvocationContext;
 import org.junit.platform.commons.support.ReflectionSupport;
 
-/** Kafka's Scala tests read their parameters from the display name. They are written for JUnit 5, which puts no quotes there. */
+/** Kafka's Scala tests read their parameters from the display name. They are written for JUnit 5, which adds no quotes or spaces. */
 public final class PlainNames implements InvocationInterceptor {
     static String of(ExtensionContext context) {
-        return context.getDisplayName().replace("\"", "");
+        return context.getDisplayName().replace("\"", "").replace(" = ", "=");
     }
 
     @Override

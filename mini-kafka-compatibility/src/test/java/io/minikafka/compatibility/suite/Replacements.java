@@ -36,11 +36,10 @@ public final class Replacements {
     private Replacements() {}
 
     /** Fails with a {@link LinkageError} if one of the classes is loaded already. */
-    static void install() throws ReflectiveOperationException {
+    static void replaceClients() throws ReflectiveOperationException {
         replaceClient(Producer.class, ProducerAdapter.class);
         replaceClient(Consumer.class, ConsumerAdapter.class);
         replaceClient(ShareConsumer.class, ShareConsumerAdapter.class);
-        replaceHarness();
     }
 
     /** How often the tests have called a method of our clients, other than {@code close}. */
@@ -63,7 +62,8 @@ public final class Replacements {
                                 .andThen(SuperMethodCall.INSTANCE)));
     }
 
-    private static void replaceHarness() throws ReflectiveOperationException {
+    /** Gives the Scala tests our brokers. */
+    static void replaceHarness() throws ReflectiveOperationException {
         defineBeside(
                 QuorumImplementation.class,
                 redefine("kafka.server.QuorumTestHarness")

@@ -118,13 +118,17 @@ final class StandIns {
         Object noDirectories = CollectionConverters.asScala(List.of());
         return of(
                 LogManager.class,
-                Map.of("getLog", call -> log(cluster, node, call), "liveLogDirs", call -> noDirectories));
+                Map.of("getLog$default$2", call -> false, "getLog", call -> log(cluster, node, call), "liveLogDirs", call -> noDirectories));
     }
 
     private static ReplicaManager replicas(MiniCluster cluster, Node node) {
         return of(
                 ReplicaManager.class,
-                Map.of("localLog", call -> log(cluster, node, call), "onlinePartition", call -> partition(node, call)));
+                Map.of(
+                        "localLog",
+                        call -> log(cluster, node, call),
+                        "onlinePartition",
+                        call -> partition(cluster, node, call)));
     }
 
     private static Option<UnifiedLog> log(MiniCluster cluster, Node node, InvocationOnMock call) {
@@ -155,13 +159,19 @@ final class StandIns {
         return returning(ProducerStateManager.class, "activeProducers", entries);
     }
 
-    private static Option<kafka.cluster.Partition> partition(Node node, InvocationOnMock call) {
+    private static Option<kafka.cluster.Partition> partition(MiniCluster cluster, Node node, InvocationOnMock call) {
         TopicPartition id = call.getArgument(0);
         Option<Integer> leader = OptionConverters.toScala(node.topics()
                 .flatMap(topics -> topics.find(Access.BROKER, AclOperation.DESCRIBE, id.topic(), id.partition()))
                 .map(led -> node.id));
         return OptionConverters.toScala(replica(node, call)
-                .map(replica -> returning(kafka.cluster.Partition.class, "leaderIdIfLocal", leader)));
+                .map(replica -> of(
+                        kafka.cluster.Partition.class,
+                        Map.of(
+                                "leaderIdIfLocal",
+                                unused -> leader,
+                                "leaderLogIfLocal",
+                                unused -> leader.isEmpty() ? Option.empty() : log(cluster, node, call)))));
     }
 
     private static Optional<Partition> replica(Node node, InvocationOnMock call) {

@@ -1,6 +1,7 @@
 package io.minikafka.compatibility.suite;
 
 import io.minikafka.compatibility.suite.Expectations.Kind;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.extension.AfterTestExecutionCallback;
 import org.junit.jupiter.api.extension.BeforeTestExecutionCallback;
 import org.junit.jupiter.api.extension.ConditionEvaluationResult;
@@ -14,6 +15,9 @@ public final class SubjectExtension
     /** A test that is skipped for this reason has no outcome. */
     static final String REPETITION = "Our consumer has one group protocol, so this repeats another test.";
 
+    /** These tests of the producer have no variant for the other group protocol. */
+    private static final Pattern ONLY_CLASSIC = Pattern.compile(".*TimeoutError.*DoesNotExist");
+
     private final Expectations expected = Expectations.load();
     private long callsBefore;
 
@@ -23,7 +27,11 @@ public final class SubjectExtension
         if (invocation == 0 || context.getTestMethod().isEmpty()) {
             return ConditionEvaluationResult.enabled("Each invocation is judged by itself.");
         }
-        if (Subject.CURRENT == Subject.CLIENTS && PlainNames.of(context).contains("groupProtocol=classic")) {
+        if (Subject.CURRENT == Subject.CLIENTS
+                && PlainNames.of(context).contains("groupProtocol=classic")
+                && !ONLY_CLASSIC
+                        .matcher(context.getRequiredTestMethod().getName())
+                        .matches()) {
             return ConditionEvaluationResult.disabled(REPETITION);
         }
         return expected.of(new TestId(
