@@ -69,6 +69,10 @@ final class ConsumerInterceptors<K, V> implements AutoCloseable {
         }
     }
 
+    List<?> plugins() {
+        return interceptors;
+    }
+
     @Override
     public void close() {
         for (ConsumerInterceptor<K, V> interceptor : interceptors) {

@@ -87,6 +87,8 @@ final class ConsumerParts<K, V> {
             interceptors.load(
                     config.interceptorClasses,
                     config.originals.with(ClientConfig.CLIENT_ID, clientId).originals());
+            network.addClusterListeners(parser.plugins());
+            network.addClusterListeners(interceptors.plugins());
         } catch (RuntimeException | Error e) {
             release(new ListenerCalls());
             throw e;

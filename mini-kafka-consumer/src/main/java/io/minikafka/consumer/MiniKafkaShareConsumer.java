@@ -85,6 +85,7 @@ public final class MiniKafkaShareConsumer<K, V> implements ShareConsumer<K, V> {
         PollActivity activity = new PollActivity(System::nanoTime);
         Waits waits = new Waits(mailbox, activity, System::nanoTime);
         this.network = ShareNetwork.start(config, activity);
+        network.addClusterListeners(parser.plugins());
         this.acknowledger = new Acknowledger<>(config.groupId, network, mailbox, waits, reports);
         this.pollLoop = new SharePollLoop<>(config, network, mailbox, waits, parser, acknowledger);
     }

@@ -141,6 +141,10 @@ final class Network implements AutoCloseable {
         return retrier.run(what, attempt, failure -> {}, deadlineNanos);
     }
 
+    void addClusterListeners(List<?> plugins) {
+        client.addListeners(plugins);
+    }
+
     /** Closes the connections and waits for the end of the thread. Calls in flight fail. */
     @Override
     public void close() {

@@ -16,6 +16,7 @@ import io.minikafka.common.serialization.Deserializer;
 import io.minikafka.common.serialization.KafkaSerializers;
 import io.minikafka.consumer.RecordDeserializationException.DeserializationExceptionOrigin;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 
 /** Deserializes the current record of a cursor. On the polling thread. */
@@ -82,6 +83,10 @@ final class RecordParser<K, V> implements AutoCloseable {
         } catch (RuntimeException e) {
             throw new RecordDeserializationException(part, AS_RECEIVED.parse(partition, cursor, timestampType), e);
         }
+    }
+
+    List<?> plugins() {
+        return List.of(keys, values);
     }
 
     @Override

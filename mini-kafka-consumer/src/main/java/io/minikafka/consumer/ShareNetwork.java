@@ -81,6 +81,10 @@ final class ShareNetwork implements AutoCloseable {
         return CompletableFuture.supplyAsync(action, thread.loop()).thenCompose(future -> future);
     }
 
+    void addClusterListeners(List<?> plugins) {
+        client.addListeners(plugins);
+    }
+
     /** Closes the connections and waits for the end of the thread. Calls in flight fail. */
     @Override
     public void close() {

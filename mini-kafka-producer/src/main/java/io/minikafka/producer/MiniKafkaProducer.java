@@ -102,6 +102,7 @@ public final class MiniKafkaProducer<K, V> implements Producer<K, V> {
         Plugins<K, V> plugins = new Plugins<>(config, keySerializer, valueSerializer);
         this.maxBlockNanos = TimeUnit.MILLISECONDS.toNanos(config.maxBlockMs);
         this.loop = ProducerLoop.start(config, nanoClock, plugins::close);
+        loop.cluster().addListeners(plugins.all());
         this.lookup = new TopicLookup(loop, config.maxBlockMs);
         this.appender = new RecordAppender<>(config, plugins, loop, lookup);
         this.transactions = new TransactionCalls(loop, config.maxBlockMs, this::checkOpen);

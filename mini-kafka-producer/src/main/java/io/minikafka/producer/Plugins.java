@@ -56,6 +56,10 @@ final class Plugins<K, V> implements AutoCloseable {
         return valueSerializer;
     }
 
+    List<?> all() {
+        return made;
+    }
+
     Partitioner partitioner() {
         return partitioner;
     }

@@ -165,6 +165,10 @@ final class ProducerLoop {
         return available;
     }
 
+    ClusterClient cluster() {
+        return cluster;
+    }
+
     TopicMetadata metadata() {
         return metadata;
     }

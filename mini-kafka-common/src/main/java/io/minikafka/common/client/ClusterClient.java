@@ -48,6 +48,7 @@ public final class ClusterClient implements AutoCloseable {
     private final EventLoop loop;
     private final Connections connections;
     private final Map<CoordinatorKey, InetSocketAddress> coordinators = new HashMap<>();
+    private final ClusterListeners listeners = new ClusterListeners();
     private final ReplacedBrokers replaced = new ReplacedBrokers();
     private final Set<InetSocketAddress> questioned = new HashSet<>(); // silent brokers that others are asked about
     private volatile Cluster cluster = Cluster.EMPTY; // written by the event loop only
@@ -58,6 +59,11 @@ public final class ClusterClient implements AutoCloseable {
         this.config = config;
         this.loop = loop;
         this.connections = new Connections(config, loop, onNotification, this::silent);
+    }
+
+    /** Registers those plugins that are a {@link io.minikafka.common.ClusterResourceListener}. Call it before the first refresh. */
+    public void addListeners(Collection<?> plugins) {
+        listeners.addFrom(plugins);
     }
 
     /** The last known metadata; empty before the first refresh. */
@@ -259,6 +265,7 @@ public final class ClusterClient implements AutoCloseable {
 
     private Cluster learn(Cluster newer) {
         replaced.add(newer.replacedSince(cluster));
+        listeners.update(newer.clusterId());
         cluster = newer;
         return newer;
     }

@@ -14,7 +14,8 @@ import org.apache.kafka.common.Configurable;
  * {@code interceptor.classes}, so that it is our client that chains the interceptors and handles their failures.
  */
 public abstract class InterceptorBridge
-        implements io.minikafka.producer.ProducerInterceptor<Object, Object>,
+        implements io.minikafka.common.ClusterResourceListener,
+                io.minikafka.producer.ProducerInterceptor<Object, Object>,
                 io.minikafka.consumer.ConsumerInterceptor<Object, Object> {
     private static final String KEY = "interceptor.classes";
     private static final List<Class<?>> POSITIONS = List.of(First.class, Second.class, Third.class);
@@ -79,6 +80,11 @@ public abstract class InterceptorBridge
     @Override
     public void onCommit(Map<io.minikafka.common.TopicPartition, io.minikafka.common.OffsetAndMetadata> offsets) {
         ((ConsumerInterceptor<?, ?>) kafkas).onCommit(ToKafka.offsets(offsets));
+    }
+
+    @Override
+    public void onUpdate(String clusterId) {
+        Plugins.tellCluster(kafkas, clusterId);
     }
 
     @Override

@@ -11,6 +11,8 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.producer.Partitioner;
 import org.apache.kafka.common.Cluster;
+import org.apache.kafka.common.ClusterResource;
+import org.apache.kafka.common.ClusterResourceListener;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.PartitionInfo;
 import org.apache.kafka.common.header.Headers;
@@ -76,6 +78,12 @@ public final class Plugins {
         return Plugin.create(key, (String) configs.get(BRIDGED + key), type);
     }
 
+    static void tellCluster(Object plugin, String clusterId) {
+        if (plugin instanceof ClusterResourceListener listener) {
+            listener.onUpdate(new ClusterResource(clusterId));
+        }
+    }
+
     private static <T> T withHeaders(io.minikafka.common.record.Headers ours, Function<Headers, T> plugin) {
         Headers kafkas = ToKafka.headers(ours);
         T result = plugin.apply(kafkas);
@@ -86,7 +94,8 @@ public final class Plugins {
         return result;
     }
 
-    public static final class SerializerBridge<T> implements io.minikafka.common.serialization.Serializer<T> {
+    public static final class SerializerBridge<T>
+            implements io.minikafka.common.serialization.Serializer<T>, io.minikafka.common.ClusterResourceListener {
         private Serializer<T> kafkas;
 
         public SerializerBridge() {}
@@ -113,12 +122,18 @@ public final class Plugins {
         }
 
         @Override
+        public void onUpdate(String clusterId) {
+            tellCluster(kafkas, clusterId);
+        }
+
+        @Override
         public void close() {
             kafkas.close();
         }
     }
 
-    public static final class DeserializerBridge<T> implements io.minikafka.common.serialization.Deserializer<T> {
+    public static final class DeserializerBridge<T>
+            implements io.minikafka.common.serialization.Deserializer<T>, io.minikafka.common.ClusterResourceListener {
         private Deserializer<T> kafkas;
 
         public DeserializerBridge() {}
@@ -142,6 +157,11 @@ public final class Plugins {
         @Override
         public T deserialize(String topic, io.minikafka.common.record.Headers headers, byte[] data) {
             return withHeaders(headers, converted -> kafkas.deserialize(topic, converted, Utils.wrapNullable(data)));
+        }
+
+        @Override
+        public void onUpdate(String clusterId) {
+            tellCluster(kafkas, clusterId);
         }
 
         @Override

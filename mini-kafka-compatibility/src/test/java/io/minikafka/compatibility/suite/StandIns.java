@@ -118,7 +118,13 @@ final class StandIns {
         Object noDirectories = CollectionConverters.asScala(List.of());
         return of(
                 LogManager.class,
-                Map.of("getLog$default$2", call -> false, "getLog", call -> log(cluster, node, call), "liveLogDirs", call -> noDirectories));
+                Map.of(
+                        "getLog$default$2",
+                        call -> false,
+                        "getLog",
+                        call -> log(cluster, node, call),
+                        "liveLogDirs",
+                        call -> noDirectories));
     }
 
     private static ReplicaManager replicas(MiniCluster cluster, Node node) {
