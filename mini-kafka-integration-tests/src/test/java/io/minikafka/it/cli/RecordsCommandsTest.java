@@ -96,7 +96,7 @@ final class RecordsCommandsTest extends CliTestBase {
         String[] command = {"produce", "fresh", "--create", "-p", "99"};
         String refusal = "produce: topic fresh has no partition 99; it has 0 to ";
 
-        assertFails(run("x\n", Terminals.NONE, command), 2, refusal);
+        assertFails(run("x\n", Terminals.NONE, command), 4, refusal);
         assertFails(run("x\n", Terminals.NONE, command), 2, refusal); // now the topic exists
         produce("fresh-too", "x\n", "--create", "-p", "0");
     }
