@@ -14,7 +14,7 @@
     <description>Our broker beside Apache Kafka, and under Connect, Spring and Kafka's own tests. Built by the profiles "compatibility" and "kafka-tests".</description>
 
     <properties>
-        <minikafka.forks>2</minikafka.forks>
+        <minikafka.forks>3</minikafka.forks>
         <maven.install.skip>true</maven.install.skip>
         <maven.deploy.skip>true</maven.deploy.skip>
         <spring-boot.version>4.1.1</spring-boot.version>
