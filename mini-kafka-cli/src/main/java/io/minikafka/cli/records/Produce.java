@@ -158,7 +158,9 @@ public final class Produce implements Callable<Integer> {
             var created = session.retrying(() -> session.get(session.admin().describeTopic(topic)));
             PartitionNumber.check(topic, partition, created.partitions().size());
         } catch (CliException e) { // scripts know a missing partition of a new topic by this exit code
-            throw e.exitCode() == ExitCode.USAGE ? new CliException(ExitCode.NOT_FOUND, e.getMessage(), e.next(), e) : e;
+            throw e.exitCode() == ExitCode.USAGE
+                    ? new CliException(ExitCode.NOT_FOUND, e.getMessage(), e.next(), e)
+                    : e;
         }
     }
 
