@@ -21,7 +21,6 @@ import org.junit.jupiter.api.Test;
 
 /** The packaged jars of the clients as modules. */
 @Tag("process")
-@Tag("representative")
 final class ModulePathTest extends RunningBroker {
     private static final String CLIENTS = "mini-kafka-(common|producer|consumer|admin|serializers)";
     private static final String LIBRARIES =
@@ -61,6 +60,7 @@ final class ModulePathTest extends RunningBroker {
             """;
 
     @Test
+    @Tag("representative")
     void anApplicationRequiresOnlyTheClientsAndNeedsNoOptionalLibrary() throws IOException {
         Path sources = Files.createDirectories(folder.resolve("sources/shop"));
         Path main = Files.writeString(sources.resolve("Main.java"), APPLICATION);
