@@ -15,6 +15,8 @@ public final class Sensor {
     private final LongSupplier nanoClock;
     private final long startNanos;
     private final Deque<Sample> samples = new ArrayDeque<>(2); // its lock guards all mutable state
+    private Sample current = new Sample(-1);
+    private long currentEndNanos; // the age at which the next sample begins
     private double total;
     private long count;
 
@@ -44,8 +46,9 @@ public final class Sensor {
     }
 
     public void record(double value) {
+        long ageNanos = ageNanos();
         synchronized (samples) {
-            currentSample(ageNanos()).add(1, value, value, value);
+            currentSample(ageNanos).add(1, value, value, value);
             total += value;
             count++;
         }
@@ -98,14 +101,19 @@ public final class Sensor {
     }
 
     private Sample currentSample(long ageNanos) {
-        long number = ageNanos / config.windowNanos;
-        if (samples.isEmpty() || samples.getLast().number < number) {
-            samples.addLast(new Sample(number));
-            while (samples.getFirst().number <= number - config.samples) {
-                samples.removeFirst();
-            }
+        if (ageNanos >= currentEndNanos) {
+            beginSample(ageNanos / config.windowNanos);
         }
-        return samples.getLast();
+        return current;
+    }
+
+    private void beginSample(long number) {
+        current = new Sample(number);
+        currentEndNanos = (number + 1) * config.windowNanos;
+        samples.addLast(current);
+        while (samples.getFirst().number <= number - config.samples) {
+            samples.removeFirst();
+        }
     }
 
     private Sample window(long ageNanos) {
