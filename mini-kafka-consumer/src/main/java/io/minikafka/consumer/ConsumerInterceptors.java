@@ -22,29 +22,12 @@ final class ConsumerInterceptors<K, V> implements AutoCloseable {
     @SuppressWarnings("unchecked") // the application is responsible for the types of the classes that it names
     void load(List<String> classNames, Map<String, ?> settings) {
         for (String className : classNames) {
-            if (isInterceptor(className)) {
+            if (Plugin.isUsable(SETTING, className, ConsumerInterceptor.class, LOG::warn)) {
                 ConsumerInterceptor<K, V> interceptor = Plugin.create(SETTING, className, ConsumerInterceptor.class);
                 interceptors.add(interceptor);
                 interceptor.configure(settings);
             }
         }
-    }
-
-    /** Settings that are shared with Kafka's clients may name their interceptors, which must not prevent the start. */
-    private static boolean isInterceptor(String className) {
-        try {
-            if (ConsumerInterceptor.class.isAssignableFrom(Plugin.load(SETTING, className))) {
-                return true;
-            }
-            LOG.warn(
-                    "{} names {}, which is ignored; allowed: classes that implement {}",
-                    SETTING,
-                    className,
-                    ConsumerInterceptor.class.getName());
-        } catch (ConfigException e) {
-            LOG.warn("{}; it is ignored", e.getMessage());
-        }
-        return false;
     }
 
     ConsumerRecords<K, V> onConsume(ConsumerRecords<K, V> polled) {

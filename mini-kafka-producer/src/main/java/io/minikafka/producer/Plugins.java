@@ -101,7 +101,7 @@ final class Plugins<K, V> implements AutoCloseable {
     @SuppressWarnings("unchecked") // as for serializers
     private void addInterceptor(String className) {
         String key = ProducerConfig.INTERCEPTOR_CLASSES.name();
-        if (isInterceptor(key, className)) {
+        if (Plugin.isUsable(key, className, ProducerInterceptor.class, LOG::warn)) {
             ProducerInterceptor<K, V> interceptor = Plugin.create(key, className, ProducerInterceptor.class);
             made.add(interceptor);
             Map<String, Object> settings = new HashMap<>(config.originals);
@@ -109,23 +109,6 @@ final class Plugins<K, V> implements AutoCloseable {
             interceptor.configure(settings);
             interceptors.add(interceptor);
         }
-    }
-
-    /** Other classes only cause a warning, because settings may be shared with Kafka's clients. */
-    private static boolean isInterceptor(String key, String className) {
-        try {
-            if (ProducerInterceptor.class.isAssignableFrom(Plugin.load(key, className))) {
-                return true;
-            }
-            LOG.warn(
-                    "{} names {}, which is ignored; allowed: an {}",
-                    key,
-                    className,
-                    ProducerInterceptor.class.getName());
-        } catch (ConfigException e) {
-            LOG.warn("{}; it is ignored", e.getMessage());
-        }
-        return false;
     }
 
     private Partitioner makePartitioner() {

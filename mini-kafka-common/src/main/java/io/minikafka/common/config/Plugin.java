@@ -1,6 +1,7 @@
 package io.minikafka.common.config;
 
 import java.lang.reflect.InvocationTargetException;
+import java.util.function.Consumer;
 
 /** Loads classes that settings name, for example serializers and partitioners. */
 public final class Plugin {
@@ -23,6 +24,22 @@ public final class Plugin {
                 throw new ConfigException(key + " names " + className + ", which cannot be loaded: " + second, second);
             }
         }
+    }
+
+    /**
+     * Whether the class exists and has this type. If not, {@code onIgnored} gets a warning: settings that are shared with Kafka's
+     * clients may name plugins for those, which must not prevent the start.
+     */
+    public static boolean isUsable(String key, String className, Class<?> type, Consumer<String> onIgnored) {
+        try {
+            if (type.isAssignableFrom(load(key, className))) {
+                return true;
+            }
+            onIgnored.accept(key + " names " + className + ", which is ignored; allowed: classes that implement " + type.getName());
+        } catch (ConfigException e) {
+            onIgnored.accept(e.getMessage() + "; it is ignored");
+        }
+        return false;
     }
 
     /**
