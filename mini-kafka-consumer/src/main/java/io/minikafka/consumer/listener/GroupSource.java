@@ -27,6 +27,7 @@ final class GroupSource<K extends @Nullable Object, V extends @Nullable Object>
     private static final Duration STARTING_TICK = Duration.ofMillis(20);
 
     private static final Duration ERROR_BACKOFF = Duration.ofSeconds(1);
+    private static final Duration LAG_INTERVAL = Duration.ofSeconds(2);
 
     private final Consumer<K, V> consumer;
     private final SerializedKeys<K> keys;
@@ -37,6 +38,7 @@ final class GroupSource<K extends @Nullable Object, V extends @Nullable Object>
     private final Commits commits;
     private Set<TopicPartition> resumed = Set.of();
     private long backoffEndNanos = System.nanoTime();
+    private long lagKnownNanos = System.nanoTime();
     private @Nullable RuntimeException unreadable; // stops the listener when the records before it are finished
 
     GroupSource(
@@ -71,8 +73,10 @@ final class GroupSource<K extends @Nullable Object, V extends @Nullable Object>
                 read(Set.of(), TICK);
             } else if (buffer.awaitRoom(config.maxPollRecords, TICK)) {
                 read(commits.started(), commits.isStarting() ? STARTING_TICK : TICK);
+                lagKnownNanos = System.nanoTime();
             } else {
                 read(Set.of(), Duration.ZERO);
+                refreshLagIfDue();
             }
         } catch (RecordDeserializationException | BrokerException e) {
             recover(e);
@@ -134,6 +138,18 @@ final class GroupSource<K extends @Nullable Object, V extends @Nullable Object>
         records.forEach(record -> buffer.add(new Task<>(record, keys.orderKeyOf(record))));
         if (!partitions.isEmpty()) {
             records.nextOffsets().forEach((partition, next) -> commits.advance(partition, next.offset()));
+        }
+    }
+
+    /** Paused partitions are not fetched, so the lag of a listener that is stuck would otherwise stop growing. */
+    private void refreshLagIfDue() {
+        if (System.nanoTime() - lagKnownNanos >= LAG_INTERVAL.toNanos()) {
+            try {
+                consumer.endOffsets(consumer.assignment(), LAG_INTERVAL.dividedBy(4));
+            } catch (BrokerException e) {
+                LOG.debug("the lag of group {} is not current", config.groupId, e);
+            }
+            lagKnownNanos = System.nanoTime();
         }
     }
 

@@ -127,6 +127,19 @@ final class GroupListenerTest extends ListenerTestBase {
     }
 
     @Test
+    void theLagOfAListenerThatIsStuckKeepsGrowing() {
+        produce(0, "slow");
+        Listener listener = start(group().buffer(1, 1000));
+        eventually(() -> assertThat(begun).isNotEmpty());
+
+        for (double lag : List.of(1.0, 2.0)) { // a fetch from before the pause may still see the first record
+            produce(0, "a");
+            eventually(() -> assertThat(listener.metrics().values())
+                    .anyMatch(metric -> metric.metricName().name().equals("records-lag") && metric.metricValue().equals(lag)));
+        }
+    }
+
+    @Test
     void theBytesOfKeysAndValuesFillTheBufferToo() {
         produce(0, "slow", "a");
 
