@@ -44,6 +44,7 @@ public final class Connection implements AutoCloseable {
     private final PendingCalls calls;
     private final BiConsumer<String, JsonObject> onNotification;
     private boolean open = true;
+    private volatile boolean closedByClient; // written by the callers of close
     private boolean flushDue; // a task that flushes is queued on the event loop
     private int bytesSinceFlush;
 
@@ -188,6 +189,7 @@ public final class Connection implements AutoCloseable {
     /** Closes the connection without waiting. Calls in flight fail. */
     @Override
     public void close() {
+        closedByClient = true;
         channel.close();
     }
 
@@ -278,8 +280,14 @@ public final class Connection implements AutoCloseable {
         }
 
         @Override
+        public void channelActive(ChannelHandlerContext ctx) {
+            var unused = channel.remoteAddress(); // Netty keeps it from now on; a closed socket has none
+            ctx.fireChannelActive();
+        }
+
+        @Override
         public void channelInactive(ChannelHandlerContext ctx) {
-            failAll(lost("closed by the broker"));
+            failAll(lost(closedByClient || calls.hasTimedOut() ? "closed by this client" : "closed by the broker"));
         }
 
         @Override

@@ -22,6 +22,7 @@ final class PendingCalls {
     private final Map<Long, PendingCall<?>> byId = new HashMap<>();
     private LongConsumer onSilence = waitedNanos -> {};
     private long lastId;
+    private boolean timedOut;
     private boolean throttled; // whether it ever was
     private long throttledUntilNanos;
 
@@ -66,6 +67,11 @@ final class PendingCalls {
         throttledUntilNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(throttleMs);
     }
 
+    /** Whether a call without an answer has closed the channel. */
+    boolean hasTimedOut() {
+        return timedOut;
+    }
+
     void failAll(BrokerException cause) {
         List<PendingCall<?>> failed = new ArrayList<>(byId.values());
         byId.clear();
@@ -90,6 +96,7 @@ final class PendingCalls {
             startTimer(call, id, SILENCE_NANOS, untilTimeoutNanos);
             onSilence.accept(waitedNanos);
         } else if (byId.remove(id) != null) {
+            timedOut = true;
             call.fail(new BrokerException(
                     ErrorCode.REQUEST_TIMED_OUT,
                     call.request.methodName() + " was not answered by " + channel.remoteAddress() + " within "

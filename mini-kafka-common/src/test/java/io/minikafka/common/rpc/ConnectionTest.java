@@ -40,6 +40,22 @@ final class ConnectionTest {
     }
 
     @ParameterizedTest
+    @ValueSource(strings = {"the broker", "this client"})
+    void aLostCallNamesTheAddressAndWhoClosedTheConnection(String who) throws Exception {
+        try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+                Connection connection = connect(server);
+                Socket peer = server.accept()) {
+            CompletableFuture<Reply<InitProducerId.Result>> lost = call(connection);
+            readFrame(peer);
+
+            (who.equals("the broker") ? peer : connection).close();
+
+            assertThat(lost).failsWithin(60, TimeUnit.SECONDS).withThrowableThat()
+                    .withMessageContaining(":" + server.getLocalPort() + " ended: closed by " + who);
+        }
+    }
+
+    @ParameterizedTest
     @ValueSource(
             strings = {
                 "\"result\":{\"producerId\":1,\"producerEpoch\":0}",
