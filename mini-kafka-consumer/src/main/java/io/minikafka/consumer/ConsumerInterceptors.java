@@ -2,7 +2,6 @@ package io.minikafka.consumer;
 
 import io.minikafka.common.OffsetAndMetadata;
 import io.minikafka.common.TopicPartition;
-import io.minikafka.common.config.ConfigException;
 import io.minikafka.common.config.Plugin;
 import java.util.ArrayList;
 import java.util.List;

@@ -286,7 +286,7 @@ public final class ProducerConfig {
     public static ProducerConfig of(Map<?, ?> properties) {
         return of(
                 properties,
-                problem -> LOG.warn("{}; only serializers, interceptors and the partitioner can use it", problem));
+                problem -> LOG.warn("{} (only serializers, interceptors and the partitioner can use it)", problem));
     }
 
     static ProducerConfig of(Map<?, ?> properties, Consumer<String> onUnknownName) {

@@ -59,7 +59,7 @@ final class ProducerMetrics {
                 .add("waiting-threads", "Threads that wait for buffer memory", memory::waitingThreads)
                 .add(
                         "bufferpool-wait-ratio",
-                        "Seconds that threads waited for buffer memory, per second",
+                        "Fraction of time that threads waited for buffer memory",
                         () -> waitNanos.rate() / 1e9)
                 .add("bufferpool-wait-time-ns-total", "Time spent in waits for buffer memory, in ns", waitNanos::total)
                 .addSum("buffer-exhausted", "Records that failed because the buffer was full", exhausted);

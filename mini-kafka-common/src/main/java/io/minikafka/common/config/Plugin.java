@@ -35,7 +35,8 @@ public final class Plugin {
             if (type.isAssignableFrom(load(key, className))) {
                 return true;
             }
-            onIgnored.accept(key + " names " + className + ", which is ignored; allowed: classes that implement " + type.getName());
+            onIgnored.accept(key + " names " + className + ", which is ignored; allowed: classes that implement "
+                    + type.getName());
         } catch (ConfigException e) {
             onIgnored.accept(e.getMessage() + "; it is ignored");
         }

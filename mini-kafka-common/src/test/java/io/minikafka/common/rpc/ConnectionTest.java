@@ -50,7 +50,9 @@ final class ConnectionTest {
 
             (who.equals("the broker") ? peer : connection).close();
 
-            assertThat(lost).failsWithin(60, TimeUnit.SECONDS).withThrowableThat()
+            assertThat(lost)
+                    .failsWithin(60, TimeUnit.SECONDS)
+                    .withThrowableThat()
                     .withMessageContaining(":" + server.getLocalPort() + " ended: closed by " + who);
         }
     }

@@ -135,7 +135,8 @@ final class GroupListenerTest extends ListenerTestBase {
         for (double lag : List.of(1.0, 2.0)) { // a fetch from before the pause may still see the first record
             produce(0, "a");
             eventually(() -> assertThat(listener.metrics().values())
-                    .anyMatch(metric -> metric.metricName().name().equals("records-lag") && metric.metricValue().equals(lag)));
+                    .anyMatch(metric -> metric.metricName().name().equals("records-lag")
+                            && metric.metricValue().equals(lag)));
         }
     }
 
