@@ -54,6 +54,8 @@
                                 </goals>
                                 <phase>package</phase>
                                 <configuration>
+                                    <!-- An up-to-date jar keeps its descriptor. After a change of only that file, run "mvn clean". -->
+                                    <failOnWarning>false</failOnWarning>
                                     <overwriteExistingFiles>true</overwriteExistingFiles>
                                     <module>
                                         <moduleInfoFile>src/main/module/module-info.java</moduleInfoFile>
