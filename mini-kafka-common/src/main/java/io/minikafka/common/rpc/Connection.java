@@ -50,6 +50,7 @@ public final class Connection implements AutoCloseable {
 
     private Connection(Channel channel, int maxFrameBytes, BiConsumer<String, JsonObject> onNotification) {
         this.channel = channel;
+        var unused = channel.remoteAddress(); // Netty keeps it from now on; a closed socket has none
         this.maxFrameBytes = maxFrameBytes;
         this.calls = new PendingCalls(channel);
         this.onNotification = onNotification;
@@ -277,12 +278,6 @@ public final class Connection implements AutoCloseable {
                     ctx.close();
                 }
             }
-        }
-
-        @Override
-        public void channelActive(ChannelHandlerContext ctx) {
-            var unused = channel.remoteAddress(); // Netty keeps it from now on; a closed socket has none
-            ctx.fireChannelActive();
         }
 
         @Override
