@@ -409,9 +409,9 @@ final class SerializersTest {
         Serializer<Instant> writer =
                 writing(new JsonSchemaSerializer<>(), "json.schema", json("{'const':'1970-01-01T00:00:00Z'}"));
 
-        byte[] written = writer.serialize("times", Instant.EPOCH);
+        byte[] written = writer.serialize("json-times", Instant.EPOCH);
 
-        assertThat(reading(new JsonSchemaDeserializer<>(Instant.class)).deserialize("times", written))
+        assertThat(reading(new JsonSchemaDeserializer<>(Instant.class)).deserialize("json-times", written))
                 .isEqualTo(Instant.EPOCH);
     }
 
