@@ -147,7 +147,8 @@ final class ConsumerReadingContractTest extends ConsumerContract {
         producer()
                 .send(new ProducerRecord<>(aged, 0, System.currentTimeMillis() - 7_200_000, null, "old"))
                 .get();
-        var consumer = assigned("auto.offset.reset", "by_duration:PT1H");
+        // Kafka's consumer repeats a search without a result only after request.timeout.ms.
+        var consumer = assigned("auto.offset.reset", "by_duration:PT1H", "request.timeout.ms", 3000);
         consumer.assign(List.of(partition, new TopicPartition(aged, 0)));
         assertThat(values(consumer, 3)).containsExactly("a", "b", "c");
 

@@ -166,7 +166,8 @@ final class ProducerContractTest extends ClientContract {
         assertThatThrownBy(producer::flush).isInstanceOf(InterruptException.class);
         assertThat(Thread.interrupted()).isTrue();
         assertThat(buffered).isNotDone();
-        producer.close(Duration.ofMillis(10));
+        // Kafka's producer waits for ever if the timeout is over before it begins to wait.
+        producer.close(Duration.ofSeconds(2));
         assertThatThrownBy(buffered::get).hasCauseInstanceOf(KafkaException.class);
     }
 
