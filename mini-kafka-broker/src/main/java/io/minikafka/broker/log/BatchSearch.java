@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.zip.CRC32C;
 
 /**
@@ -20,6 +21,9 @@ final class BatchSearch {
 
     /** A valid batch after a damage. */
     record Found(int position, long baseOffset) {}
+
+    /** The leader epochs that the log's list of epochs allows for the damaged batch, both included. */
+    record EpochRange(int least, int greatest) {}
 
     private final FileChannel channel;
     private final int damagedAt;
@@ -43,11 +47,12 @@ final class BatchSearch {
 
     /**
      * Returns what belongs before the CRC of the damaged batch; empty if more than that is wrong. The CRC does not cover the length
-     * and the offset, but it shows where the batch ends, and the next one shows which offset this one has.
+     * and the offset, but it shows where the batch ends, and the next one shows which offset this one has. Nor does it
+     * cover the leader epoch, which damage that spans several fields may have reached too.
      *
      * @param gapsUpTo before this offset, offsets may be missing
      */
-    Optional<ByteBuffer> correctedStart(long gapsUpTo) throws IOException {
+    Optional<ByteBuffer> correctedStart(long gapsUpTo, EpochRange epochs) throws IOException {
         if (end - damagedAt < RecordBatch.HEADER_BYTES) {
             return Optional.empty();
         }
@@ -67,11 +72,36 @@ final class BatchSearch {
         if (!wrongLength && !(wrongOffset && isFollowed)) {
             return Optional.empty();
         }
+        if (isFollowed && wrongOffset && length != start.getInt(RecordBatch.LENGTH_AT)) {
+            int nextEpoch = window.getInt(load(next) + RecordBatch.LEADER_EPOCH_AT);
+            OptionalInt epoch = leaderEpoch(start.getInt(RecordBatch.LEADER_EPOCH_AT), nextEpoch, epochs);
+            if (epoch.isEmpty()) {
+                return Optional.empty();
+            }
+            start.putInt(RecordBatch.LEADER_EPOCH_AT, epoch.getAsInt());
+        }
         start.putInt(RecordBatch.LENGTH_AT, length).put(RecordBatch.MAGIC_AT, RecordBatch.MAGIC);
         if (isFollowed) {
             start.putLong(RecordBatch.BASE_OFFSET_AT, expectedOffset);
         }
         return Optional.of(start.limit(RecordBatch.CRC_AT));
+    }
+
+    /**
+     * The leader epoch of the damaged batch; empty if several are possible. It is not guessed, because replicas take batches with equal
+     * offsets and epochs for equal. A power cut zeroes a header up to the end of a disk block, so {@code stored} may lack its first bytes.
+     */
+    private static OptionalInt leaderEpoch(int stored, int ofNextBatch, EpochRange allowed) {
+        boolean isInOrder = stored == ofNextBatch || (stored >= allowed.least() && stored < ofNextBatch);
+        if (isInOrder && leadingZeroBytes(stored) == leadingZeroBytes(ofNextBatch)) {
+            return OptionalInt.of(stored);
+        }
+        int greatest = Math.min(allowed.greatest(), ofNextBatch);
+        return greatest <= allowed.least() ? OptionalInt.of(greatest) : OptionalInt.empty();
+    }
+
+    private static int leadingZeroBytes(int value) {
+        return Integer.numberOfLeadingZeros(value) / Byte.SIZE;
     }
 
     /**

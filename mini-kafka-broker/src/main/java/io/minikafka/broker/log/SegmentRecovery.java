@@ -1,5 +1,6 @@
 package io.minikafka.broker.log;
 
+import io.minikafka.broker.log.BatchSearch.EpochRange;
 import io.minikafka.broker.log.BatchSearch.Found;
 import io.minikafka.broker.log.SetAsideSegments.Rest;
 import io.minikafka.broker.storage.FileSystem;
@@ -13,7 +14,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Finds the end of a segment after a stop, and builds its indexes again from there. Corrects a batch of which only the
- * length or the offset is wrong, and cuts off an append that was interrupted.
+ * fields before the CRC are wrong, and cuts off an append that was interrupted.
  *
  * <p>Threads: one.
  */
@@ -176,9 +177,10 @@ final class SegmentRecovery {
         return new BatchSearch(appender.segment().channel(), appender.sizeInBytes(), bytes, appender.nextOffset());
     }
 
-    /** Corrects the batch at the end of {@code appender} if only its length or offset is wrong. */
+    /** Corrects the batch at the end of {@code appender} if only the fields before its CRC are wrong. */
     private boolean repair(SegmentAppender appender, int bytes, String damage) throws IOException {
-        Optional<ByteBuffer> corrected = search(appender, bytes).correctedStart(gapsUpTo);
+        Optional<ByteBuffer> corrected =
+                search(appender, bytes).correctedStart(gapsUpTo, epochsAt(appender.nextOffset()));
         if (corrected.isPresent()) {
             Segment segment = appender.segment();
             FileSystem.writeFully(segment.channel(), corrected.get(), appender.sizeInBytes());
@@ -193,6 +195,13 @@ final class SegmentRecovery {
                     damage);
         }
         return corrected.isPresent();
+    }
+
+    /** The list of epochs is complete below the recovery point. After that, any batch may begin a new epoch. */
+    private EpochRange epochsAt(long offset) {
+        int epoch = epochs.epochAt(offset);
+        boolean isKnown = offset < recoveryPoint && epoch != RecordBatch.NO_LEADER_EPOCH;
+        return new EpochRange(epoch, isKnown ? epoch : Integer.MAX_VALUE);
     }
 
     /** Removes the last thing that was written: no valid batch follows. */

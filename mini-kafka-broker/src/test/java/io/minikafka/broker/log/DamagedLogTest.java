@@ -25,6 +25,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Something is wrong in a log that is not the end of an interrupted append: recovery throws no valid batch away. */
 final class DamagedLogTest {
@@ -120,6 +122,71 @@ final class DamagedLogTest {
             assertThat(Files.readAllBytes(file)).isEqualTo(segment);
             test.log.close();
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"4, 0", "260, 0", "0, 0", "-1, 0", "4, 85", "4, -1"})
+    void aTornHeaderGetsTheLeaderEpochOfItsNeighbours(int epoch, byte filler) throws IOException {
+        setEpochs(epoch, epoch, epoch, epoch, epoch);
+        for (int bytes = 1; bytes <= RecordBatch.CRC_AT; bytes++) {
+            openWith(torn(bytes, filler), 0);
+
+            assertThat(file).as("%s bytes", bytes).hasBinaryContent(segment);
+            assertThat(readAll(test.log, 500)).isEqualTo(written);
+            test.log.close();
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"4, 4, 5", "4, 5, 5", "4, 5, 6", "4, 0, 0"})
+    void aTornHeaderKeepsALeaderEpochThatIsIntact(int before, int own, int after) throws IOException {
+        setEpochs(before, before, own, after, after);
+
+        openWith(torn(RecordBatch.MAGIC_AT - 1, (byte) 0), 0);
+
+        assertThat(file).hasBinaryContent(segment);
+        assertThat(readAll(test.log, 500)).isEqualTo(written);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"4, 5, 16", "4, 5, 17", "0, 1, 16", "4, 260, 15"})
+    void aLostLeaderEpochIsNotGuessedWhereTheLeaderHasChanged(int before, int after, int bytes) throws IOException {
+        setEpochs(before, before, after, after, after);
+
+        openWith(torn(bytes, (byte) 0), 0);
+
+        assertThat(readAll(test.log, 500)).isEqualTo(written.subList(0, 4));
+        assertThat(test.log.hasLostRecords()).isTrue();
+        assertThat(SegmentFiles.path(test.folder, 4, SegmentFiles.DAMAGED)).hasSize(starts[3] - starts[2]);
+        assertThat(SegmentFiles.path(test.folder, 6, SegmentFiles.SET_ASIDE))
+                .hasBinaryContent(Arrays.copyOfRange(segment, starts[3], segment.length));
+    }
+
+    @Test
+    void belowTheRecoveryPointALostLeaderEpochComesFromTheCheckpoint() throws IOException {
+        setEpochs(4, 4, 5, 6, 6);
+        openWith(segment, 0);
+        test.log.flush();
+        test.log.close();
+        Files.write(file, torn(RecordBatch.CRC_AT, (byte) 0));
+
+        test.open(LastStop.UNCLEAN, 6);
+
+        assertThat(file).hasBinaryContent(segment);
+        assertThat(readAll(test.log, 500)).isEqualTo(written);
+    }
+
+    private void setEpochs(int... epochs) {
+        for (int i = 0; i < BATCHES; i++) {
+            ByteBuffer.wrap(segment).putInt(starts[i] + RecordBatch.LEADER_EPOCH_AT, epochs[i]);
+        }
+    }
+
+    /** The first bytes of the third batch were in a disk block that was not written. */
+    private byte[] torn(int bytes, byte filler) {
+        byte[] damaged = segment.clone();
+        Arrays.fill(damaged, starts[2], starts[2] + bytes, filler);
+        return damaged;
     }
 
     /** With a wrong length, the damaged batch has the right CRC here. */
