@@ -20,7 +20,7 @@ copy=$target.partial
 data=$(realpath "$data") # find does not follow a link
 links=$data/.backup
 case $(realpath -m "$target") in "$data"/*) fail "$target is inside the data directory" ;; esac
-symbolic=$(find "$data" -maxdepth 2 -type l -print -quit 2>/dev/null || true)
+symbolic=$(find "$data" -maxdepth 2 -name lost+found -prune -o -type l -print -quit 2>/dev/null || true)
 [ -z "$symbolic" ] || fail "$symbolic is a symbolic link, and the copy would lack what it leads to"
 
 # Two backups would delete each other's links.
@@ -29,30 +29,36 @@ flock 9
 
 # Inodes and names of all segments, without those that the broker deletes in this moment.
 segments() {
-    (cd "$data" && find . -mindepth 2 -maxdepth 2 -name '*.log' -exec ls -i {} + 2>/dev/null | sort)
+    (cd "$data" && find . -mindepth 2 -maxdepth 2 -name '*.log' ! -path './lost+found/*' -exec ls -i {} + 2>/dev/null | sort)
 }
 
 # Links the entries of the data folder that these words of find select. That takes milliseconds, and keeps each file that the
 # broker deletes while the copy is made. Fails if a segment is deleted, or replaced by compaction, meanwhile.
 # Without the mark of a clean stop, the next start checks the end of each log. A link to origin.mark would make the
-# broker take its own folder for a copy.
+# broker take its own folder for a copy. The lost+found of a volume belongs to root. Sets $errors to what could not be linked.
 link() {
-    rm -rf "$links"
-    mkdir -m 700 "$links"
-    chown --reference="$data" "$links" # if root makes the backup, the user of the broker can read it
+    { rm -rf "$links" && mkdir -m 700 "$links"; } || fail "cannot create $links; run this as the user of the broker"
+    [ "$(id -u)" -ne 0 ] || chown --reference="$data" "$links" # so that the user of the broker can read it
     before=$(segments)
-    find "$data" -mindepth 1 -maxdepth 1 ! -name clean-shutdown ! -name .lock ! -name .backup \
-    ! -name 'origin*' ! -name bucket-cache "$@" \
-        -exec cp -al -t "$links" {} + 2>/dev/null || return 1
+    errors=$(find "$data" -mindepth 1 -maxdepth 1 ! -name clean-shutdown ! -name .lock ! -name .backup \
+        ! -name 'origin*' ! -name bucket-cache ! -name lost+found "$@" \
+        -exec cp -al -t "$links" {} + 2>&1) || return 1
     after=$(segments)
     [ -z "$(printf '%s\n' "$before" "$after" "$after" | sort | uniq -u)" ]
+}
+
+# A file may vanish while it is linked, so only the errors of the last attempt count.
+count_attempt() {
+    attempts=$((attempts + 1))
+    [ $attempts -ge 100 ] || return 0
+    [ -z "$errors" ] || fail "cannot make hard links to the files of $data: $errors"
+    fail "the logs of $data change too quickly; stop the broker, or make a snapshot of the file system"
 }
 
 copy() {
     attempts=0
     until link "$@"; do
-        attempts=$((attempts + 1))
-        [ $attempts -lt 100 ] || fail "cannot make hard links to the files of $data"
+        count_attempt
     done
     cp -a "$links"/. "$copy"
     rm -rf "$links"
@@ -83,9 +89,7 @@ measure() (
 copy_at_one_moment() {
     attempts=0
     until link ! -name '*-checkpoint' && find_moment; do
-        attempts=$((attempts + 1))
-        [ $attempts -lt 100 ] ||
-            fail "the logs of $data change too quickly, or cannot be linked; stop the broker, or make a snapshot of the file system"
+        count_attempt
     done
     cp -a "$links"/. "$copy"
     echo "$sizes" | while read -r size name; do

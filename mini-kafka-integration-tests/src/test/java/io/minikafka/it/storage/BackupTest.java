@@ -29,6 +29,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What docs/operate/durability.md promises of {@code config/backup.sh}. */
 @Timeout(value = 180, unit = TimeUnit.SECONDS)
@@ -162,6 +164,34 @@ final class BackupTest {
 
         Files.createSymbolicLink(data.resolve("moved-0"), Files.createDirectory(folder.resolve("other-disk")));
         assertThat(run(data, folder.resolve("second"))).contains("moved-0 is a symbolic link");
+    }
+
+    /** With transactions, the script copies in another way. */
+    @ParameterizedTest
+    @ValueSource(strings = {"payments-0", "__transaction_state-0"})
+    void theLostAndFoundOfAVolumeIsLeftOut(String partition) throws Exception {
+        Path data = stoppedBroker();
+        Files.createFile(Files.createDirectory(data.resolve(partition)).resolve("0.log"));
+        Path found = Files.createDirectory(data.resolve("lost+found"));
+        Files.createSymbolicLink(found.resolve("#12"), Files.createFile(found.resolve("0.log")));
+
+        assertThat(run(data, folder.resolve("copy"))).isEmpty();
+
+        assertThat(folder.resolve("copy/" + partition + "/0.log")).exists();
+        assertThat(folder.resolve("copy/lost+found")).doesNotExist();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"payments-0", "__transaction_state-0"})
+    void aFileThatCannotBeLinkedIsNamed(String partition) throws Exception {
+        Path data = stoppedBroker();
+        Files.createDirectory(data.resolve(partition));
+        Path errors = folder.resolve("errors");
+        ProcessBuilder backup = withCp("case $* in *orders-0*) echo orders-0/0.log: denied >&2; exit 1 ;; esac", data);
+
+        assertThat(backup.redirectError(errors.toFile()).start().waitFor()).isOne();
+
+        assertThat(errors).content().contains("cannot make hard links").containsOnlyOnce("orders-0/0.log: denied");
     }
 
     @Test
