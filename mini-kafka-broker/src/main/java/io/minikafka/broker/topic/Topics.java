@@ -67,7 +67,7 @@ public final class Topics {
     /**
      * A topic to create. -1 partitions or replicas mean the default.
      *
-     * @param replicas the brokers of each partition in a cluster; empty if the controller chooses them
+     * @param replicas the brokers of each partition in a cluster; empty if the controller chooses them. They override both counts
      * @param topicId if the client has chosen it, creating the same topic again succeeds
      */
     public record Spec(
@@ -148,8 +148,10 @@ public final class Topics {
         TopicImage topic = new TopicImage(spec.name(), topicId, partitions, replicas, configs(spec), clock.millis());
         return spec.replicas().isEmpty() || !metadata.isCluster()
                 ? topic
-                : topic.withReplicas(
-                        spec.replicas().stream().map(PartitionImage::chosen).toList());
+                : topic.withReplicas(spec.replicas().stream()
+                                .map(PartitionImage::chosen)
+                                .toList())
+                        .withReplicationFactor(spec.replicas().get(0).size());
     }
 
     /** Adds the broker's minimum of replicas in sync, because all brokers of a cluster have to agree on it. They do on a dynamic one. */
