@@ -28,8 +28,9 @@ final class RatisSettings {
         // A controller without a majority has to notice that before its entries wait for long. The default is 10 s.
         {RaftServerConfigKeys.LeaderElection.LEADER_STEP_DOWN_WAIT_TIME_KEY, "1s"},
 
-        // After a longer pause of the process, Ratis would close for good. The default is 60 s.
-        {RaftServerConfigKeys.CLOSE_THRESHOLD_KEY, "1d"},
+        // After a longer pause of the process, Ratis would close for good. The default is 60 s. That cannot be
+        // turned off, so this is a century, which still fits a long as nanoseconds.
+        {RaftServerConfigKeys.CLOSE_THRESHOLD_KEY, "36500d"},
 
         // "pause,times": how often a voter is looked for that has ended. By default that is soon only every 5 s, and
         // the voter
