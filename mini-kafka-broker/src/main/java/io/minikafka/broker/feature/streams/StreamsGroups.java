@@ -1,6 +1,7 @@
 package io.minikafka.broker.feature.streams;
 
 import io.minikafka.broker.feature.streams.core.StateLayout;
+import io.minikafka.broker.feature.streams.core.TaskHomes;
 import io.minikafka.broker.feature.streams.core.Topology;
 import io.minikafka.broker.group.GroupCoordinator;
 import io.minikafka.broker.group.GroupType;
@@ -63,9 +64,11 @@ public final class StreamsGroups {
                                     + heartbeat.member().memberId() + "\""));
             StateLayout earlier =
                     group.as(StreamsKind.KIND).map(StreamsMembers::layout).orElse(StateLayout.NONE);
+            TaskHomes homes =
+                    group.as(StreamsKind.KIND).map(StreamsMembers::homes).orElse(TaskHomes.NONE);
             return group.beginAs(
                     StreamsKind.KIND,
-                    parts -> StreamsMembers.beginning(parts, topology, earlier),
+                    parts -> StreamsMembers.beginning(parts, topology, earlier, homes),
                     members -> members.streamsHeartbeat(heartbeat, from, creator));
         });
     }

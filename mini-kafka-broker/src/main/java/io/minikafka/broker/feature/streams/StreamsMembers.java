@@ -3,6 +3,7 @@ package io.minikafka.broker.feature.streams;
 import io.minikafka.broker.feature.streams.core.Endpoints;
 import io.minikafka.broker.feature.streams.core.StateLayout;
 import io.minikafka.broker.feature.streams.core.Status;
+import io.minikafka.broker.feature.streams.core.TaskHomes;
 import io.minikafka.broker.feature.streams.core.TaskRoles;
 import io.minikafka.broker.feature.streams.core.Topology;
 import io.minikafka.broker.feature.streams.core.TopologyPlan;
@@ -56,13 +57,14 @@ public final class StreamsMembers implements MembersOfKind {
     private final Supplier<GroupTopics> topics;
     private final ConsumerGroupMembers reconciler;
     private final TopicCreation creation = new TopicCreation();
+    private final HomeUpdates homeUpdates = new HomeUpdates();
     private final Map<String, Integer> requestedReports = new HashMap<>(); // the member epoch, by member id
     private final long beganNanos;
     private Optional<Status> shutdown = Optional.empty();
     private Endpoints endpoints; // null before the first heartbeat
     private Membership ofEndpoints; // the state for which they were computed
 
-    private StreamsMembers(GroupParts group, TopologyPlan plan, StateLayout stored, boolean isNew) {
+    private StreamsMembers(GroupParts group, TopologyPlan plan, StateLayout stored, TaskHomes homes, boolean isNew) {
         this.groupId = group.id();
         this.context = group.context();
         this.topics = group.topics();
@@ -75,19 +77,20 @@ public final class StreamsMembers implements MembersOfKind {
                         settings.standbyReplicas(),
                         isNew && settings.initialDelayMs() > 0,
                         settings.maxSize(),
-                        bytesOf(plan.topology(), stored)));
+                        bytesOf(plan.topology(), stored),
+                        homes));
     }
 
     static StreamsMembers loaded(GroupParts group, Topology topology, StateLayout stored) {
-        return new StreamsMembers(group, planOf(group, topology, stored), stored, false);
+        return new StreamsMembers(group, planOf(group, topology, stored), stored, TaskHomes.NONE, false);
     }
 
     /** For a group whose first member is about to join. */
-    static StreamsMembers beginning(GroupParts group, Topology topology, StateLayout earlier) {
+    static StreamsMembers beginning(GroupParts group, Topology topology, StateLayout earlier, TaskHomes homes) {
         TopologyPlan plan = planOf(group, topology, earlier);
         Topology.requireAtMost(plan.taskCount(), TopologyPlan.MAX_TASKS, "tasks");
         group.context().config().live().requireStreamsGroups();
-        return new StreamsMembers(group, plan, plan.layout(), true);
+        return new StreamsMembers(group, plan, plan.layout(), homes, true);
     }
 
     private static TopologyPlan planOf(GroupParts group, Topology topology, StateLayout earlier) {
@@ -114,6 +117,9 @@ public final class StreamsMembers implements MembersOfKind {
         }
         int sessionMs = Math.max(settings.sessionTimeoutMs(), context.config().minSessionTimeoutMs());
         long nowNanos = context.clock().nanos();
+        if (state() == GroupState.STABLE) {
+            homeUpdates.whileStable(reconciler, nowNanos);
+        }
         TaskPolicy next = heartbeat.topology().map(this::policyFor).orElseGet(this::policy);
         int epoch = reconciler.heartbeatUnder(
                         next, heartbeat.forConsumerGroup(reconciler.membership(), policy(), sessionMs, nowNanos), from)
@@ -182,7 +188,8 @@ public final class StreamsMembers implements MembersOfKind {
                         now.standbys(),
                         now.isDelayed(),
                         now.maxMembers(),
-                        bytesOf(joining, layout()));
+                        bytesOf(joining, layout()),
+                        now.homes());
     }
 
     private void followAccepted(List<String> grownTopics) {
@@ -195,8 +202,8 @@ public final class StreamsMembers implements MembersOfKind {
     private void follow(StreamsSettings settings) {
         TaskPolicy now = policy();
         boolean isDelayed = now.isDelayed() && delayLeftMs(settings) > 0;
-        TaskPolicy next =
-                new TaskPolicy(now.plan(), settings.standbyReplicas(), isDelayed, settings.maxSize(), now.bytes());
+        TaskPolicy next = new TaskPolicy(
+                now.plan(), settings.standbyReplicas(), isDelayed, settings.maxSize(), now.planBytes(), now.homes());
         if (!next.equals(now)) {
             reconciler.use(
                     next,
@@ -298,6 +305,10 @@ public final class StreamsMembers implements MembersOfKind {
 
     StateLayout layout() {
         return policy().stored();
+    }
+
+    TaskHomes homes() {
+        return policy().homes();
     }
 
     private TaskPolicy policy() {

@@ -4,6 +4,7 @@ import io.minikafka.broker.coordinator.StateRecord;
 import io.minikafka.broker.feature.streams.core.StateLayout;
 import io.minikafka.broker.feature.streams.core.Task;
 import io.minikafka.broker.feature.streams.core.TaskAssignor;
+import io.minikafka.broker.feature.streams.core.TaskHomes;
 import io.minikafka.broker.feature.streams.core.TaskRoles;
 import io.minikafka.broker.feature.streams.core.Topology;
 import io.minikafka.broker.feature.streams.core.TopologyPlan;
@@ -38,16 +39,39 @@ import java.util.stream.Stream;
  *
  * @param stored the layout in the group's record. It differs from the plan's only if topics changed while the group was not loaded.
  * @param isDelayed whether the first assignment waits for further members
- * @param bytes the estimated heap of the topology and its plan
+ * @param planBytes the estimated heap of the topology and its plan
  */
-record TaskPolicy(TopologyPlan plan, StateLayout stored, int standbys, boolean isDelayed, int maxMembers, long bytes)
+record TaskPolicy(
+        TopologyPlan plan,
+        StateLayout stored,
+        int standbys,
+        boolean isDelayed,
+        int maxMembers,
+        long planBytes,
+        TaskHomes homes)
         implements AssignmentPolicy {
-    TaskPolicy(TopologyPlan plan, int standbys, boolean isDelayed, int maxMembers, long bytes) {
-        this(plan, plan.layout(), standbys, isDelayed, maxMembers, bytes);
+    TaskPolicy(TopologyPlan plan, int standbys, boolean isDelayed, int maxMembers, long planBytes, TaskHomes homes) {
+        this(plan, plan.layout(), standbys, isDelayed, maxMembers, planBytes, homes);
     }
 
     TaskPolicy with(TopologyPlan newPlan) {
-        return new TaskPolicy(newPlan, standbys, isDelayed, maxMembers, bytes);
+        return new TaskPolicy(newPlan, standbys, isDelayed, maxMembers, planBytes, homes);
+    }
+
+    /** Makes the processes that run the tasks now their homes. */
+    TaskPolicy withHomesOf(Collection<Member> members) {
+        Map<Task, String> processIds = new HashMap<>();
+        for (Member member : members) {
+            String processId = StreamsDetails.of(member).process().id();
+            assigned(member).active().forEach(task -> processIds.put(task, processId));
+        }
+        return new TaskPolicy(
+                plan, stored, standbys, isDelayed, maxMembers, planBytes, new TaskHomes(processIds, members.size()));
+    }
+
+    @Override
+    public long bytes() {
+        return planBytes + homes.bytes();
     }
 
     Topology topology() {
@@ -103,10 +127,11 @@ record TaskPolicy(TopologyPlan plan, StateLayout stored, int standbys, boolean i
         List<Task> tasks = isDelayed || plan.status().isPresent() ? List.of() : plan.tasks();
         Map<String, SortedSet<TopicPartition>> active = new HashMap<>();
         Map<String, SortedSet<TopicPartition>> standby = new HashMap<>();
-        TaskAssignor.assign(candidates, tasks, topology()::isStateful, standbys).forEach((memberId, roles) -> {
-            active.put(memberId, plan.partitionsOf(roles.active()));
-            standby.put(memberId, plan.partitionsOf(roles.standby()));
-        });
+        TaskAssignor.assign(candidates, tasks, topology()::isStateful, standbys, homes)
+                .forEach((memberId, roles) -> {
+                    active.put(memberId, plan.partitionsOf(roles.active()));
+                    standby.put(memberId, plan.partitionsOf(roles.standby()));
+                });
         return new TargetAssignment(TaskAssignor.NAME, active, standby, plan.existingInputs(), cause);
     }
 

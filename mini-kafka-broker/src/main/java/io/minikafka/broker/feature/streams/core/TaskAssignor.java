@@ -57,12 +57,12 @@ public final class TaskAssignor {
 
     /** Returns the tasks of each member, by its id. Stateful tasks get as many standbys as the processes allow, up to {@code standbys}. */
     public static Map<String, TaskRoles> assign(
-            List<Candidate> members, List<Task> tasks, Predicate<Task> isStateful, int standbys) {
+            List<Candidate> members, List<Task> tasks, Predicate<Task> isStateful, int standbys, TaskHomes homes) {
         if (members.isEmpty()) {
             return Map.of();
         }
         TaskAssignor assignor = new TaskAssignor(members, tasks.size());
-        assignor.assignActive(tasks);
+        assignor.assignActive(tasks, homes);
         int otherProcesses =
                 (int) members.stream().map(Candidate::processId).distinct().count() - 1;
         assignor.assignStandbys(tasks.stream().filter(isStateful).toList(), Math.min(standbys, otherProcesses));
@@ -71,13 +71,22 @@ public final class TaskAssignor {
                         load -> load.member.memberId, load -> new TaskRoles(load.active, load.standby)));
     }
 
-    private void assignActive(List<Task> tasks) {
+    /** A task's home comes before its owner, which may only stand in while that process restarts. */
+    private void assignActive(List<Task> tasks, TaskHomes homes) {
         List<Task> interleaved = tasks.stream().sorted(INTERLEAVED).toList();
         Map<String, List<Load>> threads = loads.stream().collect(Collectors.groupingBy(load -> load.member.processId));
         Function<Task, Stream<Load>> holders = claimants(Candidate::held);
-        offerActive(interleaved, claimants(member -> member.assigned.active()));
-        offerActive(interleaved, claimants(member -> member.planned.active()));
-        offerActive(interleaved, holders);
+        List<Function<Task, Stream<Load>>> claims = List.of(
+                claimants(member -> member.assigned.active()), claimants(member -> member.planned.active()), holders);
+        for (Function<Task, Stream<Load>> claim : claims) {
+            offerActive(
+                    interleaved, task -> claim.apply(task).filter(load -> homes.isHome(task, load.member.processId)));
+        }
+        offerActive(
+                interleaved,
+                task -> Stream.ofNullable(homes.processIds().get(task))
+                        .flatMap(home -> threads.getOrDefault(home, List.of()).stream()));
+        claims.forEach(claim -> offerActive(interleaved, claim));
         offerActive(
                 interleaved,
                 task -> holders.apply(task).flatMap(holder -> threads.get(holder.member.processId).stream()));

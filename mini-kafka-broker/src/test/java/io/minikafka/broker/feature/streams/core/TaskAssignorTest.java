@@ -30,13 +30,18 @@ final class TaskAssignorTest {
 
     private static Map<String, TaskRoles> assign(
             Map<String, TaskRoles> before, List<String> ids, List<Task> tasks, int standbys) {
+        return assign(before, ids, tasks, standbys, TaskHomes.NONE);
+    }
+
+    private static Map<String, TaskRoles> assign(
+            Map<String, TaskRoles> before, List<String> ids, List<Task> tasks, int standbys, TaskHomes homes) {
         List<TaskAssignor.Candidate> members = ids.stream()
                 .map(id -> {
                     TaskRoles roles = before.getOrDefault(id, TaskRoles.NONE);
                     return new TaskAssignor.Candidate(id, id.substring(0, 1), roles, TaskRoles.NONE, all(roles));
                 })
                 .toList();
-        return TaskAssignor.assign(members, tasks, TaskAssignorTest::isStateful, standbys);
+        return TaskAssignor.assign(members, tasks, TaskAssignorTest::isStateful, standbys, homes);
     }
 
     @Test
@@ -52,10 +57,18 @@ final class TaskAssignorTest {
                     .toList();
             List<Task> tasks = tasks(3, 1 + random.nextInt(6));
             int standbys = random.nextInt(4);
+            TaskHomes homes = random.nextBoolean()
+                    ? TaskHomes.NONE
+                    : new TaskHomes(
+                            tasks.stream()
+                                    .collect(Collectors.toMap(
+                                            task -> task, task -> Character.toString('a' + random.nextInt(5)))),
+                            5);
 
-            roles = assign(roles, ids, tasks, standbys);
+            roles = assign(roles, ids, tasks, standbys, homes);
 
             check(roles, tasks, standbys);
+            assertThat(assign(roles, ids, tasks, standbys, homes)).isEqualTo(roles);
             assertThat(assign(roles, ids, tasks, standbys))
                     .as("after a change of the coordinator")
                     .isEqualTo(roles);
