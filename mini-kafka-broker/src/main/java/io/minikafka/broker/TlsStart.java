@@ -2,6 +2,7 @@ package io.minikafka.broker;
 
 import io.minikafka.broker.config.ListenerConfig;
 import io.minikafka.broker.config.Listeners;
+import io.minikafka.broker.connection.AdvertisedAddress;
 import io.minikafka.broker.connection.EncryptedInbox;
 import io.minikafka.broker.connection.EncryptedOutbox;
 import io.minikafka.broker.connection.ProtocolService;
@@ -12,6 +13,7 @@ import io.minikafka.broker.network.Encryption;
 import io.minikafka.broker.network.Protocols;
 import io.minikafka.broker.network.SecurityProtocol;
 import io.minikafka.broker.rpc.RpcWithoutTls;
+import io.minikafka.broker.tls.CertificateCheck;
 import io.minikafka.broker.tls.Certificates;
 import io.minikafka.broker.tls.ClusterKey;
 import io.minikafka.broker.tls.Handshakes;
@@ -24,9 +26,11 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
 
 /**
  * Gives listeners TLS, if the settings want it. Only then are its classes loaded.
@@ -80,8 +84,12 @@ final class TlsStart {
 
     private Encryption.Clients clients(ListenerConfig listener) throws IOException {
         TlsConfig tls = listener.tls();
-        Certificates own =
-                new Certificates(tls, tls.own().isPresent() ? tls.own().get() : made(), handshakes, context.audit());
+        Optional<String> host = Stream.of(listener.advertised().host(), listener.host())
+                .filter(name -> !AdvertisedAddress.isWildcard(name))
+                .findFirst();
+        CertificateCheck check = new CertificateCheck(host, InstantSource.system()); // the time of the clients
+        Certificates own = new Certificates(
+                tls, tls.own().isPresent() ? tls.own().get() : made(), check, handshakes, context.audit());
         certificates.add(own);
         if (certificates.size() == 1) {
             context.metrics.with(new CertificateMetrics(certificates, context.clock));

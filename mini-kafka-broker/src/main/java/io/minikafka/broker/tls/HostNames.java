@@ -16,8 +16,10 @@ import java.util.Collections;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -30,6 +32,7 @@ final class HostNames {
     private static final int IP_ADDRESS = 7;
     private static final int CONTEXT_TAG = 0x80;
     private static final Pattern NAME = Pattern.compile("[a-z0-9_.-]{1,253}");
+    private static final Pattern COMMON_NAME = Pattern.compile("(?:^|[,+])CN=([\\w*.-]+)(?:$|[,+])");
 
     private HostNames() {}
 
@@ -76,6 +79,27 @@ final class HostNames {
             all.forEach(name -> names.add(canonical(name.get(1).toString())));
         }
         return names;
+    }
+
+    /** The hosts that clients accept, perhaps with wildcards. The common name counts if there is no DNS name (RFC 6125, 6.4.4). */
+    static Set<String> servedBy(X509Certificate certificate) throws CertificateParsingException {
+        Collection<List<?>> all = Objects.requireNonNullElse(certificate.getSubjectAlternativeNames(), List.of());
+        Set<String> names = new TreeSet<>();
+        all.stream()
+                .filter(name -> name.get(0).equals(DNS_NAME) || name.get(0).equals(IP_ADDRESS))
+                .forEach(name -> names.add(canonical(name.get(1).toString())));
+        Matcher common =
+                COMMON_NAME.matcher(certificate.getSubjectX500Principal().getName());
+        if (all.stream().noneMatch(name -> name.get(0).equals(DNS_NAME)) && common.find()) {
+            names.add(canonical(common.group(1)));
+        }
+        return names;
+    }
+
+    /** Whether one of the names is this host, or has a wildcard in place of its first label. */
+    static boolean cover(Set<String> names, String host) {
+        String name = canonical(host);
+        return names.contains(name) || names.contains(name.replaceFirst("^[^.]+\\.", "*."));
     }
 
     /** The value of keytool's {@code -ext}. It is in hex, because keytool's {@code SAN=} refuses names such as {@code kafka_1}. */

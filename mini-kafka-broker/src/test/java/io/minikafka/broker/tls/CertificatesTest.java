@@ -44,6 +44,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("slow")
 final class CertificatesTest {
+    private static final CertificateCheck CHECK = new CertificateCheck(Optional.empty(), Instant::now);
+
     @TempDir
     static Path made;
 
@@ -83,6 +85,7 @@ final class CertificatesTest {
         return new Certificates(
                 TlsConfig.of(Settings.parse(TlsConfig.KEYS, Map.of("tls", "auto"))),
                 used,
+                CHECK,
                 new Handshakes(worker),
                 new Audit(Instant::now, System::nanoTime));
     }
@@ -252,7 +255,7 @@ final class CertificatesTest {
                 Settings.parse(TlsConfig.KEYS, Map.of("tls", "auto", "ssl.truststore.location", trusted.toString())));
 
         assertThatThrownBy(() -> new Certificates(
-                        config, used, new Handshakes(Runnable::run), new Audit(Instant::now, System::nanoTime)))
+                        config, used, CHECK, new Handshakes(Runnable::run), new Audit(Instant::now, System::nanoTime)))
                 .hasMessage("TLS cannot begin: " + trusted + " has no certificate");
     }
 

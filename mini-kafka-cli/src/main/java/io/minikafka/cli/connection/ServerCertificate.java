@@ -40,10 +40,15 @@ public record ServerCertificate(X509Certificate certificate, boolean isOfOneBrok
         }
     }
 
-    public static ServerCertificate of(InetSocketAddress broker) throws IOException, GeneralSecurityException {
+    /** The chain that the broker shows, unchecked. */
+    public static Certificate[] chainOf(InetSocketAddress broker) throws IOException, GeneralSecurityException {
         SSLContext anybody = SSLContext.getInstance("TLS");
         anybody.init(null, new TrustManager[] {new Anybody()}, null);
-        Certificate[] shown = handshake(anybody, broker, "");
+        return handshake(anybody, broker, "");
+    }
+
+    public static ServerCertificate of(InetSocketAddress broker) throws IOException, GeneralSecurityException {
+        Certificate[] shown = chainOf(broker);
         X509Certificate last = (X509Certificate) shown[shown.length - 1];
         try {
             handshake(SSLContext.getDefault(), broker, "HTTPS");

@@ -92,7 +92,7 @@ final class BrokerChecks {
         try {
             return session.call(new ApiVersions.Request(Optional.of("mini-kafka doctor"), OwnVersion.current()));
         } catch (CliException e) {
-            if (Failures.isAboutLogin(e)) {
+            if (Failures.isAboutLogin(e) || Failures.isAboutTls(e)) {
                 throw e;
             }
             throw new ReadinessPage(common)

@@ -5,6 +5,7 @@ import io.minikafka.cli.connection.Session;
 import io.minikafka.cli.doctor.Finding.Level;
 import io.minikafka.cli.failure.CliException;
 import io.minikafka.cli.failure.ExitCode;
+import io.minikafka.cli.failure.Failures;
 import io.minikafka.cli.terminal.SafeText;
 import io.minikafka.cli.terminal.Streams;
 import java.nio.file.Path;
@@ -65,6 +66,9 @@ public final class Doctor implements Callable<Integer> {
         } catch (CliException e) {
             boolean answeredBefore = !findings.isEmpty() && e.exitCode() == ExitCode.UNREACHABLE;
             String todo = answeredBefore ? "solve what is named above; else the broker's log says more" : e.next();
+            if (findings.isEmpty() && Failures.isAboutTls(e)) {
+                new HttpChecks(common).invalidCertificate().ifPresent(findings::add);
+            }
             findings.add(Finding.fail("broker", e.getMessage(), todo));
             if (dataDir != null) {
                 findings.addAll(FolderChecks.findings(dataDir));

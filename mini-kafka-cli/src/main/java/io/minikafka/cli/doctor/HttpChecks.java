@@ -1,17 +1,24 @@
 package io.minikafka.cli.doctor;
 
 import io.minikafka.cli.connection.CommonOptions;
+import io.minikafka.cli.connection.Reach;
 import io.minikafka.cli.connection.ReadinessPage;
+import io.minikafka.cli.connection.ServerCertificate;
+import io.minikafka.cli.failure.CliException;
 import io.minikafka.cli.terminal.Amount;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.security.GeneralSecurityException;
+import java.security.cert.Certificate;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import javax.net.ssl.HttpsURLConnection;
 
 /** Checks the readiness of the broker at {@code /health/ready}, and its clock by the date of the answer. */
@@ -36,8 +43,7 @@ final class HttpChecks {
             HttpURLConnection http = new ReadinessPage(common).open();
             Optional<String> problems = ReadinessPage.problems(http);
             if (http instanceof HttpsURLConnection https) {
-                X509Certificate certificate = (X509Certificate) https.getServerCertificates()[0];
-                findings.add(certificate(certificate.getNotAfter().toInstant(), Instant.now()));
+                findings.add(chain(https.getServerCertificates(), Instant.now()));
             }
             findings.add(readiness(problems));
             if (http.getDate() > 0) {
@@ -52,6 +58,16 @@ final class HttpChecks {
         return findings;
     }
 
+    /** For a broker to which the command cannot connect. */
+    Optional<Finding> invalidCertificate() {
+        try {
+            return Optional.of(chain(ServerCertificate.chainOf(Reach.require(common)), Instant.now()))
+                    .filter(finding -> finding.level() == Finding.Level.FAIL);
+        } catch (IOException | GeneralSecurityException | CliException e) {
+            return Optional.empty(); // the caller has a failure of its own to show
+        }
+    }
+
     private static Finding readiness(Optional<String> problems) {
         return problems.map(text -> Finding.fail(
                         "readiness",
@@ -60,12 +76,36 @@ final class HttpChecks {
                 .orElseGet(() -> Finding.ok("readiness", "the broker is ready for clients"));
     }
 
-    static Finding certificate(Instant validUntil, Instant now) {
+    /** Reports a certificate that is not valid yet, or else the one that expires first. */
+    private static Finding chain(Certificate[] shown, Instant now) {
+        List<X509Certificate> chain =
+                Stream.of(shown).map(X509Certificate.class::cast).toList();
+        for (X509Certificate one : chain) {
+            Instant start = one.getNotBefore().toInstant();
+            if (start.isAfter(now)) {
+                return Finding.fail(
+                        "certificate",
+                        name(one, chain) + " is not valid before " + start,
+                        "check this machine's clock, or " + RENEW);
+            }
+        }
+        X509Certificate first = Collections.min(
+                chain, Comparator.comparing(one -> one.getNotAfter().toInstant()));
+        return certificate(name(first, chain), first.getNotAfter().toInstant(), now);
+    }
+
+    private static String name(X509Certificate certificate, List<X509Certificate> chain) {
+        return certificate.equals(chain.get(0))
+                ? "the broker's certificate"
+                : "the certificate \"" + certificate.getSubjectX500Principal().getName() + "\" in the broker's chain";
+    }
+
+    static Finding certificate(String name, Instant validUntil, Instant now) {
         if (validUntil.isBefore(now)) {
-            return Finding.fail("certificate", "the broker's certificate has expired: " + validUntil, RENEW);
+            return Finding.fail("certificate", name + " has expired: " + validUntil, RENEW);
         }
         long days = Duration.between(now, validUntil).toDays();
-        String found = "the broker's certificate is valid for " + Amount.count(days, "more day");
+        String found = name + " is valid for " + Amount.count(days, "more day");
         return days >= SHORTEST_VALID_DAYS
                 ? Finding.ok("certificate", found)
                 : Finding.warn("certificate", found, RENEW);

@@ -6,9 +6,14 @@ import io.minikafka.common.config.SettingText;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import io.minikafka.common.text.TextException;
+import java.security.cert.CertificateException;
+import java.security.cert.CertificateExpiredException;
+import java.security.cert.CertificateNotYetValidException;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
+import java.util.stream.Stream;
 
 /** Turns each failure into a {@link CliException}: one line that says what is wrong, and the next thing to try. */
 public final class Failures {
@@ -18,6 +23,8 @@ public final class Failures {
     private static final String MECHANISM =
             "mini-kafka login --user USER --mechanism NAME saves a login with an allowed"
                     + " mechanism; a user of a listener's JAAS line or file needs PLAIN";
+    private static final String RENEW =
+            "the broker's certificate has expired or is not valid yet: renew it, or correct this machine's clock";
 
     private Failures() {}
 
@@ -93,7 +100,8 @@ public final class Failures {
                 String message = MissingPermission.named(line(failure), purpose);
                 yield as(ExitCode.FAILED, message, MissingPermission.advice(message), failure);
             }
-            case SASL_AUTHENTICATION_FAILED, ILLEGAL_SASL_STATE -> as(ExitCode.FAILED, failure, LOGIN);
+            case SASL_AUTHENTICATION_FAILED, ILLEGAL_SASL_STATE ->
+                as(ExitCode.FAILED, failure, isAboutValidity(failure) ? RENEW : LOGIN);
             case UNSUPPORTED_SASL_MECHANISM -> as(ExitCode.FAILED, failure, MECHANISM);
             case KAFKA_INVALID_REQUEST ->
                 as(ExitCode.FAILED, failure, line(failure).contains(" requires TLS") ? LOGIN : "");
@@ -106,6 +114,20 @@ public final class Failures {
     /** Whether the broker wants a login or another one. */
     public static boolean isAboutLogin(CliException failure) {
         return failure.next().equals(LOGIN) || failure.next().equals(MECHANISM);
+    }
+
+    /** Whether the broker wants TLS, or the command has rejected its certificate. */
+    public static boolean isAboutTls(CliException failure) {
+        return line(failure).contains(" requires TLS") || hasCause(failure, CertificateException.class);
+    }
+
+    private static boolean isAboutValidity(Throwable failure) {
+        return hasCause(failure, CertificateExpiredException.class)
+                || hasCause(failure, CertificateNotYetValidException.class);
+    }
+
+    private static boolean hasCause(Throwable failure, Class<? extends Throwable> type) {
+        return Stream.iterate(failure, Objects::nonNull, Throwable::getCause).anyMatch(type::isInstance);
     }
 
     private static String aboutSettings(String message) {

@@ -58,12 +58,14 @@ final class FindingsTest {
     void aCertificateIsRenewedInTime() {
         Instant now = Instant.EPOCH;
 
-        assertThat(HttpChecks.certificate(now.plus(14, ChronoUnit.DAYS), now).level())
+        assertThat(HttpChecks.certificate("it", now.plus(14, ChronoUnit.DAYS), now)
+                        .level())
                 .isEqualTo(Level.OK);
-        Finding late = HttpChecks.certificate(now.plus(13, ChronoUnit.DAYS), now);
+        Finding late = HttpChecks.certificate("it", now.plus(13, ChronoUnit.DAYS), now);
         assertThat(late.level()).isEqualTo(Level.WARN);
         assertThat(late.found()).endsWith("valid for 13 more days");
-        assertThat(HttpChecks.certificate(now.minusSeconds(1), now).level()).isEqualTo(Level.FAIL);
+        assertThat(HttpChecks.certificate("it", now.minusSeconds(1), now).level())
+                .isEqualTo(Level.FAIL);
     }
 
     @Test

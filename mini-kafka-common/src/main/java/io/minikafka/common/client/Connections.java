@@ -138,7 +138,7 @@ final class Connections {
             if (cause instanceof CertificateException) {
                 return new BrokerException(
                         ErrorCode.SASL_AUTHENTICATION_FAILED,
-                        failure.getMessage() + "; the broker's certificate must name its host, and be in"
+                        failure.getMessage() + "; the broker's certificate must be valid now, name its host, and be in"
                                 + " ssl.truststore.location or signed by one there",
                         failure);
             }
