@@ -264,6 +264,7 @@
         <awaitility.version>4.3.0</awaitility.version>
         <jqwik.version>1.10.1</jqwik.version>
         <archunit.version>1.5.0</archunit.version>
+        <asm.version>9.10.1</asm.version>
         <snakeyaml.version>2.7</snakeyaml.version>
         <selenium.version>4.52.0</selenium.version>
         <!-- Its message specifications become the classes of mini-kafka-wire. Otherwise test scope only: the reference

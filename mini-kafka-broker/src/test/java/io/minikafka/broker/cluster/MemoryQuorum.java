@@ -20,6 +20,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
@@ -36,6 +37,7 @@ public final class MemoryQuorum implements QuorumLog.Opener, AutoCloseable {
     private final Set<Integer> cutOff = new HashSet<>();
     private final Set<Integer> withNewDisk = new HashSet<>();
     private final List<String> mistakes = new CopyOnWriteArrayList<>(); // of the brokers
+    private final List<BiConsumer<MetadataImage, MetadataImage>> observers = new CopyOnWriteArrayList<>();
     private MetadataImage decided = MetadataImage.EMPTY;
     private volatile Map<Integer, InetSocketAddress> voters = Map.of(); // written by the thread
     private volatile OptionalInt controller = OptionalInt.empty(); // written by the thread
@@ -113,6 +115,11 @@ public final class MemoryQuorum implements QuorumLog.Opener, AutoCloseable {
     /** What the cluster has decided. */
     public MetadataImage image() {
         return run(() -> decided);
+    }
+
+    /** Shows an observer the metadata before and after each entry, on the quorum's thread. */
+    public void onDecision(BiConsumer<MetadataImage, MetadataImage> observer) {
+        observers.add(observer);
     }
 
     /** Whether a running broker gets what has been decided: as a voter, or from a controller. */
@@ -264,7 +271,9 @@ public final class MemoryQuorum implements QuorumLog.Opener, AutoCloseable {
             }
             return asController(() -> {
                 boolean applies = entry.base() == decided.version();
+                MetadataImage before = decided;
                 decided = entry.applyTo(decided);
+                observers.forEach(observer -> observer.accept(before, decided));
                 connected().forEach(voter -> logs.get(voter).catchUp());
                 return applies;
             });

@@ -40,7 +40,8 @@ public final class Disks implements AutoCloseable {
         folder.ifPresent(Disks::delete);
     }
 
-    private static void delete(Path folder) {
+    /** Deletes a folder with everything in it. */
+    public static void delete(Path folder) {
         try (Stream<Path> paths = Files.walk(folder)) {
             for (Path path : paths.sorted(Comparator.reverseOrder()).toList()) {
                 Files.delete(path);

@@ -1,0 +1,91 @@
+package io.minikafka.broker.simulation.brokers;
+
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/** The table of faults. */
+enum Fault {
+    KILL(Scope.ANY_BROKER, Outages::kill),
+    STOP(Scope.ANY_BROKER, Outages::stop),
+    FREEZE(Scope.ANY_BROKER, Outages::freeze),
+    ISOLATION(Scope.ANY_BROKER, Outages::isolate),
+    CUT_LINK(Scope.ANY_BROKER, Outages::cutLink),
+    RESET_CONNECTIONS(Scope.ANY_BROKER, Outages::resetConnections),
+    FULL_DISK(Scope.ANY_BROKER, Outages::fillDisk),
+    BLACKOUT(Scope.ALONE, Outages::blackOut),
+    POWER_CUT(Scope.BAD_BROKER, Damage::cutPower),
+    FAILED_SYNC(Scope.BAD_BROKER, Damage::failSync),
+    LOST_DISK(Scope.BAD_BROKER, Damage::loseDisk),
+    CHANGED_BIT(Scope.BAD_BROKER, Damage::changeBit),
+    DELETED_SEGMENTS(Scope.BAD_BROKER, Damage::deleteSegments),
+    WRONG_RETENTION(Scope.BAD_BROKER, Damage::shortenRetention),
+    WRONG_CLOCK(Scope.BAD_BROKER, Damage::shiftClock),
+    MOVE(Scope.ANY_BROKER, Operations::move),
+    THROTTLE(Scope.ANY_BROKER, Operations::throttle),
+    RESIZE(Scope.ANY_BROKER, Operations::resize),
+    INTERRUPTED_MOVE(Scope.ANY_BROKER, Operations::interruptMove),
+    REPLACEMENT(Scope.ALONE, Operations::replace),
+    MISTAKEN_REMOVAL(Scope.ALONE, Operations::removeWrongBroker);
+
+    /** The cluster does not survive these, so they run only if they are selected. */
+    private static final Set<Fault> NOT_SURVIVED = EnumSet.of(
+            CHANGED_BIT,
+            DELETED_SEGMENTS,
+            WRONG_RETENTION,
+            WRONG_CLOCK,
+            INTERRUPTED_MOVE,
+            REPLACEMENT,
+            MISTAKEN_REMOVAL);
+
+    /** Keeps a run within what the cluster promises to survive. */
+    enum Scope {
+        /** Destroys no data, and may hit all brokers at the same time. */
+        ANY_BROKER,
+        /** Can destroy data, and so hits the same broker throughout a run. */
+        BAD_BROKER,
+        /** Reduces the redundancy, and so begins in a healthy cluster and overlaps with no other fault. */
+        ALONE
+    }
+
+    final Scope scope;
+
+    /** Blocks until the fault is over. */
+    @SuppressWarnings("ImmutableEnumChecker") // a reference to a static method
+    final Consumer<Incident> action;
+
+    Fault(Scope scope, Consumer<Incident> action) {
+        this.scope = scope;
+        this.action = action;
+    }
+
+    /** @param names of faults, or "default" or "all", separated by commas */
+    static Set<Fault> parse(String names) {
+        Set<Fault> faults = EnumSet.noneOf(Fault.class);
+        for (String name : names.split(",", -1)) {
+            List<Fault> named = Stream.of(values())
+                    .filter(fault -> fault.isSelectedBy(name))
+                    .toList();
+            if (named.isEmpty()) {
+                throw new IllegalArgumentException(
+                        "there is no fault '" + name + "'; allowed: default, all, " + List.of(values()));
+            }
+            faults.addAll(named);
+        }
+        return faults;
+    }
+
+    private boolean isSelectedBy(String name) {
+        return name.equals(toString())
+                || name.equals("all")
+                || (name.equals("default") && !NOT_SURVIVED.contains(this));
+    }
+
+    @Override
+    public String toString() {
+        return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+}

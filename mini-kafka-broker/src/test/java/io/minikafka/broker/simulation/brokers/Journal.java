@@ -1,0 +1,67 @@
+package io.minikafka.broker.simulation.brokers;
+
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.classic.spi.ThrowableProxy;
+import ch.qos.logback.core.AppenderBase;
+import io.minikafka.broker.simulation.runtime.Network;
+import io.minikafka.broker.simulation.runtime.Scheduler;
+import io.netty.util.IllegalReferenceCountException;
+import java.util.ConcurrentModificationException;
+import java.util.List;
+import java.util.NoSuchElementException;
+import org.slf4j.LoggerFactory;
+
+/** Prints the faults and the brokers' log with the simulated time. It fails the run if a broker logs an exception that shows a bug. */
+final class Journal extends AppenderBase<ILoggingEvent> {
+    private static final List<Class<? extends Throwable>> BUGS = List.of(
+            Error.class,
+            ClassCastException.class,
+            ConcurrentModificationException.class,
+            IllegalReferenceCountException.class,
+            IndexOutOfBoundsException.class,
+            NoSuchElementException.class,
+            NullPointerException.class);
+
+    private final Scheduler scheduler;
+    private final Level printed;
+
+    Journal(Scheduler scheduler, Level printed) {
+        this.scheduler = scheduler;
+        this.printed = printed;
+    }
+
+    void install() {
+        Logger root = (Logger) LoggerFactory.getLogger(Logger.ROOT_LOGGER_NAME);
+        root.getLoggerContext().reset();
+        root.setLevel(Level.WARN);
+        root.getLoggerContext()
+                .getLogger("io.minikafka")
+                .setLevel(printed.isGreaterOrEqual(Level.WARN) ? Level.WARN : printed);
+        root.addAppender(this);
+        start();
+    }
+
+    void note(String event) {
+        System.out.printf("%7d ms  %s%n", scheduler.nowMs(), event);
+    }
+
+    @Override
+    protected void append(ILoggingEvent event) {
+        int host = scheduler.currentProcess().host();
+        String line = (host == Network.OUTSIDE ? "client" : "broker " + host) + " " + event.getLevel() + " "
+                + event.getFormattedMessage();
+        Throwable thrown = event.getThrowableProxy() instanceof ThrowableProxy proxy ? proxy.getThrowable() : null;
+        if (event.getLevel().isGreaterOrEqual(printed)) {
+            note(thrown == null ? line : line + ": " + thrown);
+        }
+        if (event.getLevel().isGreaterOrEqual(Level.WARN) && isBug(thrown)) {
+            scheduler.fail(new AssertionError(line, thrown));
+        }
+    }
+
+    private static boolean isBug(Throwable thrown) {
+        return thrown != null && (BUGS.stream().anyMatch(bug -> bug.isInstance(thrown)) || isBug(thrown.getCause()));
+    }
+}

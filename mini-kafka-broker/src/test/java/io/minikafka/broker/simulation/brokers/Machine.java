@@ -1,0 +1,192 @@
+package io.minikafka.broker.simulation.brokers;
+
+import static io.minikafka.broker.simulation.workload.Checks.check;
+
+import io.minikafka.broker.Broker;
+import io.minikafka.broker.BrokerInternals;
+import io.minikafka.broker.config.BrokerConfig;
+import io.minikafka.broker.disk.MachineDisk;
+import io.minikafka.broker.simulation.runtime.Network;
+import io.minikafka.broker.simulation.runtime.Scheduler;
+import io.minikafka.broker.simulation.runtime.SimulatedProcess;
+import io.minikafka.broker.simulation.workload.StoredLog;
+import io.minikafka.common.TopicPartition;
+import io.minikafka.common.error.BrokerException;
+import io.minikafka.common.error.ErrorCode;
+import io.netty.util.concurrent.Future;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+
+/** The disk, the settings and the clock of one broker, and its process. The methods block the simulated thread that calls them. */
+final class Machine {
+    private static final Path DATA = MachineDisk.ROOT.resolve("data");
+
+    /** Background work is frequent, so that it meets the faults of a short run. */
+    private static final Map<String, String> SETTINGS = Map.ofEntries(
+            Map.entry("data.dir", DATA.toString()),
+            Map.entry("num.network.threads", "1"),
+            Map.entry("offsets.topic.num.partitions", "1"),
+            Map.entry("offsets.topic.segment.bytes", "4096"),
+            Map.entry("transaction.state.log.num.partitions", "1"),
+            Map.entry("transaction.state.log.segment.bytes", "4096"),
+            Map.entry("log.cleaner.backoff.ms", "500"),
+            Map.entry("log.cleaner.dedupe.buffer.size", "1048576"),
+            Map.entry("log.retention.check.interval.ms", "1000"),
+            Map.entry("log.flush.offset.checkpoint.interval.ms", "3000"),
+            Map.entry("replica.move.bytes.per.second", "10000"));
+
+    private final int id;
+    private final SimulatedCluster cluster;
+    private final Scheduler scheduler;
+    private Map<String, String> ownSettings = Map.of();
+    private Duration clockError = Duration.ZERO;
+    private MachineDisk disk; // null before the first call of replaceDisk
+    private SimulatedProcess process; // the latest one; null before the first start
+    private Optional<Broker> broker = Optional.empty();
+
+    Machine(int id, SimulatedCluster cluster) {
+        this.id = id;
+        this.cluster = cluster;
+        this.scheduler = cluster.scheduler();
+    }
+
+    static Path folder(TopicPartition partition) {
+        return DATA.resolve(partition.topic() + "-" + partition.partition());
+    }
+
+    int id() {
+        return id;
+    }
+
+    MachineDisk disk() {
+        return disk;
+    }
+
+    /** Whether the broker has completed its start, and has not begun to stop. */
+    boolean isUp() {
+        return broker.isPresent();
+    }
+
+    void replaceDisk() {
+        disk = new MachineDisk(scheduler.random().nextLong(), cluster.newFolder(), () -> process.millis());
+        try {
+            disk.createFolders(DATA);
+            disk.syncFolder(MachineDisk.ROOT);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Takes effect at the next start. */
+    void configure(Map<String, String> settings) {
+        ownSettings = settings;
+    }
+
+    void setClockError(Duration error) {
+        clockError = error;
+        process.setClockError(error);
+    }
+
+    /** Returns at once, because a start may have to wait for other brokers. */
+    void start() {
+        cluster.note(this + " starts");
+        process = new SimulatedProcess(scheduler, cluster.network(), id, disk.bootId());
+        process.setClockError(clockError);
+        process.spawn(this::runBroker);
+    }
+
+    /** Stops the broker as SIGTERM does. */
+    void stop() {
+        if (broker.isPresent()) {
+            Future<?> closed = process.spawn(broker.get()::close);
+            broker = Optional.empty();
+            check(scheduler.await(closed::isDone, 2, TimeUnit.MINUTES), this, "does not stop");
+        }
+        kill();
+    }
+
+    void kill() {
+        broker = Optional.empty();
+        process.kill();
+        cluster.quorum().kill(id);
+        disk.closeFiles();
+        cluster.note(this + " has ended");
+    }
+
+    /** Freezes the process in the middle of a task, before one of its next changes to a partition's files. It must then be killed. */
+    void haltWhileWriting() {
+        disk.beforeChange(file -> {
+            if (!file.getParent().equals(DATA)
+                    && scheduler.currentProcess() == process
+                    && scheduler.random().nextInt(20) == 0) {
+                process.freeze();
+                scheduler.await(() -> false);
+            }
+        });
+        scheduler.await(process::isFrozen, 1, TimeUnit.SECONDS);
+        disk.beforeChange(file -> {});
+    }
+
+    void freeze(Runnable meanwhile) {
+        process.freeze();
+        withoutQuorum(meanwhile);
+        process.thaw();
+    }
+
+    /** Clients still reach the broker. */
+    void isolate(Runnable meanwhile) {
+        cluster.network().cut(id, other -> other != Network.OUTSIDE, () -> withoutQuorum(meanwhile));
+    }
+
+    StoredLog read(TopicPartition partition) {
+        return StoredLog.read(partition + " on " + this, disk, folder(partition));
+    }
+
+    @Override
+    public String toString() {
+        return "broker " + id;
+    }
+
+    private void withoutQuorum(Runnable meanwhile) {
+        cluster.quorum().cutOff(id);
+        meanwhile.run();
+        cluster.quorum().reconnect(id);
+    }
+
+    private void runBroker() {
+        Map<String, String> settings = new HashMap<>(SETTINGS);
+        settings.put("broker.id", Integer.toString(id));
+        settings.put("port", Integer.toString(Network.address(id).getPort()));
+        settings.put("cluster.brokers", cluster.addresses());
+        settings.put("log.flush.policy", cluster.syncsCommits() ? "commit" : "os");
+        settings.putAll(ownSettings);
+        try {
+            Broker started = startWhenIdIsFree(BrokerConfig.of(settings));
+            broker = Optional.of(started);
+            started.watch().thenAccept(reason -> scheduler.fail(new AssertionError(this + " gives up: " + reason)));
+            started.removal().thenRun(() -> cluster.retire(this));
+        } catch (IOException | RuntimeException e) {
+            throw new AssertionError(this + " cannot start: " + e, e);
+        }
+    }
+
+    /** A broker with a new disk exits while its predecessor counts as alive. A supervisor would start it again. */
+    private Broker startWhenIdIsFree(BrokerConfig config) throws IOException {
+        while (true) {
+            try {
+                return BrokerInternals.start(config, disk, process, cluster.quorum());
+            } catch (BrokerException e) {
+                if (e.code() != ErrorCode.DUPLICATE_BROKER_REGISTRATION) {
+                    throw e;
+                }
+                scheduler.sleep(1_000);
+            }
+        }
+    }
+}

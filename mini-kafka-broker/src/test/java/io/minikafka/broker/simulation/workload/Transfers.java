@@ -1,0 +1,145 @@
+package io.minikafka.broker.simulation.workload;
+
+import static io.minikafka.broker.simulation.workload.Checks.check;
+
+import io.minikafka.common.TopicPartition;
+import io.minikafka.common.rpc.JsonObject;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Function;
+
+/** Each transaction writes its key to two partitions. It must take effect in both or in neither, and as the producer was told. */
+public final class Transfers implements Workload {
+    private static final String TOPIC = "transfers";
+    private static final List<TopicPartition> PARTITIONS =
+            List.of(new TopicPartition(TOPIC, 0), new TopicPartition(TOPIC, 1));
+
+    private final Clients clients;
+    private final RpcClient producer;
+    private final RpcClient reader;
+    private final Set<String> commitRequested = new HashSet<>();
+    private final Set<String> commitAcknowledged = new HashSet<>();
+    private final Set<String> received = new HashSet<>();
+    private int begun;
+    private boolean stopped;
+
+    public Transfers(Clients clients) {
+        this.clients = clients;
+        this.producer = clients.newClient();
+        this.reader = clients.newClient();
+    }
+
+    @Override
+    public void start() {
+        clients.createTopic(TOPIC, PARTITIONS.size(), "'segment.bytes':'2048'");
+        initialize();
+        readFrom(0);
+    }
+
+    @Override
+    public long progress() {
+        return commitAcknowledged.size();
+    }
+
+    @Override
+    public void stop() {
+        stopped = true;
+    }
+
+    @Override
+    public void verify(Function<TopicPartition, List<StoredLog>> replicas) {
+        commitAcknowledged.forEach(key -> check(received.contains(key), "the reader has missed the committed", key));
+        for (TopicPartition partition : PARTITIONS) {
+            for (StoredLog replica : replicas.apply(partition)) {
+                Set<String> committed = committedIn(replica);
+                received.forEach(key -> check(committed.contains(key), replica.name(), "lacks the committed", key));
+                committed.forEach(
+                        key -> check(received.contains(key), replica.name(), "has committed the unread", key));
+            }
+        }
+    }
+
+    private static Set<String> committedIn(StoredLog replica) {
+        Set<String> committed = new HashSet<>();
+        List<String> open = new ArrayList<>();
+        for (StoredLog.Entry entry : replica.entries().values()) {
+            switch (entry.kind()) {
+                case VALUE, TOMBSTONE -> open.add(entry.key());
+                case ABORT -> open.clear();
+                case COMMIT -> {
+                    committed.addAll(open);
+                    open.clear();
+                }
+            }
+        }
+        check(open.isEmpty(), replica.name(), "has a hanging transaction:", open);
+        return committed;
+    }
+
+    /** Also aborts the open transaction. */
+    private void initialize() {
+        producer.call(
+                "initProducerId",
+                "{'forward':true,'transactionalId':'teller','transactionTimeoutMs':5000}",
+                this::begin);
+    }
+
+    private void begin(RpcClient.Response previous) {
+        if (!previous.succeeded()) {
+            initialize();
+        } else if (!stopped) {
+            write(
+                    "transfer-" + begun++,
+                    "'transactionalId':'teller','producerId':%d,'producerEpoch':%d"
+                            .formatted(
+                                    previous.result().int64("producerId"),
+                                    previous.result().int32("producerEpoch")));
+        }
+    }
+
+    private void write(String key, String identity) {
+        List<String> elements = PARTITIONS.stream()
+                .map(partition -> "{%s,'baseSequence':0,'records':[{'key':'%s','value':'v'}]}"
+                        .formatted(Clients.fields(partition), key))
+                .toList();
+        producer.call("produce", "{'acks':-1,%s,'partitions':%s}".formatted(identity, elements), response -> {
+            if (response.succeeded()) {
+                end(key, identity);
+            } else {
+                initialize();
+            }
+        });
+    }
+
+    private void end(String key, String identity) {
+        boolean commits = !clients.oneIn(4);
+        if (commits) {
+            commitRequested.add(key);
+        }
+        producer.call("endTxn", "{'forward':true,%s,'committed':%b}".formatted(identity, commits), response -> {
+            if (commits && response.succeeded()) {
+                commitAcknowledged.add(key);
+            }
+            begin(response);
+        });
+    }
+
+    private void readFrom(long offset) {
+        String params = "{'format':'json','isolationLevel':'read_committed','partitions':[{%s,'offset':%d}]}"
+                .formatted(Clients.fields(PARTITIONS.get(0)), offset);
+        reader.call("fetch", params, response -> {
+            long next = offset;
+            if (response.succeeded()) {
+                for (JsonObject record : response.partition().listOrEmpty("records", element -> element)) {
+                    String key = record.string("key");
+                    check(commitRequested.contains(key), "the reader has received the uncommitted", key);
+                    check(received.add(key), "the reader has received", key, "twice");
+                    next = record.int64("offset") + 1;
+                }
+            }
+            readFrom(next);
+        });
+    }
+}
