@@ -65,6 +65,15 @@ public record Mutant(String name, List<Edit> edits, long first, int step) {
         return Optional.empty();
     }
 
+    /** Writes the changed classes into a folder, for the front of another JVM's class path. */
+    public void compileInto(Path folder) throws IOException {
+        for (Map.Entry<String, ByteArrayOutputStream> compiled : compile().entrySet()) {
+            Path file = folder.resolve(compiled.getKey().replace('.', '/') + ".class");
+            Files.createDirectories(file.getParent());
+            Files.write(file, compiled.getValue().toByteArray());
+        }
+    }
+
     private static LongConsumer newInstance(Class<?> simulation) throws ReflectiveOperationException {
         var constructor = simulation.getDeclaredConstructor();
         constructor.setAccessible(true);
