@@ -369,7 +369,10 @@ public final class LogManager {
      */
     public boolean checkpoint() {
         folders.deleteAgain();
-        ProducerSweep.run(openLogs(), context.producerBudget());
+        List<ProducerSweep.Log> producers = openLogs().stream()
+                .<ProducerSweep.Log>map(log -> log.transactions()::makeRoom)
+                .toList();
+        ProducerSweep.run(producers, context.producerBudget());
         boolean complete = flushes.flushChanged(openLogs()); // without the lock: a truncation does not wait for that
         return logs.storeRecoveryPoints() && complete;
     }

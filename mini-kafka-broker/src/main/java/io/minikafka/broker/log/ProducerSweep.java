@@ -13,19 +13,25 @@ import java.util.List;
 final class ProducerSweep {
     private static final long FIRST_SILENCE_MS = Duration.ofDays(1).toMillis();
 
+    /** The producers of one log. */
+    interface Log {
+        /** Removes producers that have been silent for so long, down to {@code kept}. */
+        void makeRoom(long silenceMs, int kept);
+    }
+
     private ProducerSweep() {}
 
     static boolean isNeeded(Budget budget) {
         return budget.used() > budget.limit() - budget.limit() / 4;
     }
 
-    static void run(List<PartitionLog> logs, Budget budget) {
+    static void run(List<Log> logs, Budget budget) {
         for (int kept : new int[] {ProducerStates.FEW_PRODUCERS, 0}) { // a busy log gives way before a quiet one
             long silenceMs = 2 * FIRST_SILENCE_MS;
             while (isNeeded(budget) && silenceMs > ProducerStates.RETRY_MS) {
                 silenceMs = Math.max(ProducerStates.RETRY_MS, silenceMs / 2);
-                for (PartitionLog log : logs) {
-                    log.transactions().makeRoom(silenceMs, kept);
+                for (Log log : logs) {
+                    log.makeRoom(silenceMs, kept);
                 }
             }
         }
