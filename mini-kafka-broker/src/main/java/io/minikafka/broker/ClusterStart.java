@@ -19,7 +19,7 @@ import io.minikafka.broker.feature.FeatureContext;
 import io.minikafka.broker.group.LeaderLag;
 import io.minikafka.broker.group.LeaderOffsets;
 import io.minikafka.broker.handler.ControllerHandlers;
-import io.minikafka.broker.log.OtherReplicas;
+import io.minikafka.broker.log.cleaner.OtherReplicas;
 import io.minikafka.broker.metadata.MetadataStore;
 import io.minikafka.broker.metadata.PartitionLeaders;
 import io.minikafka.broker.metadata.QuorumLog;

@@ -2,11 +2,11 @@ package io.minikafka.broker;
 
 import io.minikafka.broker.handler.LogHandlers;
 import io.minikafka.broker.log.EmptyLogGuard;
-import io.minikafka.broker.log.LogCleaner;
 import io.minikafka.broker.log.LogContext;
 import io.minikafka.broker.log.LogManager;
-import io.minikafka.broker.log.OtherReplicas;
 import io.minikafka.broker.log.PartitionLog;
+import io.minikafka.broker.log.cleaner.LogCleaner;
+import io.minikafka.broker.log.cleaner.OtherReplicas;
 import io.minikafka.broker.metadata.LocalMetadata;
 import io.minikafka.broker.metadata.MetadataStore;
 import io.minikafka.broker.metadata.TopicNames;

@@ -27,13 +27,13 @@ import io.minikafka.broker.group.MemberConnection;
 import io.minikafka.broker.metadata.MetadataStore;
 import io.minikafka.broker.overload.HeapBudgets;
 import io.minikafka.broker.security.Access;
-import io.minikafka.broker.topic.ConfigViews;
-import io.minikafka.broker.topic.GroupChanges;
 import io.minikafka.broker.topic.LogDirs;
 import io.minikafka.broker.topic.RetentionManager;
 import io.minikafka.broker.topic.TopicChanges;
 import io.minikafka.broker.topic.TopicRegistry;
 import io.minikafka.broker.topic.Topics;
+import io.minikafka.broker.topic.config.ConfigViews;
+import io.minikafka.broker.topic.config.GroupChanges;
 import io.minikafka.broker.transaction.TransactionCoordinator;
 import io.minikafka.broker.transaction.TransactionalOffsets;
 import io.minikafka.common.error.BrokerException;
@@ -70,11 +70,14 @@ final class ArchitectureTest {
     /** The broker's packages, from the bottom up to the root. A package may use only those on earlier lines. */
     private static final List<List<String>> LAYERS = List.of(
             List.of("overload", "tool.training"),
-            List.of("clock", "config.kafka", "storage", "stats", "group.classic"),
+            List.of("clock", "config.kafka", "storage", "stats", "group.classic", "group.assignor"),
             List.of("health"),
+            List.of("log.segment"),
+            List.of("log.producer"),
             List.of("log", "security"),
-            List.of("connection", "tls"),
+            List.of("connection", "tls", "log.cleaner"),
             List.of("network", "metadata"),
+            List.of("topic.config"),
             List.of("topic", "tool.dump"),
             List.of("coordinator", "cluster.replica"),
             List.of("group", "cluster.controller"),
@@ -84,6 +87,7 @@ final class ArchitectureTest {
             List.of("handler", "http"),
             List.of("config"),
             List.of("kafka", "http.stream", "cluster.forward", "metrics", "tool"),
+            List.of("kafka.api"),
             List.of("feature", "feature.queue.core", "feature.bucket.store", "feature.streams.core"),
             List.of("feature.queue.group", "feature.bucket.core"),
             List.of("feature.bucket.tier"),

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.minikafka.admin.AdminConfig;
 import io.minikafka.broker.config.BrokerConfig;
-import io.minikafka.broker.topic.GroupConfigKeys;
-import io.minikafka.broker.topic.TopicConfig;
+import io.minikafka.broker.topic.config.GroupConfigKeys;
+import io.minikafka.broker.topic.config.TopicConfig;
 import io.minikafka.common.client.ClientConfig;
 import io.minikafka.common.config.ConfigTable;
 import io.minikafka.common.config.Key;

@@ -9,7 +9,7 @@ import io.minikafka.broker.clock.BrokerClock;
 import io.minikafka.broker.config.BrokerConfig;
 import io.minikafka.broker.http.HttpConfig;
 import io.minikafka.broker.http.HttpServer;
-import io.minikafka.broker.kafka.KafkaService;
+import io.minikafka.broker.kafka.api.KafkaService;
 import io.minikafka.broker.request.Dispatcher;
 import io.minikafka.broker.rpc.JsonRpc;
 import io.minikafka.broker.security.Access;

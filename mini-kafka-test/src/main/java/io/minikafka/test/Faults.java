@@ -2,7 +2,7 @@ package io.minikafka.test;
 
 import io.minikafka.broker.clock.TestClock;
 import io.minikafka.broker.disk.FaultyDisk;
-import io.minikafka.broker.kafka.KafkaService;
+import io.minikafka.broker.kafka.api.KafkaService;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

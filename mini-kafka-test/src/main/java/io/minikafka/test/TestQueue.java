@@ -1,9 +1,9 @@
 package io.minikafka.test;
 
 import io.minikafka.broker.security.Access;
-import io.minikafka.broker.topic.ConfigView;
 import io.minikafka.broker.topic.TopicChanges;
 import io.minikafka.broker.topic.Topics;
+import io.minikafka.broker.topic.config.ConfigView;
 import io.minikafka.common.QueueCount;
 import io.minikafka.common.QueueHeaders;
 import io.minikafka.common.acl.AclOperation;

@@ -2,7 +2,7 @@ package io.minikafka.test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.minikafka.broker.kafka.KafkaService;
+import io.minikafka.broker.kafka.api.KafkaService;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.net.Socket;

@@ -1,7 +1,7 @@
 package io.minikafka.broker.cluster;
 
 import io.minikafka.broker.log.LogManager;
-import io.minikafka.broker.log.OtherReplicas;
+import io.minikafka.broker.log.cleaner.OtherReplicas;
 import io.minikafka.broker.metadata.MetadataStore;
 import io.minikafka.broker.metadata.PartitionImage;
 import io.minikafka.broker.metadata.TopicImage;

@@ -1,6 +1,6 @@
 package io.minikafka.broker.cluster;
 
-import io.minikafka.broker.log.TransactionMarker;
+import io.minikafka.broker.log.producer.TransactionMarker;
 import io.minikafka.broker.metadata.PartitionLeaders;
 import io.minikafka.broker.transaction.MarkerWriter;
 import io.minikafka.broker.transaction.TransactionPartition;

@@ -1,7 +1,7 @@
 package io.minikafka.broker.cluster;
 
 import io.minikafka.broker.coordinator.CoordinatorRuntime;
-import io.minikafka.broker.log.TransactionMarker;
+import io.minikafka.broker.log.producer.TransactionMarker;
 import io.minikafka.broker.metadata.PartitionLeaders;
 import io.minikafka.broker.metadata.TopicNames;
 import io.minikafka.broker.security.Access;

@@ -5,7 +5,7 @@ import io.minikafka.broker.config.GivenSettings.Value;
 import io.minikafka.broker.config.kafka.Image;
 import io.minikafka.broker.config.kafka.KafkaTable;
 import io.minikafka.broker.security.SecurityConfig;
-import io.minikafka.broker.topic.ConfigSource;
+import io.minikafka.broker.topic.config.ConfigSource;
 import io.minikafka.common.SoftwareVersion;
 import io.minikafka.common.config.ConfigException;
 import io.minikafka.common.config.Nearest;

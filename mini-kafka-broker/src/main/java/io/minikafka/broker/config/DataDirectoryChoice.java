@@ -3,7 +3,7 @@ package io.minikafka.broker.config;
 import io.minikafka.broker.config.GivenSettings.Value;
 import io.minikafka.broker.config.kafka.Image;
 import io.minikafka.broker.config.kafka.Variables;
-import io.minikafka.broker.topic.ConfigSource;
+import io.minikafka.broker.topic.config.ConfigSource;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

@@ -9,7 +9,7 @@ import io.minikafka.broker.config.kafka.StartCommands;
 import io.minikafka.broker.config.kafka.Variables;
 import io.minikafka.broker.config.kafka.Variables.Variable;
 import io.minikafka.broker.config.kafka.ZooKeeperVariables;
-import io.minikafka.broker.topic.ConfigSource;
+import io.minikafka.broker.topic.config.ConfigSource;
 import io.minikafka.common.config.ConfigException;
 import io.minikafka.common.config.Key;
 import java.nio.file.Path;

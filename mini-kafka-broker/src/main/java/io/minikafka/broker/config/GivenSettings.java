@@ -4,7 +4,7 @@ import io.minikafka.broker.config.kafka.KafkaTable;
 import io.minikafka.broker.config.kafka.Synonyms;
 import io.minikafka.broker.config.kafka.Translation;
 import io.minikafka.broker.config.kafka.Variables.Variable;
-import io.minikafka.broker.topic.ConfigSource;
+import io.minikafka.broker.topic.config.ConfigSource;
 import io.minikafka.common.config.ConfigException;
 import io.minikafka.common.config.References;
 import io.minikafka.common.config.SettingText;

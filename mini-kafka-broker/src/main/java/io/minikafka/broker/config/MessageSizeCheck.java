@@ -3,7 +3,7 @@ package io.minikafka.broker.config;
 import io.minikafka.broker.metadata.MetadataImage;
 import io.minikafka.broker.metadata.TopicImage;
 import io.minikafka.broker.overload.HeapBudgets;
-import io.minikafka.broker.topic.TopicDefaults;
+import io.minikafka.broker.topic.config.TopicDefaults;
 import io.netty.util.internal.PlatformDependent;
 import java.util.Optional;
 

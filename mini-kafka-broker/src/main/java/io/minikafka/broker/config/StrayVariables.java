@@ -3,7 +3,7 @@ package io.minikafka.broker.config;
 import io.minikafka.broker.config.GivenSettings.Value;
 import io.minikafka.broker.config.kafka.GivenListeners;
 import io.minikafka.broker.config.kafka.Variables;
-import io.minikafka.broker.topic.ConfigSource;
+import io.minikafka.broker.topic.config.ConfigSource;
 import java.io.File;
 import java.io.IOException;
 import java.util.ArrayList;

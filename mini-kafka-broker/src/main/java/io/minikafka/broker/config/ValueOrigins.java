@@ -2,7 +2,7 @@ package io.minikafka.broker.config;
 
 import io.minikafka.broker.config.GivenSettings.Value;
 import io.minikafka.broker.config.kafka.Synonyms;
-import io.minikafka.broker.topic.ConfigSource;
+import io.minikafka.broker.topic.config.ConfigSource;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;

@@ -2,7 +2,7 @@ package io.minikafka.broker.filter;
 
 import io.minikafka.broker.security.Access;
 import io.minikafka.broker.topic.Partition;
-import io.minikafka.broker.topic.TopicConfig;
+import io.minikafka.broker.topic.config.TopicConfig;
 import io.minikafka.common.formats.SchemaId;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;

@@ -1,6 +1,6 @@
 package io.minikafka.broker.group;
 
-import io.minikafka.broker.topic.StreamsSettings;
+import io.minikafka.broker.topic.config.StreamsSettings;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;

@@ -1,5 +1,7 @@
 package io.minikafka.broker.group;
 
+import io.minikafka.broker.group.assignor.Assignor;
+import io.minikafka.broker.group.assignor.Assignors;
 import io.minikafka.broker.group.classic.JoinGroup;
 import io.minikafka.broker.group.classic.MemberIdentity;
 import io.minikafka.broker.security.Access;

@@ -1,9 +1,11 @@
 package io.minikafka.broker.group;
 
-import io.minikafka.broker.group.Assignor.Candidate;
-import io.minikafka.broker.group.Assignor.Claim;
-import io.minikafka.broker.group.Assignor.Input;
-import io.minikafka.broker.group.Assignor.Strength;
+import io.minikafka.broker.group.assignor.Assignor;
+import io.minikafka.broker.group.assignor.Assignor.Candidate;
+import io.minikafka.broker.group.assignor.Assignor.Claim;
+import io.minikafka.broker.group.assignor.Assignor.Input;
+import io.minikafka.broker.group.assignor.Assignor.Strength;
+import io.minikafka.broker.group.assignor.Assignors;
 import io.minikafka.common.TopicPartition;
 import java.util.Collection;
 import java.util.Collections;

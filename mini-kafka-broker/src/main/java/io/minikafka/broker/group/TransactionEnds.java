@@ -4,7 +4,7 @@ import java.util.concurrent.atomic.AtomicLongArray;
 
 /**
  * Shows whether a transaction may have ended between a question to its coordinator and the commit of its offsets, as {@link
- * io.minikafka.broker.log.TransactionGuard} does for records. Some producers share a number, so a change proves nothing.
+ * io.minikafka.broker.log.producer.TransactionGuard} does for records. Some producers share a number, so a change proves nothing.
  *
  * <p>Threads: any may read; the coordinator's owner counts.
  */

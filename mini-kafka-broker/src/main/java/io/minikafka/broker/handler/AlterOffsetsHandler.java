@@ -7,7 +7,7 @@ import io.minikafka.broker.group.GroupsOfKind;
 import io.minikafka.broker.group.LeaderOffsets;
 import io.minikafka.broker.group.OffsetMove;
 import io.minikafka.broker.group.OffsetReset;
-import io.minikafka.broker.log.TimestampOffset;
+import io.minikafka.broker.log.segment.TimestampOffset;
 import io.minikafka.broker.records.OffsetLookup;
 import io.minikafka.broker.records.OffsetSearch;
 import io.minikafka.broker.request.Exchange;

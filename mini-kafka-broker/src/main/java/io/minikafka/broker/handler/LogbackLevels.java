@@ -3,7 +3,7 @@ package io.minikafka.broker.handler;
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.LoggerContext;
-import io.minikafka.broker.topic.ConfigSource;
+import io.minikafka.broker.topic.config.ConfigSource;
 import io.minikafka.common.api.DescribeConfigs.Entry;
 import io.minikafka.common.config.Nearest;
 import io.minikafka.common.error.BrokerException;

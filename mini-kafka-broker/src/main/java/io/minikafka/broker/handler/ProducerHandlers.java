@@ -2,8 +2,8 @@ package io.minikafka.broker.handler;
 
 import io.minikafka.broker.connection.Cost;
 import io.minikafka.broker.group.GroupCoordinator;
-import io.minikafka.broker.log.ActiveProducer;
-import io.minikafka.broker.log.OpenTransaction;
+import io.minikafka.broker.log.producer.ActiveProducer;
+import io.minikafka.broker.log.segment.OpenTransaction;
 import io.minikafka.broker.metadata.TopicNames;
 import io.minikafka.broker.request.Dispatcher;
 import io.minikafka.broker.request.Handler;

@@ -1,7 +1,7 @@
 package io.minikafka.broker.handler;
 
-import io.minikafka.broker.log.OpenTransaction;
-import io.minikafka.broker.log.TransactionMarker;
+import io.minikafka.broker.log.producer.TransactionMarker;
+import io.minikafka.broker.log.segment.OpenTransaction;
 import io.minikafka.broker.request.Dispatcher;
 import io.minikafka.broker.request.Exchange;
 import io.minikafka.broker.request.HandlerSet;

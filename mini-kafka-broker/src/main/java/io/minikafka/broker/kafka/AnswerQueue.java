@@ -9,7 +9,7 @@ import java.util.function.LongConsumer;
  * Sends the answers of one connection in the order of its requests, as Kafka's clients expect it: an answer that is ready
  * before its turn waits here. On the event loop.
  */
-final class AnswerQueue {
+public final class AnswerQueue {
     /**
      * The largest number of answers that wait for an earlier one, and of requests that wait for other members of a group. One answer
      * may describe all topics, and the earlier request may take minutes.
@@ -31,7 +31,7 @@ final class AnswerQueue {
     }
 
     /** The place of one request. */
-    final class Turn {
+    public final class Turn {
         private Runnable answer; // null until it is ready
         private boolean waitsForMembers;
         private int bytes;
@@ -42,7 +42,7 @@ final class AnswerQueue {
             return smallBatches;
         }
 
-        void setSmallBatches(int count) {
+        public void setSmallBatches(int count) {
             smallBatches = count;
         }
 

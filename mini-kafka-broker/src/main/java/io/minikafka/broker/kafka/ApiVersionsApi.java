@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /** The first request of a connection: which APIs there are. */
-final class ApiVersionsApi {
+public final class ApiVersionsApi {
     /** Tools take it for the version of Kafka, and decide by it which of their functions they offer. */
     private static final String METADATA_VERSION = "metadata.version";
 
@@ -41,7 +41,7 @@ final class ApiVersionsApi {
 
     private ApiVersionsApi() {}
 
-    static void addTo(KafkaHandlers handlers) {
+    public static void addTo(KafkaHandlers handlers) {
         handlers.with(
                 KafkaApi.API_VERSIONS,
                 ApiVersionsRequest::new,

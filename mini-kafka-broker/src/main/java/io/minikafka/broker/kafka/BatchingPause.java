@@ -11,7 +11,7 @@ import io.minikafka.wire.message.ProduceRequest.TopicProduceData;
  * one for each partition, the application blocks after a record or two for each. These are sent at once, so the batches stay small. During
  * a throttle time (KIP-219) the producer sends nothing, but gets its buffers back. The broker does not enforce this time.
  */
-final class BatchingPause {
+public final class BatchingPause {
     /** With fewer, the five requests that a producer has in flight cannot use up its buffers. */
     private static final int MANY_PARTITIONS = 128;
 
@@ -21,7 +21,7 @@ final class BatchingPause {
     private BatchingPause() {}
 
     /** The number of the request's batches if they are many, and small on average; otherwise 0. */
-    static int smallBatches(ProduceRequest request) {
+    public static int smallBatches(ProduceRequest request) {
         int batches = 0;
         long bytes = 0;
         for (TopicProduceData topic : request.topicData) {
@@ -37,7 +37,7 @@ final class BatchingPause {
      * Whether the broker lags, which is only possible while writes are offloaded, or wait for replicas or the disk. The request's own
      * batches are left out, or the wide request that follows a pause would cause the next one. On the event loop.
      */
-    static boolean isDue(AnswerQueue.Turn turn) {
+    public static boolean isDue(AnswerQueue.Turn turn) {
         int own = turn.smallBatches();
         return own > 0 && turn.unansweredSmallBatches() - own > MAX_SMALL_BATCHES;
     }

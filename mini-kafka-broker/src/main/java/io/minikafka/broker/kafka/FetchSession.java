@@ -28,9 +28,9 @@ import java.util.function.IntSupplier;
  *
  * <p>Threads: the client's event loop; {@link #mark} is for the threads that append.
  */
-final class FetchSession {
+public final class FetchSession {
     /** Stands for no session. */
-    static final int NO_ID = 0;
+    public static final int NO_ID = 0;
 
     private static final int OPENING_EPOCH = 0;
     private static final int FINAL_EPOCH = -1;
@@ -59,7 +59,7 @@ final class FetchSession {
     }
 
     /** The id of the session; {@link #NO_ID} without one. */
-    int id() {
+    public int id() {
         return id;
     }
 
@@ -78,7 +78,7 @@ final class FetchSession {
         return rack;
     }
 
-    static IsolationLevel isolation(byte inRequest) {
+    public static IsolationLevel isolation(byte inRequest) {
         return inRequest == 0 ? IsolationLevel.READ_UNCOMMITTED : IsolationLevel.READ_COMMITTED;
     }
 
@@ -93,7 +93,7 @@ final class FetchSession {
      * @throws BrokerException if the request names another session or an epoch that is not the next one, or if it changes between
      *     topic names and ids. Java clients do that after they have lost all brokers, and drop responses in the other form
      */
-    void update(FetchRequest request, int version, IntSupplier newId) {
+    public void update(FetchRequest request, int version, IntSupplier newId) {
         boolean hasTopicIds = version >= FIRST_VERSION_WITH_TOPIC_IDS;
         if (request.sessionEpoch == OPENING_EPOCH || request.sessionEpoch == FINAL_EPOCH) {
             close();
@@ -205,17 +205,17 @@ final class FetchSession {
      * Runs {@code newWaiter}, on any thread, when the log of a partition changes. Check the due partitions after this
      * call.
      */
-    void listen(Runnable newWaiter) {
+    public void listen(Runnable newWaiter) {
         waiter = Optional.of(newWaiter);
         due.forEach(SessionPartition::watch);
     }
 
-    void stopListening() {
+    public void stopListening() {
         waiter = Optional.empty();
     }
 
     /** Forgets all partitions and ends the session. */
-    void close() {
+    public void close() {
         partitions.values().forEach(SessionPartition::unwatch);
         partitions.clear();
         due.clear();

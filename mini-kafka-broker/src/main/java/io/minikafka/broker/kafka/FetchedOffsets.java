@@ -18,7 +18,7 @@ import java.util.function.Function;
  *
  * <p>Threads: the client's event loop reads, and then a worker's thread translates.
  */
-final class FetchedOffsets {
+public final class FetchedOffsets {
     /** The limit for one response, both for what is read and for what is sent. Only a single batch is read beyond it. */
     private static final int MAX_BYTES = 1_000_000;
 
@@ -47,7 +47,7 @@ final class FetchedOffsets {
         }
     }
 
-    int storedBytes() {
+    public int storedBytes() {
         return storedBytes;
     }
 
@@ -55,7 +55,7 @@ final class FetchedOffsets {
      * Takes over the regions of the whole response, and returns those to send. A partition that cannot be translated gets an error in place
      * of its records.
      */
-    List<LogRegion> translate(List<LogRegion> regions) {
+    public List<LogRegion> translate(List<LogRegion> regions) {
         List<LogRegion> sent = new ArrayList<>(regions.size());
         for (LogRegion region : regions) {
             Part part = parts.get(region);

@@ -22,7 +22,7 @@ import java.util.OptionalInt;
 import java.util.function.Function;
 
 /** What one fetch found in the partitions of a session. Owns the records until {@link #send}. On the event loop. */
-final class FetchedPartitions implements AutoCloseable {
+public final class FetchedPartitions implements AutoCloseable {
     private final FetchSession session;
     private final PartitionReader reader;
     private final Function<ErrorCode, Short> codes;
@@ -47,7 +47,7 @@ final class FetchedPartitions implements AutoCloseable {
     }
 
     /** Checks the partitions that are due, and reads their records within {@code maxBytes}. {@code codes} gives the number of an error, and {@code leaderIn} the leader that it names. */
-    static FetchedPartitions of(
+    public static FetchedPartitions of(
             FetchSession session,
             TopicRegistry topics,
             Access access,
@@ -155,12 +155,12 @@ final class FetchedPartitions implements AutoCloseable {
         news.add(new News(partition, data));
     }
 
-    boolean isEnough(int minBytes) {
+    public boolean isEnough(int minBytes) {
         return reader.bytes() >= minBytes || reader.isFull() || failed || redirected || session.isEmpty();
     }
 
     /** The response, whose records are the regions of {@link #send}. The session counts it as sent. */
-    FetchResponse response() {
+    public FetchResponse response() {
         FetchResponse response = new FetchResponse();
         response.sessionId = session.id();
         response.responses = new ArrayList<>();
@@ -185,12 +185,12 @@ final class FetchedPartitions implements AutoCloseable {
     }
 
     /** What has to be translated before the response is sent; empty if it has no records of {@code __consumer_offsets}. */
-    Optional<FetchedOffsets> offsets() {
+    public Optional<FetchedOffsets> offsets() {
         return offsets == null || offsets.storedBytes() == 0 ? Optional.empty() : Optional.of(offsets);
     }
 
     /** Gives the regions away to be sent, and counts them as read. */
-    List<LogRegion> send() {
+    public List<LogRegion> send() {
         return reader.send();
     }
 

@@ -118,7 +118,7 @@ public enum KafkaApi {
     final DependsOn dependsOn;
 
     @SuppressWarnings("ImmutableEnumChecker") // a record of numbers and a name
-    final ApiSpec spec;
+    public final ApiSpec spec;
 
     KafkaApi(
             int key,

@@ -144,11 +144,11 @@ public final class KafkaCall<R> implements Responder<R> {
         return call;
     }
 
-    AnswerQueue.Turn turn() {
+    public AnswerQueue.Turn turn() {
         return turn;
     }
 
-    int version() {
+    public int version() {
         return head.version();
     }
 
@@ -162,17 +162,17 @@ public final class KafkaCall<R> implements Responder<R> {
     }
 
     /** The partitions that the client fetches. */
-    FetchSession fetchSession() {
+    public FetchSession fetchSession() {
         return connection.fetchSession();
     }
 
     /** From now on, frames are tokens of a login without a head. */
-    void expectBareTokens() {
+    public void expectBareTokens() {
         connection.expectBareTokens();
     }
 
     /** Closes the connection once all answers are sent. */
-    void hangUp() {
+    public void hangUp() {
         connection.hangUp();
     }
 
@@ -218,7 +218,7 @@ public final class KafkaCall<R> implements Responder<R> {
         return error.map(failure -> code(failure.code)).orElse(KafkaErrors.NONE);
     }
 
-    void reply(R answer) {
+    public void reply(R answer) {
         exchange.reply(answer);
     }
 
@@ -237,7 +237,8 @@ public final class KafkaCall<R> implements Responder<R> {
     }
 
     /** Takes over the regions, and answers with what {@code conversion} makes of them where that does not delay others. */
-    void replyConverted(Cost cost, R answer, List<LogRegion> regions, UnaryOperator<List<LogRegion>> conversion) {
+    public void replyConverted(
+            Cost cost, R answer, List<LogRegion> regions, UnaryOperator<List<LogRegion>> conversion) {
         connection.dispatcher().offload().replyConverted(exchange, cost, answer, regions, conversion);
     }
 
@@ -256,7 +257,7 @@ public final class KafkaCall<R> implements Responder<R> {
     }
 
     /** The request has a regular expression, which may take a millisecond for each of thousands of names. */
-    void expectLongWork() {
+    public void expectLongWork() {
         Cost.LONG.announceTo(client().loopShare().readCost());
     }
 

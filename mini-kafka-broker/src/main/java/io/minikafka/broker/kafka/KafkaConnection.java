@@ -31,7 +31,7 @@ import org.slf4j.LoggerFactory;
  * Kafka's protocol on one connection. Requests are served as they come, also while answers to earlier ones wait; the
  * answers leave in the order of the requests. On the event loop.
  */
-final class KafkaConnection implements FrameService<ByteBuf> {
+public final class KafkaConnection implements FrameService<ByteBuf> {
     private static final Logger LOG = LoggerFactory.getLogger(KafkaConnection.class);
 
     private static final ByteBufAllocator HEAP = new UnpooledByteBufAllocator(false, true);
@@ -49,7 +49,7 @@ final class KafkaConnection implements FrameService<ByteBuf> {
     private final KafkaFrames frames;
     private boolean bareTokens; // whether frames are tokens of a login without a head
 
-    KafkaConnection(
+    public KafkaConnection(
             Channel channel,
             Client client,
             KafkaHandlers handlers,

@@ -9,7 +9,7 @@ public final class KafkaErrors {
     private KafkaErrors() {}
 
     /** The broker's codes have Kafka's numbers, but for those of JSON-RPC. */
-    static short code(ErrorCode error) {
+    public static short code(ErrorCode error) {
         return switch (error) {
             case INTERNAL_ERROR -> (short) ErrorCode.UNKNOWN_SERVER_ERROR.number();
             case PARSE_ERROR, INVALID_REQUEST, METHOD_NOT_FOUND, INVALID_PARAMS ->

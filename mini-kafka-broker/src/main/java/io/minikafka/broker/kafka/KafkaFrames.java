@@ -12,9 +12,9 @@ import io.netty.channel.ChannelInboundHandlerAdapter;
  * Cuts the byte stream into the frames of Kafka's protocol: {@code length:int32 request}. Each is handed on without its
  * length. One per channel, on its event loop.
  */
-final class KafkaFrames extends ChannelInboundHandlerAdapter {
+public final class KafkaFrames extends ChannelInboundHandlerAdapter {
     /** Number of the API, its version and the correlation id. */
-    static final int MIN_LENGTH = 8;
+    public static final int MIN_LENGTH = 8;
 
     private int minLength = MIN_LENGTH;
     private int maxLength;
@@ -26,13 +26,13 @@ final class KafkaFrames extends ChannelInboundHandlerAdapter {
     private boolean broken;
 
     /** @param maxLength of a request, in bytes */
-    KafkaFrames(int maxLength, ReadBuffers buffers) {
+    public KafkaFrames(int maxLength, ReadBuffers buffers) {
         this.maxLength = maxLength;
         buffers.readInto(body);
     }
 
     /** Sets other bounds for the next frames, in bytes. */
-    void limit(int min, int max) {
+    public void limit(int min, int max) {
         minLength = min;
         maxLength = max;
     }

@@ -25,7 +25,7 @@ public final class KafkaHandlers {
     private final SessionBudget sessionBudget = new SessionBudget();
 
     /** Every request passes {@code dispatcher}. */
-    KafkaHandlers(Dispatcher dispatcher) {
+    public KafkaHandlers(Dispatcher dispatcher) {
         this.dispatcher = dispatcher;
         for (KafkaApi api : KafkaApi.values()) {
             stats.put(api, dispatcher.requests().of(api.methodName()));
@@ -51,7 +51,7 @@ public final class KafkaHandlers {
     }
 
     /** Checks that every API that is offered is served. */
-    KafkaHandlers complete() {
+    public KafkaHandlers complete() {
         Set<KafkaApi> missing = EnumSet.allOf(KafkaApi.class);
         missing.removeAll(onDemand.keySet());
         missing.removeAll(handlers.keySet());
@@ -61,7 +61,7 @@ public final class KafkaHandlers {
         return this;
     }
 
-    Dispatcher dispatcher() {
+    public Dispatcher dispatcher() {
         return dispatcher;
     }
 

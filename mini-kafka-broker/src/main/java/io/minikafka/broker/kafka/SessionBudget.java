@@ -18,7 +18,7 @@ public final class SessionBudget {
     }
 
     /** @param maxPartitions 0 for no sessions: each fetch names all its partitions then */
-    SessionBudget(long maxPartitions) {
+    public SessionBudget(long maxPartitions) {
         this.partitions = new Budget(maxPartitions);
     }
 

@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Threads: any; {@code lock} is held while the file is written.
  */
-final class CleanerOffsets implements LogContext.ReplicaGaps {
+public final class CleanerOffsets implements LogContext.ReplicaGaps {
     private static final Logger LOG = LoggerFactory.getLogger(CleanerOffsets.class);
     private static final String FILE = "cleaner-offset-checkpoint";
     private static final String GAPS_FILE = "replica-gap-checkpoint";
@@ -104,7 +104,7 @@ final class CleanerOffsets implements LogContext.ReplicaGaps {
     }
 
     /** If the file cannot be written, the offset is kept in memory only. */
-    void put(TopicPartition partition, long cleanedUpTo) {
+    public void put(TopicPartition partition, long cleanedUpTo) {
         lock.lock();
         try {
             offsets.put(partition, cleanedUpTo);

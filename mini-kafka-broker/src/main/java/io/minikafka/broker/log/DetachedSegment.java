@@ -1,5 +1,12 @@
 package io.minikafka.broker.log;
 
+import io.minikafka.broker.log.segment.LogConfig;
+import io.minikafka.broker.log.segment.LogView;
+import io.minikafka.broker.log.segment.OpenTransactions;
+import io.minikafka.broker.log.segment.Segment;
+import io.minikafka.broker.log.segment.SegmentAppender;
+import io.minikafka.broker.log.segment.SegmentEntries;
+import io.minikafka.broker.log.segment.TimestampOffset;
 import io.minikafka.broker.storage.FileSystem;
 import io.minikafka.common.IsolationLevel;
 import io.minikafka.common.TopicPartition;

@@ -1,6 +1,8 @@
 package io.minikafka.broker.log;
 
 import io.minikafka.broker.health.FailureLog;
+import io.minikafka.broker.log.segment.FlushConfig;
+import io.minikafka.broker.log.segment.LogView;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;

@@ -13,7 +13,7 @@ import java.util.concurrent.TimeUnit;
  * <p>Threads: any.
  */
 public interface FlushThreads {
-    /** For logs with {@link FlushConfig#OS}, which use no thread. */
+    /** For logs with {@code FlushConfig.OS}, which use no thread. */
     FlushThreads NONE = new FlushThreads() {
         @Override
         public void execute(Runnable task) {

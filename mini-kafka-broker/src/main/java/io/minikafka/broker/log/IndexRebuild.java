@@ -1,5 +1,9 @@
 package io.minikafka.broker.log;
 
+import io.minikafka.broker.log.segment.BatchWalker;
+import io.minikafka.broker.log.segment.LogConfig;
+import io.minikafka.broker.log.segment.Segment;
+import io.minikafka.broker.log.segment.SegmentAppender;
 import io.minikafka.common.TopicPartition;
 import java.io.IOException;
 import org.slf4j.Logger;

@@ -1,6 +1,7 @@
 package io.minikafka.broker.log;
 
 import io.minikafka.broker.clock.BrokerClock;
+import io.minikafka.broker.log.producer.ProducerStates;
 import io.minikafka.broker.overload.Budget;
 import io.minikafka.broker.stats.DiskStats;
 import io.minikafka.broker.storage.FileSystem;

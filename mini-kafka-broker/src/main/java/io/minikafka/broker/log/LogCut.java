@@ -1,5 +1,9 @@
 package io.minikafka.broker.log;
 
+import io.minikafka.broker.log.segment.LogView;
+import io.minikafka.broker.log.segment.Segment;
+import io.minikafka.broker.log.segment.SegmentBatches;
+import io.minikafka.broker.log.segment.SegmentFiles;
 import io.minikafka.broker.storage.FileSystem;
 import java.io.IOException;
 import java.nio.channels.FileChannel;

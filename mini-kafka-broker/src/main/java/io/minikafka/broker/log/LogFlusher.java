@@ -1,6 +1,10 @@
 package io.minikafka.broker.log;
 
 import io.minikafka.broker.log.LogWriter.Unflushed;
+import io.minikafka.broker.log.segment.LogFiles;
+import io.minikafka.broker.log.segment.LogView;
+import io.minikafka.broker.log.segment.Segment;
+import io.minikafka.broker.log.segment.TransactionIndex;
 import io.minikafka.common.TopicPartition;
 import java.io.IOException;
 import java.util.List;

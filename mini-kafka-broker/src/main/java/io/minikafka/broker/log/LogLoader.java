@@ -1,5 +1,14 @@
 package io.minikafka.broker.log;
 
+import io.minikafka.broker.log.segment.LogConfig;
+import io.minikafka.broker.log.segment.OffsetIndex;
+import io.minikafka.broker.log.segment.RetentionConfig;
+import io.minikafka.broker.log.segment.Segment;
+import io.minikafka.broker.log.segment.SegmentAppender;
+import io.minikafka.broker.log.segment.SegmentEntries;
+import io.minikafka.broker.log.segment.SegmentFiles;
+import io.minikafka.broker.log.segment.TimeIndex;
+import io.minikafka.broker.log.segment.TransactionIndex;
 import io.minikafka.broker.storage.FileSystem;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.record.RecordBatch;
@@ -22,11 +31,11 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Threads: one.
  */
-final class LogLoader {
+public final class LogLoader {
     private static final Logger LOG = LoggerFactory.getLogger(LogLoader.class);
 
     /** How the broker stopped before this start. */
-    enum LastStop {
+    public enum LastStop {
         CLEAN,
         UNCLEAN
     }

@@ -1,6 +1,8 @@
 package io.minikafka.broker.log;
 
 import io.minikafka.broker.log.LogLoader.LastStop;
+import io.minikafka.broker.log.producer.ProducerSweep;
+import io.minikafka.broker.log.segment.LogConfig;
 import io.minikafka.broker.storage.DataFolder;
 import io.minikafka.broker.storage.PartitionFolders;
 import io.minikafka.common.TopicPartition;
@@ -424,16 +426,16 @@ public final class LogManager {
                 .isPresent();
     }
 
-    CleanerOffsets cleanerOffsets() {
+    public CleanerOffsets cleanerOffsets() {
         return cleanerOffsets;
     }
 
-    List<PartitionLog> openLogs() {
+    public List<PartitionLog> openLogs() {
         return logs.all();
     }
 
     /** See {@link io.minikafka.broker.storage.FileSystem#isRoomScarce}. */
-    boolean isRoomScarce() {
+    public boolean isRoomScarce() {
         return folder.files().isRoomScarce();
     }
 }

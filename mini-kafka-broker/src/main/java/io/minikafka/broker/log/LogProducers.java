@@ -1,7 +1,13 @@
 package io.minikafka.broker.log;
 
-import io.minikafka.broker.log.ProducerSnapshots.Loaded;
-import io.minikafka.broker.log.ProducerSnapshots.Taken;
+import io.minikafka.broker.log.producer.ProducerRebuild;
+import io.minikafka.broker.log.producer.ProducerSnapshots;
+import io.minikafka.broker.log.producer.ProducerSnapshots.Loaded;
+import io.minikafka.broker.log.producer.ProducerSnapshots.Taken;
+import io.minikafka.broker.log.producer.ProducerStates;
+import io.minikafka.broker.log.segment.AbortedCounts;
+import io.minikafka.broker.log.segment.LogView;
+import io.minikafka.broker.log.segment.Segment;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.record.RecordBatch;
 import io.minikafka.common.record.TimestampType;

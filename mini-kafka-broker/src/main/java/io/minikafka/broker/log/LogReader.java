@@ -1,5 +1,12 @@
 package io.minikafka.broker.log;
 
+import io.minikafka.broker.log.segment.AbortedEntry;
+import io.minikafka.broker.log.segment.LogView;
+import io.minikafka.broker.log.segment.Segment;
+import io.minikafka.broker.log.segment.SegmentBatches;
+import io.minikafka.broker.log.segment.TimestampOffset;
+import io.minikafka.broker.log.segment.TimestampSearch;
+import io.minikafka.broker.log.segment.TransactionIndex;
 import io.minikafka.common.IsolationLevel;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.error.BrokerException;

@@ -1,5 +1,9 @@
 package io.minikafka.broker.log;
 
+import io.minikafka.broker.log.segment.BatchScanner;
+import io.minikafka.broker.log.segment.BatchSearch;
+import io.minikafka.broker.log.segment.BatchWalker;
+import io.minikafka.broker.log.segment.SegmentFiles;
 import io.minikafka.broker.storage.FileSystem;
 import io.minikafka.common.record.RecordBatch;
 import java.io.IOException;

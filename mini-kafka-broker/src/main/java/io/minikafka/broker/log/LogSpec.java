@@ -1,5 +1,7 @@
 package io.minikafka.broker.log;
 
+import io.minikafka.broker.log.segment.LogConfig;
+
 /**
  * Describes the log of a partition.
  *

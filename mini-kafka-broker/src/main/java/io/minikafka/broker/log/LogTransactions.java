@@ -1,5 +1,10 @@
 package io.minikafka.broker.log;
 
+import io.minikafka.broker.log.producer.ActiveProducer;
+import io.minikafka.broker.log.producer.AppendResult;
+import io.minikafka.broker.log.producer.TransactionGuard;
+import io.minikafka.broker.log.producer.TransactionMarker;
+import io.minikafka.broker.log.segment.OpenTransaction;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.error.BrokerException;
 import java.time.InstantSource;
@@ -72,7 +77,7 @@ public final class LogTransactions {
         return producers;
     }
 
-    /** See {@link ProducerStates#makeRoom}. */
+    /** See {@code ProducerStates.makeRoom}. */
     void makeRoom(long silenceMs, int kept) {
         writer.inProducers(states -> {
             states.makeRoom(silenceMs, kept, ageClock.millis());

@@ -1,5 +1,19 @@
 package io.minikafka.broker.log;
 
+import io.minikafka.broker.log.producer.AppendResult;
+import io.minikafka.broker.log.producer.ProducerSnapshots;
+import io.minikafka.broker.log.producer.ProducerStates;
+import io.minikafka.broker.log.producer.TransactionGuard;
+import io.minikafka.broker.log.producer.TransactionMarker;
+import io.minikafka.broker.log.segment.AbortedEntry;
+import io.minikafka.broker.log.segment.LogConfig;
+import io.minikafka.broker.log.segment.LogView;
+import io.minikafka.broker.log.segment.OpenTransactions;
+import io.minikafka.broker.log.segment.Segment;
+import io.minikafka.broker.log.segment.SegmentAppender;
+import io.minikafka.broker.log.segment.SegmentChangedException;
+import io.minikafka.broker.log.segment.SegmentFiles;
+import io.minikafka.broker.log.segment.TransactionIndex;
 import io.minikafka.broker.storage.DiskUse;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.error.BrokerException;

@@ -1,5 +1,12 @@
 package io.minikafka.broker.log;
 
+import io.minikafka.broker.log.producer.ActiveProducer;
+import io.minikafka.broker.log.producer.ProducerState;
+import io.minikafka.broker.log.producer.ProducerStates;
+import io.minikafka.broker.log.producer.TransactionMarker;
+import io.minikafka.broker.log.segment.BatchWalker;
+import io.minikafka.broker.log.segment.LogView;
+import io.minikafka.broker.log.segment.Segment;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;

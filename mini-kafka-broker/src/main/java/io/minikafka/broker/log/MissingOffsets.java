@@ -1,5 +1,10 @@
 package io.minikafka.broker.log;
 
+import io.minikafka.broker.log.segment.BatchWalker;
+import io.minikafka.broker.log.segment.LogView;
+import io.minikafka.broker.log.segment.OffsetIndex;
+import io.minikafka.broker.log.segment.Segment;
+import io.minikafka.broker.log.segment.SegmentFiles;
 import io.minikafka.broker.storage.FileSystem;
 import io.minikafka.common.TopicPartition;
 import java.io.IOException;

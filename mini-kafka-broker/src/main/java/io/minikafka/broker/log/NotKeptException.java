@@ -1,5 +1,6 @@
 package io.minikafka.broker.log;
 
+import io.minikafka.broker.log.segment.SegmentAppender;
 import java.io.IOException;
 import java.nio.file.Path;
 

@@ -1,5 +1,7 @@
 package io.minikafka.broker.log;
 
+import io.minikafka.broker.log.segment.Segment;
+import io.minikafka.broker.log.segment.SegmentAppender;
 import java.util.List;
 import java.util.Optional;
 

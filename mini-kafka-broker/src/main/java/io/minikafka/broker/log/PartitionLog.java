@@ -1,6 +1,15 @@
 package io.minikafka.broker.log;
 
 import io.minikafka.broker.log.LogLoader.LastStop;
+import io.minikafka.broker.log.producer.AppendResult;
+import io.minikafka.broker.log.producer.LastWrite;
+import io.minikafka.broker.log.producer.ProducerStates;
+import io.minikafka.broker.log.producer.TransactionGuard;
+import io.minikafka.broker.log.segment.LogConfig;
+import io.minikafka.broker.log.segment.LogFiles;
+import io.minikafka.broker.log.segment.LogView;
+import io.minikafka.broker.log.segment.SegmentAppender;
+import io.minikafka.broker.log.segment.TimestampOffset;
 import io.minikafka.broker.storage.FileSystem;
 import io.minikafka.common.IsolationLevel;
 import io.minikafka.common.TopicPartition;
@@ -136,7 +145,7 @@ public final class PartitionLog implements AutoCloseable {
         return partition;
     }
 
-    Path folder() {
+    public Path folder() {
         return files.folder();
     }
 
@@ -158,20 +167,20 @@ public final class PartitionLog implements AutoCloseable {
         return view().segmentCount();
     }
 
-    FileSystem files() {
+    public FileSystem files() {
         return context.files();
     }
 
-    Executor storage() {
+    public Executor storage() {
         return context.storage();
     }
 
     /** The time by which the age of records counts; see {@link SteadyClock}. */
-    long nowMs() {
+    public long nowMs() {
         return context.ageClock().millis();
     }
 
-    LogView view() {
+    public LogView view() {
         return writer.view();
     }
 
@@ -191,7 +200,7 @@ public final class PartitionLog implements AutoCloseable {
     }
 
     /**
-     * The records below this offset are as safe as the {@link FlushConfig} demands, so they may be committed. It is the log's
+     * The records below this offset are as safe as the {@code FlushConfig} demands, so they may be committed. It is the log's
      * end, unless an append waits for its fsync.
      */
     public long storedOffset() {
@@ -204,7 +213,7 @@ public final class PartitionLog implements AutoCloseable {
     }
 
     /** The recovery point in the checkpoint file: a start checks no batch before it. */
-    long storedRecoveryPoint() {
+    public long storedRecoveryPoint() {
         return storedRecoveryPoint;
     }
 
@@ -373,27 +382,27 @@ public final class PartitionLog implements AutoCloseable {
     }
 
     /** See {@link LogWriter#rollIf}. */
-    void rollIf(Predicate<SegmentAppender> due, long nowMs) throws IOException {
+    public void rollIf(Predicate<SegmentAppender> due, long nowMs) throws IOException {
         writer.rollIf(due, nowMs);
     }
 
     /** See {@link LogWriter#publish}. */
-    void publish(UnaryOperator<LogView> change) {
+    public void publish(UnaryOperator<LogView> change) {
         writer.publish(change);
     }
 
     /** See {@link LogFiles#whileOpen}. */
-    boolean whileOpen(FileSystem.Change change) throws IOException {
+    public boolean whileOpen(FileSystem.Change change) throws IOException {
         return files.whileOpen(change);
     }
 
     /** False while a start still reads the log for its producers. */
-    boolean knowsAllProducers() {
+    public boolean knowsAllProducers() {
         return writer.inProducers(ProducerStates::isComplete);
     }
 
     /** The last write of each known producer, by its id. */
-    Map<Long, LastWrite> lastWritesOfProducers() {
+    public Map<Long, LastWrite> lastWritesOfProducers() {
         return writer.inProducers(ProducerStates::lastWrites);
     }
 
@@ -463,7 +472,7 @@ public final class PartitionLog implements AutoCloseable {
     }
 
     /** See {@link SegmentSync#reportFailure}. */
-    IOException reportFailure(IOException failure) {
+    public IOException reportFailure(IOException failure) {
         return sync.reportFailure(failure);
     }
 

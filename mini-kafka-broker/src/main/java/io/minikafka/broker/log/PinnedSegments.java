@@ -1,5 +1,9 @@
 package io.minikafka.broker.log;
 
+import io.minikafka.broker.log.segment.AbortedEntry;
+import io.minikafka.broker.log.segment.LogView;
+import io.minikafka.broker.log.segment.Segment;
+import io.minikafka.broker.log.segment.TransactionIndex;
 import io.minikafka.broker.storage.FileSystem;
 import io.minikafka.common.error.BrokerException;
 import java.io.IOException;

@@ -1,6 +1,9 @@
 package io.minikafka.broker.log;
 
 import io.minikafka.broker.clock.BrokerClock;
+import io.minikafka.broker.log.segment.LogView;
+import io.minikafka.broker.log.segment.RetentionConfig;
+import io.minikafka.broker.log.segment.Segment;
 import io.minikafka.broker.storage.FileSystem;
 import java.io.IOException;
 

@@ -1,8 +1,17 @@
 package io.minikafka.broker.log;
 
-import io.minikafka.broker.log.BatchSearch.EpochRange;
-import io.minikafka.broker.log.BatchSearch.Found;
 import io.minikafka.broker.log.SetAsideSegments.Rest;
+import io.minikafka.broker.log.segment.BatchRuns;
+import io.minikafka.broker.log.segment.BatchScanner;
+import io.minikafka.broker.log.segment.BatchSearch;
+import io.minikafka.broker.log.segment.BatchSearch.EpochRange;
+import io.minikafka.broker.log.segment.BatchSearch.Found;
+import io.minikafka.broker.log.segment.BatchWalker;
+import io.minikafka.broker.log.segment.IndexEntry;
+import io.minikafka.broker.log.segment.LogConfig;
+import io.minikafka.broker.log.segment.Segment;
+import io.minikafka.broker.log.segment.SegmentAppender;
+import io.minikafka.broker.log.segment.TimestampOffset;
 import io.minikafka.broker.storage.FileSystem;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.record.RecordBatch;

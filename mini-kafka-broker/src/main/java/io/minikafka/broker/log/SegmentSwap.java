@@ -1,5 +1,7 @@
 package io.minikafka.broker.log;
 
+import io.minikafka.broker.log.segment.AbortedCounts;
+import io.minikafka.broker.log.segment.SegmentFiles;
 import io.minikafka.broker.storage.CheckpointText;
 import io.minikafka.broker.storage.FileSystem;
 import io.minikafka.common.TopicPartition;
@@ -18,8 +20,8 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Threads: the one that changes the files of the log.
  */
-final class SegmentSwap {
-    static final String FILE = "compaction-swap";
+public final class SegmentSwap {
+    public static final String FILE = "compaction-swap";
 
     private static final Logger LOG = LoggerFactory.getLogger(SegmentSwap.class);
     private static final List<String> SUFFIXES =
@@ -31,7 +33,7 @@ final class SegmentSwap {
     private final long endOffset;
 
     /** The cleaned segment replaces all segments from {@code baseOffset} to {@code endOffset}. */
-    SegmentSwap(FileSystem files, Path folder, long baseOffset, long endOffset) {
+    public SegmentSwap(FileSystem files, Path folder, long baseOffset, long endOffset) {
         this.files = files;
         this.folder = folder;
         this.baseOffset = baseOffset;
@@ -43,7 +45,7 @@ final class SegmentSwap {
      *
      * @throws UncleanableException if it is not known whether the file is there; the next start finds out
      */
-    void decide() throws IOException {
+    public void decide() throws IOException {
         files.delete(
                 folder.resolve(AbortedCounts.FILE)); // the cleaned segment may have fewer; the next flush counts again
         files.syncFolder(folder); // the names of the cleaned files have to be on the disk first
@@ -57,7 +59,7 @@ final class SegmentSwap {
     }
 
     /** Gives the cleaned files their final names, the batches last. They replace the old files. */
-    void moveIn() throws IOException {
+    public void moveIn() throws IOException {
         for (String suffix : SUFFIXES) {
             Path cleaned = SegmentFiles.path(folder, baseOffset, suffix + SegmentFiles.CLEANED);
             if (files.exists(cleaned)) {
@@ -70,7 +72,7 @@ final class SegmentSwap {
     /**
      * Deletes the file. This has to happen before the next compaction, or the file would apply to the wrong segments.
      */
-    void end() throws IOException {
+    public void end() throws IOException {
         files.delete(folder.resolve(FILE));
         files.syncFolder(folder);
     }
@@ -124,7 +126,7 @@ final class SegmentSwap {
     }
 
     /** Deletes the files of a cancelled compaction. */
-    static void removeCleaned(FileSystem files, Path folder) throws IOException {
+    public static void removeCleaned(FileSystem files, Path folder) throws IOException {
         for (Path path : files.list(folder)) {
             if (path.getFileName().toString().endsWith(SegmentFiles.CLEANED)) {
                 files.delete(path);

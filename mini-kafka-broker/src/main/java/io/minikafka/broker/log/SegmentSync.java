@@ -1,5 +1,11 @@
 package io.minikafka.broker.log;
 
+import io.minikafka.broker.log.segment.BatchScanner;
+import io.minikafka.broker.log.segment.FlushConfig;
+import io.minikafka.broker.log.segment.LogView;
+import io.minikafka.broker.log.segment.Segment;
+import io.minikafka.broker.log.segment.SegmentChangedException;
+import io.minikafka.broker.log.segment.TailRewrite;
 import io.minikafka.broker.stats.DiskStats;
 import io.minikafka.broker.storage.FileSystem;
 import io.minikafka.common.TopicPartition;

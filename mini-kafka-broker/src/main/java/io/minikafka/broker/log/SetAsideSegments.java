@@ -1,6 +1,12 @@
 package io.minikafka.broker.log;
 
-import io.minikafka.broker.log.BatchSearch.Found;
+import io.minikafka.broker.log.segment.BatchRuns;
+import io.minikafka.broker.log.segment.BatchSearch.Found;
+import io.minikafka.broker.log.segment.LogConfig;
+import io.minikafka.broker.log.segment.Segment;
+import io.minikafka.broker.log.segment.SegmentAppender;
+import io.minikafka.broker.log.segment.SegmentEntries;
+import io.minikafka.broker.log.segment.SegmentFiles;
 import io.minikafka.broker.storage.FileSystem;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.record.RecordBatch;

@@ -3,7 +3,7 @@
  * of idempotent producers.
  *
  * <p>Threads: an append runs on any thread and holds the log's append lock. Reads run on any thread without a lock,
- * because each change is published as one immutable {@link io.minikafka.broker.log.LogView}. Slow tasks (fsync,
+ * because each change is published as one immutable {@link io.minikafka.broker.log.segment.LogView}. Slow tasks (fsync,
  * deletion, rebuilding an index) run on the storage thread.
  */
 package io.minikafka.broker.log;

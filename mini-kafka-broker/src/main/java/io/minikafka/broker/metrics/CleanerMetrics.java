@@ -1,7 +1,7 @@
 package io.minikafka.broker.metrics;
 
-import io.minikafka.broker.log.CompactionStatus;
-import io.minikafka.broker.log.LogCleaner;
+import io.minikafka.broker.log.cleaner.CompactionStatus;
+import io.minikafka.broker.log.cleaner.LogCleaner;
 
 /** The metrics of compaction. */
 public record CleanerMetrics(LogCleaner cleaner) implements MetricSet {

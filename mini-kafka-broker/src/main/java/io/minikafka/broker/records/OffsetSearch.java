@@ -1,7 +1,7 @@
 package io.minikafka.broker.records;
 
 import io.minikafka.broker.connection.Cost;
-import io.minikafka.broker.log.TimestampOffset;
+import io.minikafka.broker.log.segment.TimestampOffset;
 import io.minikafka.broker.request.Offload;
 import io.minikafka.broker.request.YieldException;
 import io.minikafka.broker.topic.NotLocalException;

@@ -1,7 +1,7 @@
 package io.minikafka.broker.records;
 
 import io.minikafka.broker.filter.RecordCheck;
-import io.minikafka.broker.log.AppendResult;
+import io.minikafka.broker.log.producer.AppendResult;
 import io.minikafka.broker.request.Client;
 import io.minikafka.broker.request.SlowWriteException;
 import io.minikafka.broker.topic.Partition;

@@ -1,6 +1,6 @@
 package io.minikafka.broker.records;
 
-import io.minikafka.broker.log.AppendResult;
+import io.minikafka.broker.log.producer.AppendResult;
 import io.minikafka.broker.metadata.TopicNames;
 import io.minikafka.broker.request.EachElement;
 import io.minikafka.broker.request.Exchange;

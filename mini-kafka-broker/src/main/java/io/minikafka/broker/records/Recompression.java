@@ -2,7 +2,7 @@ package io.minikafka.broker.records;
 
 import io.minikafka.broker.connection.Cost;
 import io.minikafka.broker.topic.Partition;
-import io.minikafka.broker.topic.TopicCompression;
+import io.minikafka.broker.topic.config.TopicCompression;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import io.minikafka.common.record.Compression;

@@ -1,6 +1,6 @@
 package io.minikafka.broker.records;
 
-import io.minikafka.broker.log.TransactionGuard;
+import io.minikafka.broker.log.producer.TransactionGuard;
 import io.minikafka.broker.security.Access;
 import io.minikafka.broker.topic.Partition;
 import io.minikafka.broker.transaction.ProducerIdAndEpoch;

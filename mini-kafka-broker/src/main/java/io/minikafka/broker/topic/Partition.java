@@ -1,16 +1,18 @@
 package io.minikafka.broker.topic;
 
 import io.minikafka.broker.clock.BrokerClock;
-import io.minikafka.broker.log.AppendResult;
 import io.minikafka.broker.log.LogRegion;
 import io.minikafka.broker.log.LogTransactions;
 import io.minikafka.broker.log.PartitionLog;
-import io.minikafka.broker.log.TransactionGuard;
-import io.minikafka.broker.log.TransactionMarker;
+import io.minikafka.broker.log.producer.AppendResult;
+import io.minikafka.broker.log.producer.TransactionGuard;
+import io.minikafka.broker.log.producer.TransactionMarker;
 import io.minikafka.broker.metadata.TopicIds;
 import io.minikafka.broker.metadata.TopicMirror;
 import io.minikafka.broker.stats.TopicTraffic;
 import io.minikafka.broker.storage.DiskUse;
+import io.minikafka.broker.topic.config.TopicCompression;
+import io.minikafka.broker.topic.config.TopicConfig;
 import io.minikafka.common.IsolationLevel;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.api.Fetch;

@@ -1,7 +1,7 @@
 package io.minikafka.broker.topic;
 
 import io.minikafka.broker.log.LogRegion;
-import io.minikafka.broker.log.TimestampOffset;
+import io.minikafka.broker.log.segment.TimestampOffset;
 import io.minikafka.common.IsolationLevel;
 import io.minikafka.common.record.InflateBudget;
 import java.util.Optional;

@@ -5,6 +5,8 @@ import io.minikafka.broker.metadata.MetadataImage;
 import io.minikafka.broker.metadata.TopicIds;
 import io.minikafka.broker.metadata.TopicImage;
 import io.minikafka.broker.security.Access;
+import io.minikafka.broker.topic.config.InternalConfigs;
+import io.minikafka.broker.topic.config.TopicDefaults;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.acl.AclOperation;
 import io.minikafka.common.acl.ResourceType;

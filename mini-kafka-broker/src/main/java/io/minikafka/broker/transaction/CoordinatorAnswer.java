@@ -1,6 +1,6 @@
 package io.minikafka.broker.transaction;
 
-import io.minikafka.broker.log.TransactionMarker;
+import io.minikafka.broker.log.producer.TransactionMarker;
 import io.minikafka.broker.transaction.OpenTransactionRules.Verdict;
 import java.util.List;
 import java.util.Optional;

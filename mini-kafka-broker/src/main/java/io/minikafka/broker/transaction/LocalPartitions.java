@@ -1,9 +1,9 @@
 package io.minikafka.broker.transaction;
 
 import io.minikafka.broker.group.GroupCoordinator;
-import io.minikafka.broker.log.ActiveProducer;
-import io.minikafka.broker.log.OpenTransaction;
-import io.minikafka.broker.log.TransactionMarker;
+import io.minikafka.broker.log.producer.ActiveProducer;
+import io.minikafka.broker.log.producer.TransactionMarker;
+import io.minikafka.broker.log.segment.OpenTransaction;
 import io.minikafka.broker.metadata.TopicNames;
 import io.minikafka.broker.security.Access;
 import io.minikafka.broker.topic.Partition;

@@ -1,7 +1,7 @@
 package io.minikafka.broker.transaction;
 
-import io.minikafka.broker.log.OpenTransaction;
-import io.minikafka.broker.log.TransactionMarker;
+import io.minikafka.broker.log.producer.TransactionMarker;
+import io.minikafka.broker.log.segment.OpenTransaction;
 import io.minikafka.broker.stats.TransactionStats;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;

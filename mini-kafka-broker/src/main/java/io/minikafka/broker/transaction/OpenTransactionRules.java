@@ -1,7 +1,7 @@
 package io.minikafka.broker.transaction;
 
-import io.minikafka.broker.log.OpenTransaction;
-import io.minikafka.broker.log.TransactionMarker;
+import io.minikafka.broker.log.producer.TransactionMarker;
+import io.minikafka.broker.log.segment.OpenTransaction;
 import java.util.Optional;
 
 /** What has to happen with a transaction that is open in a partition for a long time. Changes nothing. */

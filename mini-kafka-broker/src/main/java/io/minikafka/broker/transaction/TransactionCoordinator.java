@@ -3,7 +3,7 @@ package io.minikafka.broker.transaction;
 import io.minikafka.broker.coordinator.CoordinatorClock;
 import io.minikafka.broker.coordinator.CoordinatorRuntime;
 import io.minikafka.broker.coordinator.InternalTopic;
-import io.minikafka.broker.log.TransactionMarker;
+import io.minikafka.broker.log.producer.TransactionMarker;
 import io.minikafka.broker.overload.SingleFlight;
 import io.minikafka.broker.security.Access;
 import io.minikafka.broker.stats.TransactionStats;

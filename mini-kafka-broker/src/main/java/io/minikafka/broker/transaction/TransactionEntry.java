@@ -1,6 +1,6 @@
 package io.minikafka.broker.transaction;
 
-import io.minikafka.broker.log.TransactionMarker;
+import io.minikafka.broker.log.producer.TransactionMarker;
 import io.minikafka.broker.security.Access;
 import java.util.Collection;
 import java.util.Optional;

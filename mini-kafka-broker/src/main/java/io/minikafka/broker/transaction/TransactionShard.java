@@ -3,7 +3,7 @@ package io.minikafka.broker.transaction;
 import io.minikafka.broker.coordinator.CoordinatorShard;
 import io.minikafka.broker.coordinator.ShardLog;
 import io.minikafka.broker.coordinator.StateRecord;
-import io.minikafka.broker.log.TransactionMarker;
+import io.minikafka.broker.log.producer.TransactionMarker;
 import io.minikafka.broker.stats.TransactionStats;
 import io.minikafka.broker.transaction.OpenTransactionRules.Verdict;
 import io.minikafka.broker.transaction.TransactionRules.Moment;

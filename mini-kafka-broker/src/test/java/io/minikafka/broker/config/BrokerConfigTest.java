@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.minikafka.broker.connection.AdvertisedAddress;
-import io.minikafka.broker.log.RetentionConfig;
+import io.minikafka.broker.log.segment.RetentionConfig;
 import io.minikafka.broker.security.SecurityConfig;
-import io.minikafka.broker.topic.GroupDefaults;
-import io.minikafka.broker.topic.InternalConfigs;
-import io.minikafka.broker.topic.TopicConfig;
+import io.minikafka.broker.topic.config.GroupDefaults;
+import io.minikafka.broker.topic.config.InternalConfigs;
+import io.minikafka.broker.topic.config.TopicConfig;
 import io.minikafka.common.config.ConfigException;
 import io.minikafka.common.config.Key;
 import java.io.IOException;

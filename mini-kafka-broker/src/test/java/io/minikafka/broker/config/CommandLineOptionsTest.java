@@ -3,7 +3,7 @@ package io.minikafka.broker.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.minikafka.broker.topic.ConfigSource;
+import io.minikafka.broker.topic.config.ConfigSource;
 import io.minikafka.common.config.ConfigException;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.minikafka.broker.config.kafka.Image;
 import io.minikafka.broker.config.kafka.KafkaSetting.Fate;
 import io.minikafka.broker.config.kafka.KafkaTable;
-import io.minikafka.broker.topic.TopicConfig;
+import io.minikafka.broker.topic.config.TopicConfig;
 import io.minikafka.common.config.Key;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.minikafka.broker.Broker;
-import io.minikafka.broker.topic.ConfigSource;
-import io.minikafka.broker.topic.TieringSupport;
+import io.minikafka.broker.topic.config.ConfigSource;
+import io.minikafka.broker.topic.config.TieringSupport;
 import io.minikafka.common.config.ConfigException;
 import java.io.IOException;
 import java.nio.file.Files;

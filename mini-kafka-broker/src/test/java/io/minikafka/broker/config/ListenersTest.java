@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.minikafka.broker.connection.AdvertisedAddress;
 import io.minikafka.broker.network.SecurityProtocol;
 import io.minikafka.broker.tls.TlsConfig;
-import io.minikafka.broker.topic.ConfigSource;
+import io.minikafka.broker.topic.config.ConfigSource;
 import io.minikafka.common.api.Endpoint;
 import io.minikafka.common.config.ConfigException;
 import io.minikafka.testing.Seeds;

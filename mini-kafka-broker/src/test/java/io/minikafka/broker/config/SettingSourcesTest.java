@@ -6,7 +6,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.minikafka.broker.topic.ConfigSource;
+import io.minikafka.broker.topic.config.ConfigSource;
 import io.minikafka.testing.Seeds;
 import java.io.IOException;
 import java.nio.file.Files;

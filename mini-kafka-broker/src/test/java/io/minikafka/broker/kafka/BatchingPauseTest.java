@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.minikafka.broker.clock.BrokerClock;
 import io.minikafka.broker.connection.TestShares;
+import io.minikafka.broker.kafka.api.ProduceApi;
 import io.minikafka.broker.log.Batches;
 import io.minikafka.broker.records.BatchWriter;
 import io.minikafka.broker.request.Dispatcher;

@@ -7,6 +7,7 @@ import io.minikafka.broker.connection.MemoryBudget;
 import io.minikafka.broker.connection.Peer;
 import io.minikafka.broker.connection.TestPeer;
 import io.minikafka.broker.connection.TestShares;
+import io.minikafka.broker.kafka.api.FetchApi;
 import io.minikafka.broker.request.Client;
 import io.minikafka.broker.request.Dispatcher;
 import io.minikafka.broker.request.Offload;

@@ -8,6 +8,7 @@ import io.minikafka.broker.connection.MemoryBudget;
 import io.minikafka.broker.connection.Peer;
 import io.minikafka.broker.connection.TestPeer;
 import io.minikafka.broker.connection.TestShares;
+import io.minikafka.broker.kafka.api.ProduceApi;
 import io.minikafka.broker.log.Batches;
 import io.minikafka.broker.records.BatchWriter;
 import io.minikafka.broker.records.RecordHandlers;

@@ -22,7 +22,7 @@ public final class Batches {
         return batch(RecordBatch.NO_PRODUCER_ID, (short) -1, -1, timestamp, values);
     }
 
-    static ByteBuffer batch(long producerId, short epoch, int sequence, long timestamp, String... values) {
+    public static ByteBuffer batch(long producerId, short epoch, int sequence, long timestamp, String... values) {
         RecordBatchBuilder builder = new RecordBatchBuilder(new byte[512], Compression.NONE);
         for (int i = 0; i < values.length; i++) {
             builder.append(timestamp + i, null, values[i].getBytes(StandardCharsets.UTF_8), null);
@@ -35,7 +35,7 @@ public final class Batches {
         return transactional(batch(producerId, (short) epoch, sequence, 5, values));
     }
 
-    static ByteBuffer transactional(ByteBuffer batch) {
+    public static ByteBuffer transactional(ByteBuffer batch) {
         RecordBatch header = RecordBatch.at(batch, 0);
         batch.putShort(RecordBatch.ATTRIBUTES_AT, (short)
                 (batch.getShort(RecordBatch.ATTRIBUTES_AT) | RecordBatch.TRANSACTIONAL_BIT));
@@ -44,7 +44,7 @@ public final class Batches {
     }
 
     /** One batch with one record whose batch takes exactly so many bytes. */
-    static ByteBuffer batchOf(int bytes, long timestamp) {
+    public static ByteBuffer batchOf(int bytes, long timestamp) {
         ByteBuffer batch = batch(timestamp, "x".repeat(bytes - 75));
         for (int length = bytes - 76; batch.remaining() != bytes; length++) {
             batch = batch(timestamp, "x".repeat(length));
@@ -52,7 +52,7 @@ public final class Batches {
         return batch;
     }
 
-    static ByteBuffer together(ByteBuffer... batches) {
+    public static ByteBuffer together(ByteBuffer... batches) {
         int bytes = 0;
         for (ByteBuffer batch : batches) {
             bytes += batch.remaining();
@@ -97,7 +97,7 @@ public final class Batches {
     }
 
     /** All records of the log, read as a consumer would. */
-    static List<Read> readAll(PartitionLog log, int maxBytes) {
+    public static List<Read> readAll(PartitionLog log, int maxBytes) {
         List<Read> all = new ArrayList<>();
         long offset = log.logStartOffset();
         while (offset < log.logEndOffset()) {
@@ -115,7 +115,7 @@ public final class Batches {
         return all;
     }
 
-    static List<String> values(List<Read> records) {
+    public static List<String> values(List<Read> records) {
         return records.stream().map(Read::value).toList();
     }
 }

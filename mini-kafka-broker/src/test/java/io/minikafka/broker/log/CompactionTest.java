@@ -8,6 +8,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.minikafka.broker.disk.FaultyDisk;
 import io.minikafka.broker.log.Keyed.Stored;
 import io.minikafka.broker.log.LogLoader.LastStop;
+import io.minikafka.broker.log.cleaner.Compaction;
+import io.minikafka.broker.log.cleaner.OffsetMap;
+import io.minikafka.broker.log.producer.AppendResult;
+import io.minikafka.broker.log.segment.CompactionConfig;
+import io.minikafka.broker.log.segment.LogConfig;
+import io.minikafka.broker.log.segment.RetentionConfig;
+import io.minikafka.broker.log.segment.TimestampOffset;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import io.minikafka.common.record.Compression;
@@ -24,9 +31,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-final class CompactionTest {
-    static final long DELETE_RETENTION_MS = 500_000;
-    static final LogConfig CONFIG = new LogConfig(8192, 60_000, 512, 1 << 20, TimestampType.CREATE_TIME)
+public final class CompactionTest {
+    public static final long DELETE_RETENTION_MS = 500_000;
+    public static final LogConfig CONFIG = new LogConfig(8192, 60_000, 512, 1 << 20, TimestampType.CREATE_TIME)
             .with(new CompactionConfig(DELETE_RETENTION_MS, 0, 0, Long.MAX_VALUE));
 
     @TempDir
@@ -93,7 +100,7 @@ final class CompactionTest {
         }
     }
 
-    static ByteBuffer bytesOf(PartitionLog log, long offset) {
+    public static ByteBuffer bytesOf(PartitionLog log, long offset) {
         try (LogRegion region = log.read(offset, 1, log.logEndOffset())) {
             return region.readFully();
         }

@@ -3,6 +3,7 @@ package io.minikafka.broker.log;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.minikafka.broker.log.Batches.Read;
+import io.minikafka.broker.log.segment.TimestampOffset;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,6 +2,10 @@ package io.minikafka.broker.log;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.minikafka.broker.log.producer.TransactionMarker;
+import io.minikafka.broker.log.segment.FlushConfig;
+import io.minikafka.broker.log.segment.LogConfig;
+import io.minikafka.broker.log.segment.RetentionConfig;
 import io.minikafka.broker.storage.DiskUse;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;

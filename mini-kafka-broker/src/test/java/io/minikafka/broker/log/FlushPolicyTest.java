@@ -4,6 +4,9 @@ import static io.minikafka.broker.log.Batches.batch;
 import static io.minikafka.broker.log.Batches.batchOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.minikafka.broker.log.producer.AppendResult;
+import io.minikafka.broker.log.segment.FlushConfig;
+import io.minikafka.broker.log.segment.FlushPolicy;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import io.minikafka.testing.Seeds;

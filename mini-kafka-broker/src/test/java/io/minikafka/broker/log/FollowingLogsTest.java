@@ -2,6 +2,8 @@ package io.minikafka.broker.log;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.minikafka.broker.log.segment.LogConfig;
+import io.minikafka.broker.log.segment.RetentionConfig;
 import io.minikafka.common.record.TimestampType;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -4,6 +4,7 @@ import static io.minikafka.broker.log.Batches.batchOf;
 import static io.minikafka.broker.log.Batches.read;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.minikafka.broker.log.segment.LogConfig;
 import io.minikafka.common.record.TimestampType;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -15,19 +15,19 @@ import java.util.List;
  */
 public final class Keyed {
     /** A record as it is read back. */
-    record Read(long offset, long timestamp, String record) {
-        String key() {
+    public record Read(long offset, long timestamp, String record) {
+        public String key() {
             int equals = record.indexOf('=');
             return equals < 0 ? record : record.substring(0, equals);
         }
 
-        boolean isTombstone() {
+        public boolean isTombstone() {
             return record.indexOf('=') < 0;
         }
     }
 
     /** A batch as it lies in the log. */
-    record Stored(long baseOffset, long lastOffset, List<Read> records) {}
+    public record Stored(long baseOffset, long lastOffset, List<Read> records) {}
 
     private Keyed() {}
 
@@ -36,15 +36,16 @@ public final class Keyed {
         return batch(Compression.NONE, timestamp, records);
     }
 
-    static ByteBuffer batch(Compression compression, long timestamp, String... records) {
+    public static ByteBuffer batch(Compression compression, long timestamp, String... records) {
         return builder(compression, timestamp, records).build(RecordBatch.NO_PRODUCER_ID, (short) -1, -1);
     }
 
-    static ByteBuffer batch(long producerId, int sequence, long timestamp, String... records) {
+    public static ByteBuffer batch(long producerId, int sequence, long timestamp, String... records) {
         return batch(Compression.NONE, producerId, sequence, timestamp, records);
     }
 
-    static ByteBuffer batch(Compression compression, long producerId, int sequence, long timestamp, String... records) {
+    public static ByteBuffer batch(
+            Compression compression, long producerId, int sequence, long timestamp, String... records) {
         return builder(compression, timestamp, records).build(producerId, (short) 0, sequence);
     }
 
@@ -64,7 +65,7 @@ public final class Keyed {
     }
 
     /** The batches that lie in {@code bytes}; fails where there is anything but whole, valid ones in order. */
-    static List<Stored> stored(ByteBuffer bytes) {
+    public static List<Stored> stored(ByteBuffer bytes) {
         List<Stored> batches = new ArrayList<>();
         long next = -1;
         for (int at = 0; at < bytes.limit(); ) {
@@ -88,7 +89,7 @@ public final class Keyed {
     }
 
     /** All batches of the log from {@code offset} on, read as a consumer would, who never stands still. */
-    static List<Stored> stored(PartitionLog log, long offset, int maxBytes) {
+    public static List<Stored> stored(PartitionLog log, long offset, int maxBytes) {
         List<Stored> all = new ArrayList<>();
         long position = offset;
         while (position < log.logEndOffset()) {
@@ -105,7 +106,7 @@ public final class Keyed {
     }
 
     /** All records of the log. */
-    static List<Read> readAll(PartitionLog log) {
+    public static List<Read> readAll(PartitionLog log) {
         return stored(log, log.logStartOffset(), 3000).stream()
                 .flatMap(batch -> batch.records().stream())
                 .filter(record -> record.offset() >= log.logStartOffset())

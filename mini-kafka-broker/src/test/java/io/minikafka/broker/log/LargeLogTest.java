@@ -5,6 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.minikafka.broker.clock.BrokerClock;
 import io.minikafka.broker.disk.FaultyDisk;
+import io.minikafka.broker.log.producer.ProducerSnapshot;
+import io.minikafka.broker.log.producer.ProducerStates;
+import io.minikafka.broker.log.segment.LogConfig;
+import io.minikafka.broker.log.segment.OffsetIndex;
+import io.minikafka.broker.log.segment.SegmentFiles;
+import io.minikafka.broker.log.segment.TimeIndex;
 import io.minikafka.broker.storage.DataFolder;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.record.RecordBatch;

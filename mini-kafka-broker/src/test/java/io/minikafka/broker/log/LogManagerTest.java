@@ -9,6 +9,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.minikafka.broker.clock.BrokerClock;
 import io.minikafka.broker.clock.TestClock;
 import io.minikafka.broker.disk.FaultyDisk;
+import io.minikafka.broker.log.segment.LogConfig;
+import io.minikafka.broker.log.segment.SegmentFiles;
 import io.minikafka.broker.overload.Budget;
 import io.minikafka.broker.storage.DataFolder;
 import io.minikafka.common.TopicPartition;

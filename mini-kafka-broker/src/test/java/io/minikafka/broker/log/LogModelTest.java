@@ -5,6 +5,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.minikafka.broker.log.Batches.Read;
 import io.minikafka.broker.log.LogLoader.LastStop;
+import io.minikafka.broker.log.producer.ActiveProducer;
+import io.minikafka.broker.log.producer.AppendResult;
+import io.minikafka.broker.log.producer.ProducerStates;
+import io.minikafka.broker.log.segment.LogConfig;
+import io.minikafka.broker.log.segment.RetentionConfig;
+import io.minikafka.broker.log.segment.SegmentFiles;
+import io.minikafka.broker.log.segment.TimestampOffset;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.record.InflateBudget;
 import io.minikafka.common.record.RecordBatch;

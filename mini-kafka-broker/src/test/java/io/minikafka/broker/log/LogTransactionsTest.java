@@ -6,6 +6,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.minikafka.broker.log.LogLoader.LastStop;
+import io.minikafka.broker.log.producer.ActiveProducer;
+import io.minikafka.broker.log.producer.AppendResult;
+import io.minikafka.broker.log.producer.TransactionGuard;
+import io.minikafka.broker.log.producer.TransactionMarker;
+import io.minikafka.broker.log.segment.AbortedEntry;
+import io.minikafka.broker.log.segment.FlushConfig;
+import io.minikafka.broker.log.segment.FlushPolicy;
+import io.minikafka.broker.log.segment.LogConfig;
+import io.minikafka.broker.log.segment.OpenTransaction;
+import io.minikafka.broker.log.segment.OpenTransactions;
+import io.minikafka.broker.log.segment.SegmentFiles;
+import io.minikafka.broker.log.segment.TransactionIndex;
 import io.minikafka.common.IsolationLevel;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;

@@ -1,5 +1,11 @@
 package io.minikafka.broker.log;
 
+import io.minikafka.broker.log.producer.AppendResult;
+import io.minikafka.broker.log.producer.ProducerStates;
+import io.minikafka.broker.log.producer.TransactionGuard;
+import io.minikafka.broker.log.producer.TransactionMarker;
+import io.minikafka.broker.log.segment.AbortedEntry;
+import io.minikafka.broker.log.segment.OpenTransaction;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.record.AbortedTransaction;
 import io.minikafka.common.record.RecordBatch;

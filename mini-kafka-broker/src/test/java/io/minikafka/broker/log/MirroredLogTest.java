@@ -8,6 +8,8 @@ import static io.minikafka.broker.log.SourceBatches.marker;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.minikafka.broker.log.segment.CompactionConfig;
+import io.minikafka.broker.log.segment.LogConfig;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import io.minikafka.common.record.RecordBatch;

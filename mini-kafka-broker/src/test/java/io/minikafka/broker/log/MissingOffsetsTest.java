@@ -4,6 +4,9 @@ import static io.minikafka.broker.log.Keyed.batch;
 import static io.minikafka.broker.log.Keyed.texts;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.minikafka.broker.log.segment.CompactionConfig;
+import io.minikafka.broker.log.segment.LogConfig;
+import io.minikafka.broker.log.segment.SegmentFiles;
 import io.minikafka.broker.storage.FileSystem;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.record.TimestampType;

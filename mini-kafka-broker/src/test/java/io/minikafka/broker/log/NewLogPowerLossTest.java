@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.minikafka.broker.clock.TestClock;
 import io.minikafka.broker.disk.PowerLossDisk;
+import io.minikafka.broker.log.segment.LogConfig;
 import io.minikafka.broker.storage.DataFolder;
 import io.minikafka.common.TopicPartition;
 import java.nio.file.Path;

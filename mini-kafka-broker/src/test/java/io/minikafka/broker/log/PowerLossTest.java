@@ -5,6 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.minikafka.broker.clock.TestClock;
 import io.minikafka.broker.disk.PowerLossDisk;
+import io.minikafka.broker.log.segment.FlushConfig;
+import io.minikafka.broker.log.segment.FlushPolicy;
+import io.minikafka.broker.log.segment.LogConfig;
+import io.minikafka.broker.log.segment.LogView;
 import io.minikafka.broker.storage.DataFolder;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.error.BrokerException;

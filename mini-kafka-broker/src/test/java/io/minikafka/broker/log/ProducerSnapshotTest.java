@@ -5,6 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.minikafka.broker.log.LogLoader.LastStop;
+import io.minikafka.broker.log.producer.AppendResult;
+import io.minikafka.broker.log.segment.BatchWalker;
+import io.minikafka.broker.log.segment.LogConfig;
+import io.minikafka.broker.log.segment.SegmentFiles;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import io.minikafka.common.record.RecordBatch;

@@ -1,5 +1,8 @@
 package io.minikafka.broker.log;
 
+import io.minikafka.broker.log.producer.ActiveProducer;
+import io.minikafka.broker.log.producer.TransactionGuard;
+import io.minikafka.broker.log.producer.TransactionMarker;
 import io.minikafka.common.record.RecordBatch;
 import java.nio.ByteBuffer;
 import java.util.List;

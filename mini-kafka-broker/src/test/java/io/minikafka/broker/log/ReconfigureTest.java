@@ -3,6 +3,10 @@ package io.minikafka.broker.log;
 import static io.minikafka.broker.log.Batches.batch;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.minikafka.broker.log.segment.FlushConfig;
+import io.minikafka.broker.log.segment.FlushPolicy;
+import io.minikafka.broker.log.segment.LogConfig;
+import io.minikafka.broker.log.segment.RetentionConfig;
 import io.minikafka.common.record.TimestampType;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -6,6 +6,9 @@ import static io.minikafka.broker.log.Batches.transactional;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.minikafka.broker.log.segment.FlushConfig;
+import io.minikafka.broker.log.segment.FlushPolicy;
+import io.minikafka.broker.log.segment.LogConfig;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import io.minikafka.common.record.RecordBatch;

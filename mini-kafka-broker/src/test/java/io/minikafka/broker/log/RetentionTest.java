@@ -6,6 +6,10 @@ import static io.minikafka.broker.log.Batches.values;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.minikafka.broker.log.segment.LogConfig;
+import io.minikafka.broker.log.segment.RetentionConfig;
+import io.minikafka.broker.log.segment.SegmentFiles;
+import io.minikafka.broker.log.segment.TimestampOffset;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import io.minikafka.common.record.TimestampType;

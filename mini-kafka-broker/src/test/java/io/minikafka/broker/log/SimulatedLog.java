@@ -1,5 +1,8 @@
 package io.minikafka.broker.log;
 
+import io.minikafka.broker.log.producer.TransactionGuard;
+import io.minikafka.broker.log.producer.TransactionMarker;
+import io.minikafka.broker.log.segment.OpenTransaction;
 import io.minikafka.common.record.AbortedTransaction;
 import java.nio.ByteBuffer;
 import java.util.List;

@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.minikafka.broker.log.LogLoader.LastStop;
+import io.minikafka.broker.log.segment.CompactionConfig;
+import io.minikafka.broker.log.segment.LogConfig;
+import io.minikafka.broker.log.segment.SegmentFiles;
 import io.minikafka.broker.storage.FileSystem;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.record.TimestampType;

@@ -4,6 +4,7 @@ import static io.minikafka.broker.log.Batches.batch;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.minikafka.broker.clock.TestClock;
+import io.minikafka.broker.log.segment.RetentionConfig;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

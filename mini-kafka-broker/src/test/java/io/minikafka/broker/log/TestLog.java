@@ -3,6 +3,14 @@ package io.minikafka.broker.log;
 import io.minikafka.broker.clock.TestClock;
 import io.minikafka.broker.disk.FaultyDisk;
 import io.minikafka.broker.log.LogLoader.LastStop;
+import io.minikafka.broker.log.cleaner.Compaction;
+import io.minikafka.broker.log.cleaner.DirtyRange;
+import io.minikafka.broker.log.cleaner.OffsetMap;
+import io.minikafka.broker.log.producer.AppendResult;
+import io.minikafka.broker.log.producer.TransactionGuard;
+import io.minikafka.broker.log.producer.TransactionMarker;
+import io.minikafka.broker.log.segment.CompactionConfig;
+import io.minikafka.broker.log.segment.LogConfig;
 import io.minikafka.broker.storage.FileSystem;
 import io.minikafka.common.IsolationLevel;
 import io.minikafka.common.TopicPartition;
@@ -23,24 +31,24 @@ import java.util.stream.Stream;
 
 /** A log in a folder, on a faulty disk. Its clock stands still, and slow work is done at once. */
 public final class TestLog implements AutoCloseable {
-    static final TopicPartition PARTITION = new TopicPartition("orders", 0);
+    public static final TopicPartition PARTITION = new TopicPartition("orders", 0);
     public static final LogConfig SMALL = new LogConfig(8192, 60_000, 512, 1 << 20, TimestampType.CREATE_TIME);
 
-    final FaultyDisk disk = new FaultyDisk();
-    FileSystem files = disk;
+    public final FaultyDisk disk = new FaultyDisk();
+    public FileSystem files = disk;
     public final Path folder;
     final LogConfig config;
     final ManualFlushThreads flushThreads = new ManualFlushThreads();
-    Executor storage = Runnable::run;
-    final TestClock clock = TestClock.standing();
+    public Executor storage = Runnable::run;
+    public final TestClock clock = TestClock.standing();
     InstantSource ageClock = clock;
     Duration producerIdExpiration = Duration.ofDays(1);
-    long cleanedUpTo;
+    public long cleanedUpTo;
     boolean replicated;
     private long gapsUpTo; // as a broker keeps it on the disk
     public PartitionLog log;
 
-    TestLog(Path data, LogConfig config) {
+    public TestLog(Path data, LogConfig config) {
         this.folder = data.resolve(PARTITION.toString());
         this.config = config;
     }
@@ -51,7 +59,7 @@ public final class TestLog implements AutoCloseable {
         return test;
     }
 
-    PartitionLog open(LastStop lastStop, long recoveryPoint) {
+    public PartitionLog open(LastStop lastStop, long recoveryPoint) {
         LogContext context = new LogContext(
                         files, clock, task -> storage.execute(task), producerIdExpiration, flushThreads)
                 .withAgeClock(ageClock)
@@ -67,14 +75,14 @@ public final class TestLog implements AutoCloseable {
     }
 
     /** As after {@code kill -9}: what the log had only in its memory is gone. */
-    PartitionLog reopenAfterCrash() {
+    public PartitionLog reopenAfterCrash() {
         long recoveryPoint = log.recoveryPoint();
         log.recoveryPointStored(recoveryPoint);
         log.close();
         return open(LastStop.UNCLEAN, recoveryPoint);
     }
 
-    PartitionLog reopenAfterCleanStop() throws IOException {
+    public PartitionLog reopenAfterCleanStop() throws IOException {
         log.flush();
         long recoveryPoint = log.recoveryPoint();
         log.recoveryPointStored(recoveryPoint);
@@ -114,7 +122,7 @@ public final class TestLog implements AutoCloseable {
     }
 
     /** The batches that a {@code read_committed} consumer does not skip, read a few bytes at once. */
-    List<RecordBatch> committedFrom(long offset) {
+    public List<RecordBatch> committedFrom(long offset) {
         return readCommitted(log, offset, 200);
     }
 
@@ -143,7 +151,7 @@ public final class TestLog implements AutoCloseable {
     }
 
     /** What compaction would see, once the checkpoint that follows a flush is written. */
-    DirtyRange dirtyRange() throws IOException {
+    public DirtyRange dirtyRange() throws IOException {
         log.flush();
         log.recoveryPointStored(log.recoveryPoint());
         CompactionConfig compaction = config.compaction().orElseThrow();
@@ -152,7 +160,7 @@ public final class TestLog implements AutoCloseable {
     }
 
     /** One pass, whether it is due or not. */
-    Compaction compact(int mapBytes) throws IOException {
+    public Compaction compact(int mapBytes) throws IOException {
         DirtyRange range = dirtyRange();
         CompactionConfig compaction = config.compaction().orElseThrow();
         try (Compaction pass = new Compaction(log, compaction, range, new OffsetMap(mapBytes), () -> true)) {
@@ -165,11 +173,11 @@ public final class TestLog implements AutoCloseable {
     }
 
     /** A pass for which the map is large enough. */
-    void compact() throws IOException {
+    public void compact() throws IOException {
         compact(1 << 20);
     }
 
-    List<Path> files(String suffix) throws IOException {
+    public List<Path> files(String suffix) throws IOException {
         try (Stream<Path> paths = Files.list(folder)) {
             return paths.filter(path -> path.toString().endsWith(suffix))
                     .sorted()

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.minikafka.broker.storage.FolderFeature;
-import io.minikafka.broker.topic.TopicConfig;
+import io.minikafka.broker.topic.config.TopicConfig;
 import io.minikafka.common.config.Key;
 import java.util.List;
 import java.util.Map;

@@ -3,7 +3,7 @@ package io.minikafka.broker.records;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.minikafka.broker.log.TimestampOffset;
+import io.minikafka.broker.log.segment.TimestampOffset;
 import io.minikafka.broker.records.OffsetSearch.Sought;
 import io.minikafka.broker.request.YieldException;
 import io.minikafka.common.error.BrokerException;

@@ -2,7 +2,7 @@ package io.minikafka.broker.sim;
 
 import io.minikafka.broker.coordinator.CoordinatorRuntime;
 import io.minikafka.broker.group.GroupCoordinator;
-import io.minikafka.broker.log.TransactionMarker;
+import io.minikafka.broker.log.producer.TransactionMarker;
 import io.minikafka.broker.metadata.TopicImage;
 import io.minikafka.broker.metadata.TopicNames;
 import io.minikafka.common.TopicPartition;

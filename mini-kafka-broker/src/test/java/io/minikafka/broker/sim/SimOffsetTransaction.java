@@ -1,7 +1,7 @@
 package io.minikafka.broker.sim;
 
 import io.minikafka.broker.group.GroupCoordinator;
-import io.minikafka.broker.log.TransactionMarker;
+import io.minikafka.broker.log.producer.TransactionMarker;
 import io.minikafka.broker.security.Access;
 import io.minikafka.common.api.OffsetCommit;
 import io.minikafka.common.error.BrokerException;

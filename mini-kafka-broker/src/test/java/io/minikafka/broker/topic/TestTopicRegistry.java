@@ -3,6 +3,8 @@ package io.minikafka.broker.topic;
 import io.minikafka.broker.feature.bucket.BucketFeature;
 import io.minikafka.broker.log.LogManager;
 import io.minikafka.broker.metadata.BrokerConfigs;
+import io.minikafka.broker.topic.config.InternalConfigs;
+import io.minikafka.broker.topic.config.TopicDefaults;
 import io.netty.util.concurrent.EventExecutor;
 import java.util.Map;
 

@@ -7,7 +7,7 @@ import static org.awaitility.Awaitility.await;
 import io.minikafka.broker.clock.BrokerClock;
 import io.minikafka.broker.coordinator.CoordinatorClock;
 import io.minikafka.broker.coordinator.MemoryTopic;
-import io.minikafka.broker.log.TransactionMarker;
+import io.minikafka.broker.log.producer.TransactionMarker;
 import io.minikafka.broker.security.Access;
 import io.netty.util.concurrent.DefaultEventExecutor;
 import java.time.Duration;

@@ -2,7 +2,7 @@ package io.minikafka.broker.transaction;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.minikafka.broker.log.TransactionMarker;
+import io.minikafka.broker.log.producer.TransactionMarker;
 import io.minikafka.broker.security.Access;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;

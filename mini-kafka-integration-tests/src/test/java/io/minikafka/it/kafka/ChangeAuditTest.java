@@ -8,7 +8,7 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.AppenderBase;
 import com.fasterxml.jackson.databind.JsonNode;
-import io.minikafka.broker.kafka.KafkaService;
+import io.minikafka.broker.kafka.api.KafkaService;
 import io.minikafka.broker.request.MethodPolicy;
 import io.minikafka.common.api.ApiMethod;
 import io.minikafka.doubles.RawClient;

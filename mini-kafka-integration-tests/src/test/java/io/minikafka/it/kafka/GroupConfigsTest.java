@@ -3,7 +3,7 @@ package io.minikafka.it.kafka;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.minikafka.broker.topic.GroupConfigKeys;
+import io.minikafka.broker.topic.config.GroupConfigKeys;
 import io.minikafka.common.config.Key;
 import java.util.Collection;
 import java.util.List;

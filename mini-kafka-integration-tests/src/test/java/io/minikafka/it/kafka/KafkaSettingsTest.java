@@ -9,7 +9,7 @@ import io.minikafka.broker.config.kafka.KafkaSetting.Fate;
 import io.minikafka.broker.config.kafka.KafkaTable;
 import io.minikafka.broker.config.kafka.Synonyms;
 import io.minikafka.broker.config.kafka.Translation;
-import io.minikafka.broker.topic.TopicConfig;
+import io.minikafka.broker.topic.config.TopicConfig;
 import io.minikafka.common.config.ConfigException;
 import io.minikafka.common.config.Key;
 import io.minikafka.common.config.Nearest;

@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.minikafka.broker.coordinator.CoordinatorRuntime;
 import io.minikafka.broker.group.GroupCoordinator;
-import io.minikafka.broker.log.TransactionGuard;
+import io.minikafka.broker.log.producer.TransactionGuard;
 import io.minikafka.broker.security.Access;
 import io.minikafka.broker.topic.Partition;
 import io.minikafka.common.TopicPartition;

@@ -45,7 +45,7 @@ final class LazyLoadingTest {
             "org.jose4j.");
 
     private static final List<String> QUEUES =
-            List.of("io.minikafka.broker.feature.queue.", "io.minikafka.broker.topic.Share");
+            List.of("io.minikafka.broker.feature.queue.", "io.minikafka.broker.topic.config.Share");
 
     private static final List<String> SCHEMAS = List.of(
             "io.minikafka.broker.feature.schema.", "io.minikafka.common.schema.", "io.minikafka.common.formats.");
@@ -56,7 +56,7 @@ final class LazyLoadingTest {
             "io.minikafka.common.mirror.");
     private static final List<String> BUCKET = List.of("io.minikafka.broker.feature.bucket.");
     private static final List<String> STREAMS =
-            List.of("io.minikafka.broker.feature.streams.", "io.minikafka.broker.topic.Streams");
+            List.of("io.minikafka.broker.feature.streams.", "io.minikafka.broker.topic.config.Streams");
     private static final List<String> FORMATS = List.of("io.minikafka.formats.", "org.apache.avro.", "com.networknt.");
 
     /** The classes through which features enter. Every broker loads them, with their nested classes. */

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.minikafka.broker.Broker;
 import io.minikafka.broker.log.LogRegion;
-import io.minikafka.broker.log.OpenTransaction;
+import io.minikafka.broker.log.segment.OpenTransaction;
 import io.minikafka.broker.security.Access;
 import io.minikafka.broker.topic.Partition;
 import io.minikafka.common.IsolationLevel;

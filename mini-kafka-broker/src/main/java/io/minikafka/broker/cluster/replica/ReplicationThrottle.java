@@ -3,7 +3,7 @@ package io.minikafka.broker.cluster.replica;
 import io.minikafka.broker.metadata.BrokerConfigs;
 import io.minikafka.broker.metadata.TopicImage;
 import io.minikafka.broker.overload.TokenBucket;
-import io.minikafka.broker.topic.ThrottledReplicas;
+import io.minikafka.broker.topic.config.ThrottledReplicas;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.config.Key;
 import java.util.Optional;

@@ -1,8 +1,8 @@
 package io.minikafka.broker.cluster.replica;
 
-import io.minikafka.broker.log.CompactionConfig;
 import io.minikafka.broker.log.CopyGoal;
 import io.minikafka.broker.log.RemovedRecords;
+import io.minikafka.broker.log.segment.CompactionConfig;
 import io.minikafka.broker.metadata.BrokerImage;
 import io.minikafka.broker.metadata.MetadataFormat;
 import io.minikafka.broker.metadata.MetadataImage;

@@ -8,7 +8,7 @@ import io.minikafka.broker.metadata.MetadataImage;
 import io.minikafka.broker.metadata.MetadataStore;
 import io.minikafka.broker.request.Dispatcher;
 import io.minikafka.broker.request.Handler;
-import io.minikafka.broker.topic.GroupSettings;
+import io.minikafka.broker.topic.config.GroupSettings;
 import io.minikafka.common.api.AlterMirror;
 import io.minikafka.common.api.ApiMethod;
 import io.minikafka.common.api.CreateMirror;

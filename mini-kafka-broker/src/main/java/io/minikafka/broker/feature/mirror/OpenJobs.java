@@ -1,7 +1,7 @@
 package io.minikafka.broker.feature.mirror;
 
 import io.minikafka.broker.metadata.MirrorImage;
-import io.minikafka.broker.topic.QueueTopics;
+import io.minikafka.broker.topic.config.QueueTopics;
 import io.minikafka.common.TopicPartition;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

@@ -3,7 +3,7 @@ package io.minikafka.broker.feature.mirror;
 import static io.minikafka.broker.feature.mirror.CopyStatus.UNKNOWN;
 
 import io.minikafka.broker.feature.mirror.source.Source;
-import io.minikafka.broker.log.CompactionConfig;
+import io.minikafka.broker.log.segment.CompactionConfig;
 import io.minikafka.broker.metadata.MirrorImage;
 import io.minikafka.broker.metadata.TopicImage;
 import io.minikafka.broker.metadata.TopicMirror;

@@ -5,7 +5,7 @@ import io.minikafka.broker.log.LogRegion;
 import io.minikafka.broker.metadata.TopicImage;
 import io.minikafka.broker.security.Access;
 import io.minikafka.broker.topic.NotLocalException;
-import io.minikafka.broker.topic.ShareSettings;
+import io.minikafka.broker.topic.config.ShareSettings;
 import io.minikafka.common.QueueHeaders;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.acl.AclOperation;

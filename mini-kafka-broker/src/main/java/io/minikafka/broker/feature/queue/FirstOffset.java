@@ -1,8 +1,8 @@
 package io.minikafka.broker.feature.queue;
 
 import io.minikafka.broker.feature.queue.core.Position;
-import io.minikafka.broker.topic.QueueTopics;
-import io.minikafka.broker.topic.ShareSettings;
+import io.minikafka.broker.topic.config.QueueTopics;
+import io.minikafka.broker.topic.config.ShareSettings;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 

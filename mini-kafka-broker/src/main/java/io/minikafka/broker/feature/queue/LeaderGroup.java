@@ -3,7 +3,7 @@ package io.minikafka.broker.feature.queue;
 import io.minikafka.broker.coordinator.DeadlineTimer;
 import io.minikafka.broker.security.Access;
 import io.minikafka.broker.topic.Partition;
-import io.minikafka.broker.topic.ShareSettings;
+import io.minikafka.broker.topic.config.ShareSettings;
 import io.minikafka.common.IsolationLevel;
 import io.minikafka.common.acl.AclOperation;
 import io.minikafka.common.api.TopicIdPartition;

@@ -2,10 +2,10 @@ package io.minikafka.broker.feature.queue;
 
 import io.minikafka.broker.feature.queue.core.QueueLog;
 import io.minikafka.broker.log.LogRegion;
-import io.minikafka.broker.log.TimestampOffset;
+import io.minikafka.broker.log.segment.TimestampOffset;
 import io.minikafka.broker.topic.NotLocalException;
 import io.minikafka.broker.topic.Partition;
-import io.minikafka.broker.topic.ShareSettings;
+import io.minikafka.broker.topic.config.ShareSettings;
 import io.minikafka.common.IsolationLevel;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;

@@ -9,7 +9,7 @@ import io.minikafka.broker.feature.queue.core.QueueTime;
 import io.minikafka.broker.feature.queue.group.QueueStore;
 import io.minikafka.broker.security.Access;
 import io.minikafka.broker.topic.Partition;
-import io.minikafka.broker.topic.ShareSettings;
+import io.minikafka.broker.topic.config.ShareSettings;
 import io.minikafka.common.api.TopicIdPartition;
 import io.minikafka.common.error.BrokerException;
 import java.util.ArrayList;

@@ -5,8 +5,8 @@ import io.minikafka.broker.feature.queue.group.QueueStore;
 import io.minikafka.broker.metadata.MetadataStore;
 import io.minikafka.broker.metadata.PartitionLeaders;
 import io.minikafka.broker.security.Authorizer;
-import io.minikafka.broker.topic.GroupSettings;
 import io.minikafka.broker.topic.TopicRegistry;
+import io.minikafka.broker.topic.config.GroupSettings;
 import io.netty.util.concurrent.EventExecutor;
 import java.util.concurrent.Executor;
 

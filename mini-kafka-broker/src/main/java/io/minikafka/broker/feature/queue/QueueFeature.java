@@ -29,7 +29,7 @@ import io.minikafka.broker.overload.HeapBudgets;
 import io.minikafka.broker.request.HandlerSet;
 import io.minikafka.broker.rpc.JsonRpc;
 import io.minikafka.broker.security.Access;
-import io.minikafka.broker.topic.GroupSettings;
+import io.minikafka.broker.topic.config.GroupSettings;
 import io.minikafka.common.api.ApiMethod;
 import io.minikafka.common.api.DescribeQueues;
 import io.netty.util.concurrent.EventExecutor;

@@ -8,7 +8,7 @@ import io.minikafka.broker.log.RegionTransactions;
 import io.minikafka.broker.overload.ClientKey;
 import io.minikafka.broker.overload.FairSemaphore;
 import io.minikafka.broker.topic.NotLocalException;
-import io.minikafka.broker.topic.ShareSettings;
+import io.minikafka.broker.topic.config.ShareSettings;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.record.RecordBatch;
 import io.minikafka.common.record.RecordBatches;

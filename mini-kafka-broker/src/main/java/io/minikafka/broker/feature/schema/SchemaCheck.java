@@ -3,7 +3,7 @@ package io.minikafka.broker.feature.schema;
 import io.minikafka.broker.filter.RecordCheck;
 import io.minikafka.broker.security.Access;
 import io.minikafka.broker.topic.Partition;
-import io.minikafka.broker.topic.TopicConfig;
+import io.minikafka.broker.topic.config.TopicConfig;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import io.minikafka.common.formats.FormatException;

@@ -5,7 +5,7 @@ import io.minikafka.broker.filter.RecordCheck;
 import io.minikafka.broker.filter.RecordSchemas;
 import io.minikafka.broker.security.Access;
 import io.minikafka.broker.topic.Partition;
-import io.minikafka.broker.topic.TopicConfig;
+import io.minikafka.broker.topic.config.TopicConfig;
 import io.minikafka.common.api.GetSchema;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;

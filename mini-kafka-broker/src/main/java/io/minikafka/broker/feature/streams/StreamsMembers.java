@@ -20,7 +20,7 @@ import io.minikafka.broker.group.MemberConnection;
 import io.minikafka.broker.group.MembersOfKind;
 import io.minikafka.broker.group.Membership;
 import io.minikafka.broker.group.classic.LeavingMember;
-import io.minikafka.broker.topic.StreamsSettings;
+import io.minikafka.broker.topic.config.StreamsSettings;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.api.DescribeGroups;
 import io.minikafka.common.api.OffsetCommit;

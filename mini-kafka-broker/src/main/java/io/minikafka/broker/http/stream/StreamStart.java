@@ -1,6 +1,6 @@
 package io.minikafka.broker.http.stream;
 
-import io.minikafka.broker.log.TimestampOffset;
+import io.minikafka.broker.log.segment.TimestampOffset;
 import io.minikafka.broker.records.OffsetSearch;
 import io.minikafka.broker.topic.Partition;
 import io.minikafka.common.IsolationLevel;

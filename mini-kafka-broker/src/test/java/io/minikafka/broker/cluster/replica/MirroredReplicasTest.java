@@ -10,8 +10,8 @@ import static org.awaitility.Awaitility.await;
 
 import io.minikafka.broker.log.Batches;
 import io.minikafka.broker.log.LogRegion;
-import io.minikafka.broker.log.TransactionGuard;
-import io.minikafka.broker.log.TransactionMarker;
+import io.minikafka.broker.log.producer.TransactionGuard;
+import io.minikafka.broker.log.producer.TransactionMarker;
 import io.minikafka.broker.metadata.TopicMirror;
 import io.minikafka.broker.topic.Partition;
 import io.minikafka.common.IsolationLevel;

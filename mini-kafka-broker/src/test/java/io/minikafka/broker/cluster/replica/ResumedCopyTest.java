@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import io.minikafka.broker.log.CompactionConfig;
 import io.minikafka.broker.log.Keyed;
 import io.minikafka.broker.log.PartitionLog;
+import io.minikafka.broker.log.segment.CompactionConfig;
 import io.minikafka.broker.metadata.BrokerImage;
 import io.minikafka.broker.metadata.MetadataFormat;
 import io.minikafka.broker.metadata.MetadataImage;

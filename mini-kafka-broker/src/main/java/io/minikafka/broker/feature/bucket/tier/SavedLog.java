@@ -7,7 +7,7 @@ import io.minikafka.broker.log.BackedUpLog;
 import io.minikafka.broker.log.DetachedSegment;
 import io.minikafka.broker.log.EpochEnd;
 import io.minikafka.broker.log.LogRegion;
-import io.minikafka.broker.log.TimestampOffset;
+import io.minikafka.broker.log.segment.TimestampOffset;
 import io.minikafka.broker.topic.Partition;
 import io.minikafka.broker.topic.RemoteLog;
 import io.minikafka.common.IsolationLevel;

@@ -1,7 +1,7 @@
 package io.minikafka.broker.feature.bucket.tier;
 
 import io.minikafka.broker.log.LogRegion;
-import io.minikafka.broker.log.TimestampOffset;
+import io.minikafka.broker.log.segment.TimestampOffset;
 import io.minikafka.broker.topic.Partition;
 import io.minikafka.broker.topic.RemoteLog;
 import io.minikafka.common.IsolationLevel;

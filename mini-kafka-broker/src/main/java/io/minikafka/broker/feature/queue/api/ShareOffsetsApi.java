@@ -1,9 +1,9 @@
 package io.minikafka.broker.feature.queue.api;
 
-import io.minikafka.broker.kafka.ConsumerGroupApi;
 import io.minikafka.broker.kafka.KafkaApi;
 import io.minikafka.broker.kafka.KafkaCall;
 import io.minikafka.broker.kafka.KafkaHandlers;
+import io.minikafka.broker.kafka.api.ConsumerGroupApi;
 import io.minikafka.broker.topic.TopicRegistry;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.acl.AclOperation;

@@ -12,7 +12,7 @@ import io.minikafka.broker.feature.streams.core.TopologyPlan;
 import io.minikafka.broker.group.MemberHeartbeat;
 import io.minikafka.broker.group.RequestChecks;
 import io.minikafka.broker.group.classic.MemberIdentity;
-import io.minikafka.broker.kafka.ConsumerGroupApi;
+import io.minikafka.broker.kafka.api.ConsumerGroupApi;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import io.minikafka.wire.message.StreamsGroupHeartbeatRequest;

@@ -4,7 +4,7 @@ import io.minikafka.broker.feature.streams.StreamsHeartbeat;
 import io.minikafka.broker.feature.streams.core.Endpoints;
 import io.minikafka.broker.feature.streams.core.Status;
 import io.minikafka.broker.feature.streams.core.Task;
-import io.minikafka.broker.kafka.ConsumerGroupApi;
+import io.minikafka.broker.kafka.api.ConsumerGroupApi;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.wire.message.StreamsGroupHeartbeatRequest;
 import io.minikafka.wire.message.StreamsGroupHeartbeatResponse;

@@ -2,10 +2,10 @@ package io.minikafka.broker.feature.streams.api;
 
 import io.minikafka.broker.feature.FeatureContext;
 import io.minikafka.broker.feature.streams.StreamsGroups;
-import io.minikafka.broker.kafka.AuthorizedOperations;
 import io.minikafka.broker.kafka.KafkaApi;
 import io.minikafka.broker.kafka.KafkaCall;
 import io.minikafka.broker.kafka.KafkaHandlers;
+import io.minikafka.broker.kafka.api.AuthorizedOperations;
 import io.minikafka.broker.request.Client;
 import io.minikafka.broker.request.Dispatcher;
 import io.minikafka.common.acl.AclOperation;

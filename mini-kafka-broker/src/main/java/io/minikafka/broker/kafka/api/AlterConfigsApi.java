@@ -1,0 +1,188 @@
+package io.minikafka.broker.kafka.api;
+
+import io.minikafka.broker.connection.Cost;
+import io.minikafka.broker.kafka.KafkaApi;
+import io.minikafka.broker.kafka.KafkaCall;
+import io.minikafka.broker.kafka.KafkaHandlers;
+import io.minikafka.broker.security.Access;
+import io.minikafka.broker.topic.config.ConfigView;
+import io.minikafka.broker.topic.config.ConfigViews;
+import io.minikafka.common.TopicName;
+import io.minikafka.common.acl.AclOperation;
+import io.minikafka.common.api.AlterConfigs;
+import io.minikafka.common.api.ApiMethod;
+import io.minikafka.common.api.NamedOutcome;
+import io.minikafka.common.error.BrokerException;
+import io.minikafka.common.error.ErrorCode;
+import io.minikafka.common.rpc.RpcError;
+import io.minikafka.wire.message.AlterConfigsRequest;
+import io.minikafka.wire.message.AlterConfigsResponse;
+import io.minikafka.wire.message.IncrementalAlterConfigsRequest;
+import io.minikafka.wire.message.IncrementalAlterConfigsResponse;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+
+/** AlterConfigs, which replaces all configs of a topic, broker or group, and IncrementalAlterConfigs, which changes some. */
+final class AlterConfigsApi {
+    private final ConfigViews configs;
+    private final String brokerId;
+
+    AlterConfigsApi(ConfigViews configs, int brokerId) {
+        this.brokerId = Integer.toString(brokerId);
+        this.configs = configs;
+    }
+
+    void addTo(KafkaHandlers handlers) {
+        handlers.with(
+                        KafkaApi.ALTER_CONFIGS,
+                        AlterConfigsRequest::new,
+                        (request, call) ->
+                                call.run(Cost.ofTopics(request.resources.size()), () -> alter(request, call)),
+                        (request, call, failure) ->
+                                answer(Elements.refused(request.resources, failure), List.of(), call),
+                        AlterConfigsResponse::write)
+                .with(
+                        KafkaApi.INCREMENTAL_ALTER_CONFIGS,
+                        IncrementalAlterConfigsRequest::new,
+                        (request, call) ->
+                                call.run(Cost.ofTopics(request.resources.size()), () -> alterSome(request, call)),
+                        (request, call, failure) ->
+                                someAnswer(Elements.refused(request.resources, failure), List.of(), call),
+                        IncrementalAlterConfigsResponse::write);
+    }
+
+    private void alter(AlterConfigsRequest request, KafkaCall<AlterConfigsResponse> call) {
+        Set<String> repeated = Elements.repeated(request.resources.stream()
+                .map(resource -> ConfigCodes.resource(resource.resourceType, resource.resourceName)));
+        Elements<AlterConfigsRequest.AlterConfigsResource, ConfigEdits> resources =
+                new Elements<>(request.resources, resource -> {
+                    if (resource.resourceType == ConfigCodes.LOGGERS) {
+                        throw BrokerException.ofElement(
+                                ErrorCode.KAFKA_INVALID_REQUEST, "only IncrementalAlterConfigs changes log levels");
+                    }
+                    ConfigEdits edits =
+                            edits(call.client().access(), resource.resourceType, resource.resourceName, repeated);
+                    resource.configs.forEach(config -> edits.set(config.name, config.value));
+                    edits.unsetOthers();
+                    return edits;
+                });
+        ask(call, resources.accepted(), request.validateOnly, outcomes -> answer(resources, outcomes, call));
+    }
+
+    private void alterSome(IncrementalAlterConfigsRequest request, KafkaCall<IncrementalAlterConfigsResponse> call) {
+        Set<String> repeated = Elements.repeated(request.resources.stream()
+                .map(resource -> ConfigCodes.resource(resource.resourceType, resource.resourceName)));
+        Elements<IncrementalAlterConfigsRequest.AlterConfigsResource, ConfigEdits> resources =
+                new Elements<>(request.resources, resource -> {
+                    ConfigEdits edits =
+                            edits(call.client().access(), resource.resourceType, resource.resourceName, repeated);
+                    resource.configs.forEach(config -> edits.apply(config.configOperation, config.name, config.value));
+                    return edits;
+                });
+        ask(call, resources.accepted(), request.validateOnly, outcomes -> someAnswer(resources, outcomes, call));
+    }
+
+    /** @param answer gets the outcomes in the order of {@code edits} */
+    private static <R> void ask(
+            KafkaCall<R> call, List<ConfigEdits> edits, boolean validateOnly, Function<List<NamedOutcome>, R> answer) {
+        AlterConfigs.Request request = new AlterConfigs.Request(
+                select(edits, ConfigCodes.TOPIC, ConfigEdits::toTopicOrGroup),
+                select(edits, ConfigCodes.BROKER, ConfigEdits::toBroker),
+                select(edits, ConfigCodes.GROUP, ConfigEdits::toTopicOrGroup),
+                validateOnly);
+        call.ask(ApiMethod.ALTER_CONFIGS, request, result -> {
+            Map<Byte, Iterator<NamedOutcome>> lists = Map.of(
+                    ConfigCodes.TOPIC, result.topics.iterator(),
+                    ConfigCodes.BROKER, result.brokers.iterator(),
+                    ConfigCodes.GROUP, result.groups.iterator());
+            List<NamedOutcome> outcomes = new ArrayList<>();
+            edits.forEach(one -> outcomes.add(lists.get(one.list()).next()));
+            return answer.apply(outcomes);
+        });
+    }
+
+    private static <T> List<T> select(List<ConfigEdits> edits, byte list, Function<ConfigEdits, T> element) {
+        return edits.stream().filter(one -> one.list() == list).map(element).toList();
+    }
+
+    private ConfigEdits edits(Access access, byte type, String name, Set<String> repeated) {
+        String resource = ConfigCodes.resource(type, name);
+        if (repeated.contains(resource)) {
+            throw Elements.namedTwice(
+                    type == ConfigCodes.TOPIC ? "topic " + name : resource); // Kafka answers each of these elements
+        }
+        return new ConfigEdits(type, name, ConfigView.entries(current(access, type, name)));
+    }
+
+    private List<ConfigView> current(Access access, byte type, String name) {
+        if (type == ConfigCodes.TOPIC) {
+            return configs.topic(access, AclOperation.ALTER_CONFIGS, TopicName.check(name));
+        }
+        if (type == ConfigCodes.GROUP) {
+            return configs.group(access, AclOperation.ALTER_CONFIGS, name);
+        }
+        if (type == ConfigCodes.BROKER && name.isEmpty()) {
+            return configs.allBrokers(access, AclOperation.ALTER_CONFIGS);
+        }
+        if (type == ConfigCodes.BROKER && name.equals(brokerId)) {
+            return configs.broker(access, AclOperation.ALTER_CONFIGS);
+        }
+        if (type == ConfigCodes.LOGGERS && name.equals(brokerId)) {
+            return List.of();
+        }
+        throw BrokerException.ofElement(
+                ErrorCode.KAFKA_INVALID_REQUEST,
+                "configs of " + ConfigCodes.resource(type, name)
+                        + " cannot be altered; allowed: those of topics, of groups, of all brokers, and of broker \""
+                        + brokerId
+                        + "\", which answers");
+    }
+
+    private static AlterConfigsResponse answer(
+            Elements<AlterConfigsRequest.AlterConfigsResource, ConfigEdits> resources,
+            List<NamedOutcome> results,
+            KafkaCall<?> call) {
+        AlterConfigsResponse answer = new AlterConfigsResponse();
+        answer.responses = resources.answers(
+                results,
+                (resource, refusal) -> new NamedOutcome(resource.resourceName, Optional.of(refusal)),
+                (resource, outcome) -> {
+                    AlterConfigsResponse.AlterConfigsResourceResponse one =
+                            new AlterConfigsResponse.AlterConfigsResourceResponse();
+                    one.resourceType = resource.resourceType;
+                    one.resourceName = resource.resourceName;
+                    one.errorCode = call.code(outcome.error);
+                    one.errorMessage =
+                            outcome.error.map(failure -> failure.message).orElse(null);
+                    return one;
+                });
+        return answer;
+    }
+
+    private static IncrementalAlterConfigsResponse someAnswer(
+            Elements<IncrementalAlterConfigsRequest.AlterConfigsResource, ConfigEdits> resources,
+            List<NamedOutcome> results,
+            KafkaCall<?> call) {
+        IncrementalAlterConfigsResponse answer = new IncrementalAlterConfigsResponse();
+        answer.responses = resources.answers(
+                results,
+                (resource, refusal) -> new NamedOutcome(resource.resourceName, Optional.of(refusal)),
+                (resource, outcome) -> answer(resource, outcome.error, call.code(outcome.error)));
+        return answer;
+    }
+
+    private static IncrementalAlterConfigsResponse.AlterConfigsResourceResponse answer(
+            IncrementalAlterConfigsRequest.AlterConfigsResource resource, Optional<RpcError> error, short code) {
+        var answer = new IncrementalAlterConfigsResponse.AlterConfigsResourceResponse();
+        answer.resourceType = resource.resourceType;
+        answer.resourceName = resource.resourceName;
+        answer.errorCode = code;
+        answer.errorMessage = error.map(failure -> failure.message).orElse(null);
+        return answer;
+    }
+}

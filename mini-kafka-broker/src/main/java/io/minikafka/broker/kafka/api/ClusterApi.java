@@ -1,0 +1,156 @@
+package io.minikafka.broker.kafka.api;
+
+import io.minikafka.broker.kafka.KafkaApi;
+import io.minikafka.broker.kafka.KafkaCall;
+import io.minikafka.broker.kafka.KafkaHandlers;
+import io.minikafka.broker.request.BrokerAddresses;
+import io.minikafka.common.acl.AclOperation;
+import io.minikafka.common.api.ApiMethod;
+import io.minikafka.common.api.DescribeCluster;
+import io.minikafka.common.api.Metadata;
+import io.minikafka.common.error.BrokerException;
+import io.minikafka.common.error.ErrorCode;
+import io.minikafka.wire.message.DescribeClusterRequest;
+import io.minikafka.wire.message.DescribeClusterResponse;
+import io.minikafka.wire.message.DescribeClusterResponse.DescribeClusterBroker;
+import io.minikafka.wire.message.ListPartitionReassignmentsRequest;
+import io.minikafka.wire.message.ListPartitionReassignmentsResponse;
+import io.minikafka.wire.message.ListPartitionReassignmentsResponse.OngoingPartitionReassignment;
+import io.minikafka.wire.message.ListPartitionReassignmentsResponse.OngoingTopicReassignment;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** DescribeCluster, and ListPartitionReassignments: which partitions move to other brokers. */
+final class ClusterApi {
+    private static final int BROKERS = 1;
+    private static final int CONTROLLERS = 2;
+
+    private final BrokerAddresses addresses;
+
+    ClusterApi(BrokerAddresses addresses) {
+        this.addresses = addresses;
+    }
+
+    void addTo(KafkaHandlers handlers) {
+        handlers.with(
+                        KafkaApi.DESCRIBE_CLUSTER,
+                        DescribeClusterRequest::new,
+                        this::describeCluster,
+                        (request, call, failure) -> {
+                            DescribeClusterResponse answer = new DescribeClusterResponse();
+                            answer.errorCode = call.code(failure.code());
+                            answer.errorMessage = failure.getMessage();
+                            return answer;
+                        },
+                        DescribeClusterResponse::write)
+                .with(
+                        KafkaApi.LIST_PARTITION_REASSIGNMENTS,
+                        ListPartitionReassignmentsRequest::new,
+                        ClusterApi::listReassignments,
+                        (request, call, failure) -> {
+                            ListPartitionReassignmentsResponse answer = new ListPartitionReassignmentsResponse();
+                            answer.errorCode = call.code(failure.code());
+                            answer.errorMessage = failure.getMessage();
+                            return answer;
+                        },
+                        ListPartitionReassignmentsResponse::write);
+    }
+
+    private void describeCluster(DescribeClusterRequest request, KafkaCall<DescribeClusterResponse> call) {
+        boolean wantsControllers =
+                request.endpointType == CONTROLLERS && call.client().listener().isForControllers();
+        if (request.endpointType != BROKERS && !wantsControllers) {
+            throw new BrokerException(
+                    ErrorCode.MISMATCHED_ENDPOINT_TYPE,
+                    "endpoint type " + request.endpointType + "; allowed: " + BROKERS + ", or " + CONTROLLERS
+                            + " at a listener of controller.listener.names. Use bootstrap.servers here, not bootstrap.controllers");
+        }
+        List<Metadata.Broker> controllers = wantsControllers ? addresses.controllers(call.client()) : List.of();
+        call.ask(ApiMethod.METADATA, new Metadata.Request(Optional.of(List.of()), false), cluster -> {
+            DescribeClusterResponse answer = new DescribeClusterResponse();
+            answer.clusterId = cluster.clusterId;
+            answer.endpointType = request.endpointType;
+            if (wantsControllers) {
+                answer.controllerId = addresses.controller().orElse(DescribeCluster.Result.NO_CONTROLLER);
+                answer.brokers =
+                        controllers.stream().map(node -> broker(node, false)).toList();
+            } else {
+                answer.controllerId = cluster.controllerId;
+                List<Metadata.Broker> fenced =
+                        request.includeFencedBrokers ? addresses.fenced(call.client()) : List.of();
+                answer.brokers = Stream.concat(
+                                cluster.brokers.stream().map(broker -> broker(broker, false)),
+                                fenced.stream().map(broker -> broker(broker, true)))
+                        .toList();
+            }
+            if (request.includeClusterAuthorizedOperations) {
+                answer.clusterAuthorizedOperations =
+                        AuthorizedOperations.ofCluster(call.client().access());
+            }
+            return answer;
+        });
+    }
+
+    private static DescribeClusterBroker broker(Metadata.Broker broker, boolean isFenced) {
+        DescribeClusterBroker answer = new DescribeClusterBroker();
+        answer.brokerId = broker.id;
+        answer.host = broker.host;
+        answer.port = broker.port;
+        answer.rack = broker.rack.isEmpty() ? null : broker.rack;
+        answer.isFenced = isFenced;
+        return answer;
+    }
+
+    private static void listReassignments(
+            ListPartitionReassignmentsRequest request, KafkaCall<ListPartitionReassignmentsResponse> call) {
+        call.client().access().requireCluster(AclOperation.DESCRIBE);
+        Optional<Map<String, Set<Integer>>> asked = Optional.ofNullable(request.topics)
+                .map(topics -> topics.stream()
+                        .collect(Collectors.toMap(
+                                topic -> topic.name,
+                                topic -> Arrays.stream(topic.partitionIndexes)
+                                        .boxed()
+                                        .collect(Collectors.toSet()),
+                                (one, other) -> {
+                                    one.addAll(other);
+                                    return one;
+                                })));
+        Optional<List<String>> names = asked.map(topics -> List.copyOf(topics.keySet()));
+        call.ask(ApiMethod.METADATA, new Metadata.Request(names, false), cluster -> {
+            ListPartitionReassignmentsResponse answer = new ListPartitionReassignmentsResponse();
+            answer.errorMessage = null;
+            answer.topics = cluster.topics.stream()
+                    .map(topic -> reassignments(
+                            topic,
+                            partition -> asked.isEmpty()
+                                    || asked.get().get(topic.name).contains(partition.partition)))
+                    .filter(topic -> !topic.partitions.isEmpty())
+                    .toList();
+            return answer;
+        });
+    }
+
+    private static OngoingTopicReassignment reassignments(Metadata.Topic topic, Predicate<Metadata.Partition> asked) {
+        OngoingTopicReassignment answer = new OngoingTopicReassignment();
+        answer.name = topic.name;
+        answer.partitions = topic.partitions.stream()
+                .filter(partition -> !partition.special.adding.isEmpty() || !partition.special.removing.isEmpty())
+                .filter(asked)
+                .map(partition -> {
+                    OngoingPartitionReassignment moving = new OngoingPartitionReassignment();
+                    moving.partitionIndex = partition.partition;
+                    moving.replicas = MetadataApi.ints(partition.replicas);
+                    moving.addingReplicas = MetadataApi.ints(partition.special.adding);
+                    moving.removingReplicas = MetadataApi.ints(partition.special.removing);
+                    return moving;
+                })
+                .toList();
+        return answer;
+    }
+}

@@ -1,0 +1,187 @@
+package io.minikafka.broker.kafka.api;
+
+import io.minikafka.broker.kafka.KafkaApi;
+import io.minikafka.broker.kafka.KafkaCall;
+import io.minikafka.broker.kafka.KafkaHandlers;
+import io.minikafka.common.TopicPartition;
+import io.minikafka.common.api.ApiMethod;
+import io.minikafka.common.api.ElectLeaders;
+import io.minikafka.common.api.PartitionOutcomes;
+import io.minikafka.common.api.ReassignPartitions;
+import io.minikafka.common.api.RemoveBroker;
+import io.minikafka.common.error.BrokerException;
+import io.minikafka.common.error.ErrorCode;
+import io.minikafka.wire.message.AlterPartitionReassignmentsRequest;
+import io.minikafka.wire.message.AlterPartitionReassignmentsRequest.ReassignablePartition;
+import io.minikafka.wire.message.AlterPartitionReassignmentsResponse;
+import io.minikafka.wire.message.AlterPartitionReassignmentsResponse.ReassignablePartitionResponse;
+import io.minikafka.wire.message.AlterPartitionReassignmentsResponse.ReassignableTopicResponse;
+import io.minikafka.wire.message.ElectLeadersRequest;
+import io.minikafka.wire.message.ElectLeadersResponse;
+import io.minikafka.wire.message.ElectLeadersResponse.PartitionResult;
+import io.minikafka.wire.message.ElectLeadersResponse.ReplicaElectionResult;
+import io.minikafka.wire.message.UnregisterBrokerRequest;
+import io.minikafka.wire.message.UnregisterBrokerResponse;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+
+/** ElectLeaders, AlterPartitionReassignments and UnregisterBroker. Any broker has the controller decide. */
+final class ClusterChangesApi {
+    private static final int UNCLEAN = 1;
+
+    private ClusterChangesApi() {}
+
+    static void addTo(KafkaHandlers handlers) {
+        handlers.with(
+                        KafkaApi.ELECT_LEADERS,
+                        ElectLeadersRequest::new,
+                        ClusterChangesApi::elect,
+                        ClusterChangesApi::notElected,
+                        ElectLeadersResponse::write)
+                .with(
+                        KafkaApi.ALTER_PARTITION_REASSIGNMENTS,
+                        AlterPartitionReassignmentsRequest::new,
+                        ClusterChangesApi::reassign,
+                        (request, call, failure) -> {
+                            AlterPartitionReassignmentsResponse answer = new AlterPartitionReassignmentsResponse();
+                            answer.errorCode = call.code(failure.code());
+                            answer.errorMessage = failure.getMessage();
+                            return answer;
+                        },
+                        AlterPartitionReassignmentsResponse::write)
+                .with(
+                        KafkaApi.UNREGISTER_BROKER,
+                        UnregisterBrokerRequest::new,
+                        (request, call) -> call.ask(
+                                ApiMethod.REMOVE_BROKER,
+                                new RemoveBroker.Request(request.brokerId),
+                                removed -> new UnregisterBrokerResponse()),
+                        (request, call, failure) -> {
+                            UnregisterBrokerResponse answer = new UnregisterBrokerResponse();
+                            answer.errorCode = call.code(failure.code());
+                            answer.errorMessage = failure.getMessage();
+                            return answer;
+                        },
+                        UnregisterBrokerResponse::write);
+    }
+
+    private static void elect(ElectLeadersRequest request, KafkaCall<ElectLeadersResponse> call) {
+        boolean unclean = request.electionType == UNCLEAN;
+        List<TopicPartition> partitions = request.topicPartitions == null
+                ? List.of() // all that need it
+                : request.topicPartitions.stream()
+                        .flatMap(topic -> Arrays.stream(topic.partitions)
+                                .mapToObj(partition -> new TopicPartition(topic.topic, partition)))
+                        .toList();
+        call.ask(
+                ApiMethod.ELECT_LEADERS,
+                new ElectLeaders.Request(partitions, /* preferred= */ !unclean, /* forwarded= */ false),
+                result -> {
+                    ElectLeadersResponse answer = new ElectLeadersResponse();
+                    answer.replicaElectionResults = byTopic(result, outcome -> {
+                                PartitionResult one = new PartitionResult();
+                                one.partitionId = outcome.partition.partition();
+                                one.errorCode = call.code(outcome.error);
+                                one.errorMessage = outcome.error
+                                        .map(failure -> failure.message)
+                                        .orElse(null);
+                                return one;
+                            })
+                            .entrySet()
+                            .stream()
+                            .map(topic -> {
+                                ReplicaElectionResult one = new ReplicaElectionResult();
+                                one.topic = topic.getKey();
+                                one.partitionResult = topic.getValue();
+                                return one;
+                            })
+                            .toList();
+                    return answer;
+                });
+    }
+
+    /** Version 0 has errors of partitions only. */
+    private static ElectLeadersResponse notElected(
+            ElectLeadersRequest request, KafkaCall<ElectLeadersResponse> call, BrokerException failure) {
+        ElectLeadersResponse answer = new ElectLeadersResponse();
+        if (call.version() > 0) {
+            answer.errorCode = call.code(failure.code());
+        }
+        List<ElectLeadersRequest.TopicPartitions> asked =
+                request.topicPartitions == null ? List.of() : request.topicPartitions;
+        answer.replicaElectionResults = asked.stream()
+                .map(topic -> {
+                    ReplicaElectionResult one = new ReplicaElectionResult();
+                    one.topic = topic.topic;
+                    one.partitionResult = Arrays.stream(topic.partitions)
+                            .mapToObj(partition -> {
+                                PartitionResult result = new PartitionResult();
+                                result.partitionId = partition;
+                                result.errorCode = call.code(failure.code());
+                                result.errorMessage = failure.getMessage();
+                                return result;
+                            })
+                            .toList();
+                    return one;
+                })
+                .toList();
+        return answer;
+    }
+
+    private static void reassign(
+            AlterPartitionReassignmentsRequest request, KafkaCall<AlterPartitionReassignmentsResponse> call) {
+        List<ReassignPartitions.Partition> moves = request.topics.stream()
+                .flatMap(topic -> topic.partitions.stream().map(partition -> move(topic.name, partition)))
+                .toList();
+        call.ask(ApiMethod.REASSIGN_PARTITIONS, new ReassignPartitions.Request(moves), result -> {
+            AlterPartitionReassignmentsResponse answer = new AlterPartitionReassignmentsResponse();
+            answer.errorMessage = null;
+            answer.allowReplicationFactorChange = request.allowReplicationFactorChange;
+            answer.responses = byTopic(result, outcome -> {
+                        ReassignablePartitionResponse one = new ReassignablePartitionResponse();
+                        one.partitionIndex = outcome.partition.partition();
+                        one.errorCode = call.code(outcome.error);
+                        one.errorMessage =
+                                outcome.error.map(failure -> failure.message).orElse(null);
+                        return one;
+                    })
+                    .entrySet()
+                    .stream()
+                    .map(topic -> {
+                        ReassignableTopicResponse one = new ReassignableTopicResponse();
+                        one.name = topic.getKey();
+                        one.partitions = topic.getValue();
+                        return one;
+                    })
+                    .toList();
+            return answer;
+        });
+    }
+
+    private static ReassignPartitions.Partition move(String topic, ReassignablePartition asked) {
+        TopicPartition id = new TopicPartition(topic, asked.partitionIndex);
+        if (asked.replicas == null) {
+            return new ReassignPartitions.Partition(id, List.of()); // takes back a move
+        }
+        if (asked.replicas.length == 0) {
+            throw new BrokerException(
+                    ErrorCode.INVALID_REPLICA_ASSIGNMENT, "no replicas for " + id + "; allowed: at least one broker");
+        }
+        return new ReassignPartitions.Partition(
+                id, IntStream.of(asked.replicas).boxed().toList());
+    }
+
+    private static <T> Map<String, List<T>> byTopic(
+            PartitionOutcomes outcomes, Function<PartitionOutcomes.Outcome, T> answer) {
+        Map<String, List<T>> answers = new LinkedHashMap<>();
+        outcomes.partitions.forEach(
+                outcome -> answers.computeIfAbsent(outcome.partition.topic(), topic -> new ArrayList<>())
+                        .add(answer.apply(outcome)));
+        return answers;
+    }
+}

@@ -1,0 +1,213 @@
+package io.minikafka.broker.kafka.api;
+
+import io.minikafka.broker.group.GroupCoordinator;
+import io.minikafka.broker.group.GroupDescription;
+import io.minikafka.broker.group.GroupListing;
+import io.minikafka.broker.group.GroupState;
+import io.minikafka.broker.group.GroupType;
+import io.minikafka.broker.kafka.KafkaApi;
+import io.minikafka.broker.kafka.KafkaCall;
+import io.minikafka.broker.kafka.KafkaErrors;
+import io.minikafka.broker.kafka.KafkaHandlers;
+import io.minikafka.broker.request.Dispatcher;
+import io.minikafka.broker.security.Access;
+import io.minikafka.common.api.DeleteGroups;
+import io.minikafka.common.error.BrokerException;
+import io.minikafka.common.error.ErrorCode;
+import io.minikafka.wire.message.DeleteGroupsRequest;
+import io.minikafka.wire.message.DeleteGroupsResponse;
+import io.minikafka.wire.message.DeleteGroupsResponse.DeletableGroupResult;
+import io.minikafka.wire.message.DescribeGroupsRequest;
+import io.minikafka.wire.message.DescribeGroupsResponse;
+import io.minikafka.wire.message.DescribeGroupsResponse.DescribedGroup;
+import io.minikafka.wire.message.DescribeGroupsResponse.DescribedGroupMember;
+import io.minikafka.wire.message.ListGroupsRequest;
+import io.minikafka.wire.message.ListGroupsResponse;
+import io.minikafka.wire.message.ListGroupsResponse.ListedGroup;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/** ListGroups, DescribeGroups and DeleteGroups. */
+public final class GroupAdminApi {
+    /** From this version on a description of a group that does not exist is an error. */
+    private static final int UNKNOWN_GROUP_IS_AN_ERROR = 6;
+
+    private final GroupCoordinator groups;
+
+    GroupAdminApi(GroupCoordinator groups) {
+        this.groups = groups;
+    }
+
+    void addTo(KafkaHandlers handlers) {
+        handlers.with(
+                        KafkaApi.LIST_GROUPS,
+                        ListGroupsRequest::new,
+                        this::list,
+                        GroupAdminApi::notListed,
+                        ListGroupsResponse::write)
+                .with(
+                        KafkaApi.DESCRIBE_GROUPS,
+                        DescribeGroupsRequest::new,
+                        this::describe,
+                        GroupAdminApi::notDescribed,
+                        DescribeGroupsResponse::write)
+                .with(
+                        KafkaApi.DELETE_GROUPS,
+                        DeleteGroupsRequest::new,
+                        (request, call) -> delete(request, call, handlers.dispatcher()),
+                        GroupAdminApi::notDeleted,
+                        DeleteGroupsResponse::write);
+    }
+
+    private void list(ListGroupsRequest request, KafkaCall<ListGroupsResponse> call) {
+        call.replyOffloadedWith(groups.listings(call.client().access()), listed -> {
+            Set<GroupState> states = asked(request.statesFilter, GroupState.values(), GroupState::kafkaName);
+            Set<GroupType> types = asked(request.typesFilter, GroupType.values(), GroupType::wireName);
+            ListGroupsResponse answer = new ListGroupsResponse();
+            answer.groups = listed.stream()
+                    .filter(group -> states.contains(group.state()))
+                    .filter(group -> types.contains(group.type()))
+                    .map(GroupAdminApi::listed)
+                    .toList();
+            return answer;
+        });
+    }
+
+    /** Which of {@code all} pass the filter; an empty one lets everything pass. It is read once, not for each group. */
+    private static <T> Set<T> asked(List<String> filter, T[] all, Function<T, String> name) {
+        return Arrays.stream(all)
+                .filter(one -> filter.isEmpty() || filter.stream().anyMatch(name.apply(one)::equalsIgnoreCase))
+                .collect(Collectors.toSet());
+    }
+
+    private static ListedGroup listed(GroupListing group) {
+        ListedGroup answer = new ListedGroup();
+        answer.groupId = group.groupId();
+        answer.protocolType = group.protocolType();
+        answer.groupState = group.state().kafkaName();
+        answer.groupType = group.type().wireName();
+        return answer;
+    }
+
+    private static ListGroupsResponse notListed(
+            ListGroupsRequest request, KafkaCall<ListGroupsResponse> call, BrokerException failure) {
+        ListGroupsResponse answer = new ListGroupsResponse();
+        answer.errorCode = call.code(failure.code());
+        return answer;
+    }
+
+    private void describe(DescribeGroupsRequest request, KafkaCall<DescribeGroupsResponse> call) {
+        call.replyOffloadedWith(groups.descriptions(call.client().access(), request.groups), described -> {
+            DescribeGroupsResponse answer = new DescribeGroupsResponse();
+            answer.groups =
+                    described.stream().map(group -> described(group, call)).toList();
+            if (request.includeAuthorizedOperations) {
+                answer.groups.stream()
+                        .filter(group -> group.errorCode == KafkaErrors.NONE)
+                        .forEach(group -> group.authorizedOperations =
+                                AuthorizedOperations.ofGroup(call.client().access(), group.groupId));
+            }
+            return answer;
+        });
+    }
+
+    /** A group of the other protocol is unknown here, so that the client asks with ConsumerGroupDescribe. */
+    private static DescribedGroup described(GroupDescription group, KafkaCall<?> call) {
+        DescribedGroup answer = new DescribedGroup();
+        answer.groupId = group.group().groupId();
+        if (group.refusal().isPresent()) {
+            answer.errorCode = call.code(group.refusal());
+            answer.errorMessage = group.refusal().get().message;
+            return answer;
+        }
+        if (group.group().state() == GroupState.DEAD || group.group().type() != GroupType.CLASSIC) {
+            answer.groupState = GroupState.DEAD.kafkaName();
+            if (call.version() >= UNKNOWN_GROUP_IS_AN_ERROR) {
+                answer.errorCode = call.code(ErrorCode.GROUP_ID_NOT_FOUND);
+                answer.errorMessage = notFound(group.group(), GroupType.CLASSIC);
+            }
+            return answer;
+        }
+        answer.groupState = group.group().state().kafkaName();
+        answer.protocolType = group.group().protocolType();
+        boolean isStable = group.group().state() == GroupState.STABLE;
+        answer.protocolData = isStable ? group.protocol() : "";
+        answer.members = group.members().stream()
+                .map(member -> described(member, isStable))
+                .toList();
+        return answer;
+    }
+
+    /** The message of GROUP_ID_NOT_FOUND in a description. It is Apache Kafka's, because tools print it and scripts look for it. */
+    public static String notFound(GroupListing group, GroupType asked) {
+        return "Group " + group.groupId()
+                + (group.state() == GroupState.DEAD ? " not found." : " is not a " + asked.wireName() + " group.");
+    }
+
+    /** During a rebalance, the metadata and the assignment may belong to different generations, so both are left out. */
+    private static DescribedGroupMember described(GroupDescription.Member member, boolean isStable) {
+        DescribedGroupMember answer = new DescribedGroupMember();
+        answer.memberId = member.identity().memberId();
+        answer.groupInstanceId = member.identity().instanceId().orElse(null);
+        answer.clientId = member.identity().clientId();
+        answer.clientHost = "/" + member.identity().host();
+        member.classic().filter(bytes -> isStable).ifPresent(bytes -> {
+            answer.memberMetadata = bytes.metadata().array();
+            answer.memberAssignment = bytes.assignment().array();
+        });
+        return answer;
+    }
+
+    private static DescribeGroupsResponse notDescribed(
+            DescribeGroupsRequest request, KafkaCall<DescribeGroupsResponse> call, BrokerException failure) {
+        DescribeGroupsResponse answer = new DescribeGroupsResponse();
+        answer.groups = request.groups.stream()
+                .map(id -> {
+                    DescribedGroup group = new DescribedGroup();
+                    group.groupId = id;
+                    group.errorCode = call.code(failure.code());
+                    return group;
+                })
+                .toList();
+        return answer;
+    }
+
+    private void delete(DeleteGroupsRequest request, KafkaCall<DeleteGroupsResponse> call, Dispatcher dispatcher) {
+        DeleteGroups.Request delete =
+                new DeleteGroups.Request(request.groupsNames.stream().distinct().toList());
+        Access access = call.client().access();
+        call.replyWith(
+                dispatcher.audited(access, delete.method().wireName(), delete, groups.delete(access, delete)),
+                result -> {
+                    DeleteGroupsResponse answer = new DeleteGroupsResponse();
+                    answer.results = result.groups.stream()
+                            .map(deleted -> deleted(
+                                    deleted.groupId,
+                                    deleted.error
+                                            .map(error -> call.code(error.code))
+                                            .orElse(KafkaErrors.NONE)))
+                            .toList();
+                    return answer;
+                });
+    }
+
+    private static DeletableGroupResult deleted(String groupId, short errorCode) {
+        DeletableGroupResult result = new DeletableGroupResult();
+        result.groupId = groupId;
+        result.errorCode = errorCode;
+        return result;
+    }
+
+    private static DeleteGroupsResponse notDeleted(
+            DeleteGroupsRequest request, KafkaCall<DeleteGroupsResponse> call, BrokerException failure) {
+        DeleteGroupsResponse answer = new DeleteGroupsResponse();
+        answer.results = request.groupsNames.stream()
+                .distinct()
+                .map(id -> deleted(id, call.code(failure.code())))
+                .toList();
+        return answer;
+    }
+}

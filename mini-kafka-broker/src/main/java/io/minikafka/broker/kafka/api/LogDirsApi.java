@@ -1,0 +1,100 @@
+package io.minikafka.broker.kafka.api;
+
+import io.minikafka.broker.kafka.KafkaApi;
+import io.minikafka.broker.kafka.KafkaCall;
+import io.minikafka.broker.kafka.KafkaHandlers;
+import io.minikafka.common.TopicPartition;
+import io.minikafka.common.api.ApiMethod;
+import io.minikafka.common.api.DescribeLogDirs;
+import io.minikafka.common.error.BrokerException;
+import io.minikafka.wire.message.DescribeLogDirsRequest;
+import io.minikafka.wire.message.DescribeLogDirsRequest.DescribableLogDirTopic;
+import io.minikafka.wire.message.DescribeLogDirsResponse;
+import io.minikafka.wire.message.DescribeLogDirsResponse.DescribeLogDirsPartition;
+import io.minikafka.wire.message.DescribeLogDirsResponse.DescribeLogDirsResult;
+import io.minikafka.wire.message.DescribeLogDirsResponse.DescribeLogDirsTopic;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** DescribeLogDirs: this broker has one log folder. */
+final class LogDirsApi {
+    private LogDirsApi() {}
+
+    static void addTo(KafkaHandlers handlers) {
+        handlers.with(
+                KafkaApi.DESCRIBE_LOG_DIRS,
+                DescribeLogDirsRequest::new,
+                LogDirsApi::describeLogDirs,
+                LogDirsApi::failed,
+                DescribeLogDirsResponse::write);
+    }
+
+    private static void describeLogDirs(DescribeLogDirsRequest request, KafkaCall<DescribeLogDirsResponse> call) {
+        Optional<List<String>> topics = Optional.ofNullable(request.topics)
+                .map(list -> list.stream().map(topic -> topic.topic).distinct().toList());
+        Optional<Set<TopicPartition>> asked =
+                Optional.ofNullable(request.topics).map(LogDirsApi::partitions);
+        call.ask(ApiMethod.DESCRIBE_LOG_DIRS, new DescribeLogDirs.Request(topics), folder -> answer(folder, asked));
+    }
+
+    private static Set<TopicPartition> partitions(List<DescribableLogDirTopic> topics) {
+        Set<TopicPartition> partitions = new HashSet<>();
+        for (DescribableLogDirTopic topic : topics) {
+            for (int partition : topic.partitions) {
+                partitions.add(new TopicPartition(topic.topic, partition));
+            }
+        }
+        return partitions;
+    }
+
+    /** @param asked empty for all partitions; those that do not exist are left out of the answer */
+    private static DescribeLogDirsResponse answer(DescribeLogDirs.Result folder, Optional<Set<TopicPartition>> asked) {
+        Map<String, DescribeLogDirsTopic> topics = new LinkedHashMap<>();
+        for (DescribeLogDirs.Partition log : folder.partitions) {
+            if (log.error.isEmpty()
+                    && asked.map(some -> some.contains(log.partition)).orElse(true)) {
+                topics.computeIfAbsent(log.partition.topic(), LogDirsApi::topic)
+                        .partitions
+                        .add(partition(log));
+            }
+        }
+        DescribeLogDirsResult result = new DescribeLogDirsResult();
+        result.logDir = folder.dir;
+        result.totalBytes = folder.totalBytes;
+        result.usableBytes = folder.usableBytes;
+        result.topics = List.copyOf(topics.values());
+        DescribeLogDirsResponse answer = new DescribeLogDirsResponse();
+        answer.results = List.of(result);
+        return answer;
+    }
+
+    private static DescribeLogDirsTopic topic(String name) {
+        DescribeLogDirsTopic topic = new DescribeLogDirsTopic();
+        topic.name = name;
+        topic.partitions = new ArrayList<>();
+        return topic;
+    }
+
+    private static DescribeLogDirsPartition partition(DescribeLogDirs.Partition log) {
+        DescribeLogDirsPartition partition = new DescribeLogDirsPartition();
+        partition.partitionIndex = log.partition.partition();
+        partition.partitionSize = log.sizeBytes;
+        return partition;
+    }
+
+    /** Versions below 3 have an error for each folder only. */
+    private static DescribeLogDirsResponse failed(
+            DescribeLogDirsRequest request, KafkaCall<DescribeLogDirsResponse> call, BrokerException failure) {
+        DescribeLogDirsResult result = new DescribeLogDirsResult();
+        result.errorCode = call.code(failure.code());
+        DescribeLogDirsResponse answer = new DescribeLogDirsResponse();
+        answer.errorCode = result.errorCode;
+        answer.results = List.of(result);
+        return answer;
+    }
+}

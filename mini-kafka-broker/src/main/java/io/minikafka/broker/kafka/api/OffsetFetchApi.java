@@ -1,0 +1,213 @@
+package io.minikafka.broker.kafka.api;
+
+import io.minikafka.broker.group.GroupCoordinator;
+import io.minikafka.broker.kafka.KafkaApi;
+import io.minikafka.broker.kafka.KafkaCall;
+import io.minikafka.broker.kafka.KafkaHandlers;
+import io.minikafka.broker.request.EachElement;
+import io.minikafka.broker.topic.TopicRegistry;
+import io.minikafka.common.TopicPartition;
+import io.minikafka.common.api.OffsetFetch;
+import io.minikafka.common.error.BrokerException;
+import io.minikafka.common.error.ErrorCode;
+import io.minikafka.common.rpc.RpcError;
+import io.minikafka.wire.WireReader;
+import io.minikafka.wire.message.OffsetFetchRequest;
+import io.minikafka.wire.message.OffsetFetchRequest.OffsetFetchRequestGroup;
+import io.minikafka.wire.message.OffsetFetchRequest.OffsetFetchRequestTopics;
+import io.minikafka.wire.message.OffsetFetchResponse;
+import io.minikafka.wire.message.OffsetFetchResponse.OffsetFetchResponseGroup;
+import io.minikafka.wire.message.OffsetFetchResponse.OffsetFetchResponsePartition;
+import io.minikafka.wire.message.OffsetFetchResponse.OffsetFetchResponsePartitions;
+import io.minikafka.wire.message.OffsetFetchResponse.OffsetFetchResponseTopic;
+import io.minikafka.wire.message.OffsetFetchResponse.OffsetFetchResponseTopics;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+
+/** OffsetFetch: the committed offsets of one group, or of several. */
+final class OffsetFetchApi {
+    /** From this version on topics have ids instead of names. */
+    private static final int TOPIC_IDS = 10;
+
+    /** From this version on a request names several groups. */
+    private static final int SEVERAL_GROUPS = 8;
+
+    /** From this version on there is an error for the whole group. */
+    private static final int GROUP_ERROR = 2;
+
+    private final GroupCoordinator groups;
+    private final TopicRegistry topics;
+
+    OffsetFetchApi(GroupCoordinator groups, TopicRegistry topics) {
+        this.groups = groups;
+        this.topics = topics;
+    }
+
+    void addTo(KafkaHandlers handlers) {
+        handlers.with(
+                KafkaApi.OFFSET_FETCH,
+                OffsetFetchRequest::new,
+                this::fetch,
+                OffsetFetchApi::notFetched,
+                OffsetFetchResponse::write);
+    }
+
+    private void fetch(OffsetFetchRequest request, KafkaCall<OffsetFetchResponse> call) {
+        if (call.version() < SEVERAL_GROUPS) {
+            Optional<List<TopicPartition>> asked = Optional.ofNullable(request.topics)
+                    .map(asIs -> asIs.stream()
+                            .flatMap(topic -> partitions(topic.name, topic.partitionIndexes).stream())
+                            .toList());
+            OffsetFetch.Request fetch = new OffsetFetch.Request(request.groupId, asked, request.requireStable);
+            call.replyOffloadedWith(groups.fetch(call.client().access(), fetch), result -> fetched(result, call));
+            return;
+        }
+        Map<String, OffsetFetchRequestGroup> once = new LinkedHashMap<>();
+        request.groups.forEach(group -> once.putIfAbsent(group.groupId, group));
+        List<OffsetFetchRequestGroup> groupsOnce = List.copyOf(once.values());
+        call.replyOffloadedWith(
+                EachElement.all(groupsOnce, group -> fetch(group, request.requireStable, call)), fetched -> {
+                    OffsetFetchResponse answer = new OffsetFetchResponse();
+                    answer.groups = fetched.stream().map(Supplier::get).toList();
+                    return answer;
+                });
+    }
+
+    private static List<TopicPartition> partitions(String topic, int[] indexes) {
+        List<TopicPartition> partitions = new ArrayList<>(indexes.length);
+        for (int index : indexes) {
+            partitions.add(new TopicPartition(topic, index));
+        }
+        return partitions;
+    }
+
+    private static OffsetFetchResponse fetched(OffsetFetch.Result result, KafkaCall<?> call) {
+        OffsetFetchResponse answer = new OffsetFetchResponse();
+        answer.topics = new ArrayList<>();
+        byTopic(result).forEach((name, committed) -> {
+            OffsetFetchResponseTopic topic = new OffsetFetchResponseTopic();
+            topic.name = name;
+            topic.partitions = committed.stream()
+                    .map(offset -> {
+                        OffsetFetchResponsePartition partition = new OffsetFetchResponsePartition();
+                        partition.partitionIndex = offset.partition.partition();
+                        partition.committedOffset = offset.offset;
+                        partition.committedLeaderEpoch = offset.leaderEpoch;
+                        partition.metadata = offset.metadata;
+                        partition.errorCode = call.code(offset.error);
+                        return partition;
+                    })
+                    .toList();
+            answer.topics.add(topic);
+        });
+        return answer;
+    }
+
+    private static Map<String, List<OffsetFetch.Committed>> byTopic(OffsetFetch.Result result) {
+        Map<String, List<OffsetFetch.Committed>> byTopic = new LinkedHashMap<>();
+        result.partitions.forEach(offset -> byTopic.computeIfAbsent(offset.partition.topic(), name -> new ArrayList<>())
+                .add(offset));
+        return byTopic;
+    }
+
+    /** The offsets of one of several groups, which fails for itself. Returns what makes the answer, which may be long. */
+    private CompletableFuture<Supplier<OffsetFetchResponseGroup>> fetch(
+            OffsetFetchRequestGroup group, boolean requireStable, KafkaCall<?> call) {
+        List<OffsetFetchResponseTopics> unknown = new ArrayList<>();
+        Optional<List<TopicPartition>> asked = Optional.ofNullable(group.topics).map(asIs -> {
+            List<TopicPartition> partitions = new ArrayList<>();
+            for (OffsetFetchRequestTopics topic : asIs) {
+                Optional<String> name =
+                        call.version() >= TOPIC_IDS ? topics.topicName(topic.topicId) : Optional.of(topic.name);
+                name.ifPresentOrElse(
+                        known -> partitions.addAll(partitions(known, topic.partitionIndexes)),
+                        () -> unknown.add(unknown(topic, call)));
+            }
+            return partitions;
+        });
+        CompletableFuture<OffsetFetch.Result> offsets = groups.fetch(
+                call.client().access(),
+                new OffsetFetch.Request(group.groupId, asked, requireStable),
+                Optional.ofNullable(group.memberId),
+                group.memberEpoch);
+        return offsets.handle((result, failure) -> () -> {
+            OffsetFetchResponseGroup answer = new OffsetFetchResponseGroup();
+            answer.groupId = group.groupId;
+            if (failure != null) {
+                answer.errorCode = call.code(BrokerException.of(failure).code());
+                return answer;
+            }
+            answer.topics = new ArrayList<>();
+            byTopic(result).forEach((name, committed) -> answer.topics.add(topic(name, committed, call)));
+            answer.topics.addAll(unknown);
+            return answer;
+        });
+    }
+
+    private static OffsetFetchResponseTopics unknown(OffsetFetchRequestTopics asked, KafkaCall<?> call) {
+        OffsetFetchResponseTopics topic = new OffsetFetchResponseTopics();
+        topic.topicId = asked.topicId;
+        topic.partitions = new ArrayList<>();
+        for (int index : asked.partitionIndexes) {
+            OffsetFetchResponsePartitions partition = new OffsetFetchResponsePartitions();
+            partition.partitionIndex = index;
+            partition.committedOffset = -1;
+            partition.errorCode = call.code(ErrorCode.UNKNOWN_TOPIC_ID);
+            topic.partitions.add(partition);
+        }
+        return topic;
+    }
+
+    private OffsetFetchResponseTopics topic(String name, List<OffsetFetch.Committed> committed, KafkaCall<?> call) {
+        OffsetFetchResponseTopics topic = new OffsetFetchResponseTopics();
+        topic.name = name;
+        topic.topicId = topics.topicUuid(name).orElse(WireReader.ZERO_UUID);
+        topic.partitions = committed.stream()
+                .map(offset -> {
+                    OffsetFetchResponsePartitions partition = new OffsetFetchResponsePartitions();
+                    partition.partitionIndex = offset.partition.partition();
+                    partition.committedOffset = offset.offset;
+                    partition.committedLeaderEpoch = offset.leaderEpoch;
+                    partition.metadata = offset.metadata;
+                    partition.errorCode = call.code(offset.error);
+                    return partition;
+                })
+                .toList();
+        return topic;
+    }
+
+    /**
+     * Below version 2 there is no error for the whole group: it stands with each partition. Without it the client would take
+     * the answer for "no offsets", and begin at the start.
+     */
+    private static OffsetFetchResponse notFetched(
+            OffsetFetchRequest request, KafkaCall<OffsetFetchResponse> call, BrokerException failure) {
+        OffsetFetchResponse answer = new OffsetFetchResponse();
+        short code = call.code(failure.code());
+        if (call.version() >= SEVERAL_GROUPS) {
+            answer.groups = request.groups.stream()
+                    .map(asked -> {
+                        OffsetFetchResponseGroup group = new OffsetFetchResponseGroup();
+                        group.groupId = asked.groupId;
+                        group.errorCode = code;
+                        return group;
+                    })
+                    .toList();
+        } else if (call.version() >= GROUP_ERROR) {
+            answer.errorCode = code;
+        } else {
+            List<OffsetFetch.Committed> none = request.topics.stream()
+                    .flatMap(topic -> partitions(topic.name, topic.partitionIndexes).stream())
+                    .map(partition -> new OffsetFetch.Committed(
+                            partition, Optional.empty(), -1, "", Optional.of(RpcError.of(failure))))
+                    .toList();
+            return fetched(new OffsetFetch.Result(none), call);
+        }
+        return answer;
+    }
+}

@@ -1,0 +1,202 @@
+package io.minikafka.broker.kafka.api;
+
+import io.minikafka.broker.kafka.KafkaApi;
+import io.minikafka.broker.kafka.KafkaCall;
+import io.minikafka.broker.kafka.KafkaHandlers;
+import io.minikafka.common.acl.AclOperation;
+import io.minikafka.common.api.AlterQuotas;
+import io.minikafka.common.api.ApiMethod;
+import io.minikafka.common.api.DescribeQuotas;
+import io.minikafka.common.error.BrokerException;
+import io.minikafka.common.error.ErrorCode;
+import io.minikafka.wire.message.AlterClientQuotasRequest;
+import io.minikafka.wire.message.AlterClientQuotasResponse;
+import io.minikafka.wire.message.DescribeClientQuotasRequest;
+import io.minikafka.wire.message.DescribeClientQuotasRequest.ComponentData;
+import io.minikafka.wire.message.DescribeClientQuotasResponse;
+import io.minikafka.wire.message.DescribeClientQuotasResponse.EntityData;
+import io.minikafka.wire.message.DescribeClientQuotasResponse.EntryData;
+import io.minikafka.wire.message.DescribeClientQuotasResponse.ValueData;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** DescribeClientQuotas and AlterClientQuotas, for {@code kafka-configs}. */
+final class QuotaApi {
+    private static final String USER = "user";
+    private static final String CLIENT_ID = "client-id";
+
+    /** How a filter matches names. */
+    private static final int EXACT = 0;
+
+    private static final int DEFAULT = 1;
+
+    private QuotaApi() {}
+
+    static void addTo(KafkaHandlers handlers) {
+        handlers.with(
+                        KafkaApi.DESCRIBE_CLIENT_QUOTAS,
+                        DescribeClientQuotasRequest::new,
+                        (request, call) -> {
+                            call.client().access().requireCluster(AclOperation.DESCRIBE_CONFIGS);
+                            Map<String, ComponentData> filter = filter(request);
+                            call.ask(
+                                    ApiMethod.DESCRIBE_QUOTAS,
+                                    new DescribeQuotas.Request(),
+                                    known -> described(known.quotas, filter, request.strict));
+                        },
+                        (request, call, failure) -> {
+                            DescribeClientQuotasResponse answer = new DescribeClientQuotasResponse();
+                            answer.errorCode = call.code(failure.code());
+                            answer.errorMessage = failure.getMessage();
+                            answer.entries = null;
+                            return answer;
+                        },
+                        DescribeClientQuotasResponse::write)
+                .with(
+                        KafkaApi.ALTER_CLIENT_QUOTAS,
+                        AlterClientQuotasRequest::new,
+                        QuotaApi::alter,
+                        (request, call, failure) ->
+                                altered(call, Elements.refused(request.entries, failure), List.of()),
+                        AlterClientQuotasResponse::write);
+    }
+
+    /** By the type of the entity. */
+    private static Map<String, ComponentData> filter(DescribeClientQuotasRequest request) {
+        Map<String, ComponentData> filter = new HashMap<>();
+        for (ComponentData component : request.components) {
+            checkType(component.entityType);
+            if (filter.put(component.entityType, component) != null) {
+                throw refused("the request names " + component.entityType + " twice");
+            }
+        }
+        return filter;
+    }
+
+    private static void checkType(String type) {
+        if (!type.equals(USER) && !type.equals(CLIENT_ID)) {
+            throw refused("the broker has no quotas for " + type + "; allowed: " + USER + " and " + CLIENT_ID);
+        }
+    }
+
+    private static BrokerException refused(String message) {
+        return BrokerException.ofElement(ErrorCode.KAFKA_INVALID_REQUEST, message);
+    }
+
+    private static DescribeClientQuotasResponse described(
+            List<DescribeQuotas.Quotas> known, Map<String, ComponentData> filter, boolean strict) {
+        DescribeClientQuotasResponse answer = new DescribeClientQuotasResponse();
+        answer.errorMessage = null;
+        answer.entries = known.stream()
+                .filter(quotas -> matches(filter.get(USER), quotas.user, strict)
+                        && matches(filter.get(CLIENT_ID), quotas.clientId, strict))
+                .map(QuotaApi::entry)
+                .toList();
+        return answer;
+    }
+
+    /** @param filter null if the request does not name this type of entity */
+    private static boolean matches(ComponentData filter, Optional<String> name, boolean strict) {
+        if (filter == null) {
+            return !strict || name.isEmpty();
+        }
+        return switch (filter.matchType) {
+            case EXACT -> name.equals(Optional.ofNullable(filter.match));
+            case DEFAULT -> name.equals(Optional.of(DescribeQuotas.Quotas.DEFAULT));
+            default -> name.isPresent();
+        };
+    }
+
+    private static EntryData entry(DescribeQuotas.Quotas quotas) {
+        EntryData entry = new EntryData();
+        entry.entity = new ArrayList<>();
+        quotas.user.ifPresent(name -> entry.entity.add(entity(USER, name)));
+        quotas.clientId.ifPresent(name -> entry.entity.add(entity(CLIENT_ID, name)));
+        entry.values = quotas.values.entrySet().stream()
+                .map(quota -> {
+                    ValueData value = new ValueData();
+                    value.key = quota.getKey();
+                    value.value = quota.getValue();
+                    return value;
+                })
+                .toList();
+        return entry;
+    }
+
+    private static EntityData entity(String type, String name) {
+        EntityData entity = new EntityData();
+        entity.entityType = type;
+        entity.entityName = name.equals(DescribeQuotas.Quotas.DEFAULT) ? null : name;
+        return entity;
+    }
+
+    private static void alter(AlterClientQuotasRequest request, KafkaCall<AlterClientQuotasResponse> call) {
+        Elements<AlterClientQuotasRequest.EntryData, AlterQuotas.Change> changes =
+                Elements.once(request.entries, QuotaApi::shown, QuotaApi::change);
+        call.ask(
+                ApiMethod.ALTER_QUOTAS,
+                new AlterQuotas.Request(changes.accepted(), request.validateOnly),
+                done -> altered(call, changes, done.changes));
+    }
+
+    /** Such as {@code the quotas of [client-id billing, default user]}. */
+    private static String shown(AlterClientQuotasRequest.EntryData entry) {
+        return "the quotas of "
+                + entry.entity.stream()
+                        .map(entity -> entity.entityName == null
+                                ? "default " + entity.entityType
+                                : entity.entityType + " " + entity.entityName)
+                        .sorted()
+                        .toList();
+    }
+
+    private static AlterQuotas.Change change(AlterClientQuotasRequest.EntryData entry) {
+        Map<String, String> names = new HashMap<>();
+        entry.entity.forEach(entity -> {
+            checkType(entity.entityType);
+            String name = entity.entityName == null ? DescribeQuotas.Quotas.DEFAULT : entity.entityName;
+            if (names.put(entity.entityType, name) != null) {
+                throw refused("the request names " + entity.entityType + " twice");
+            }
+        });
+        Map<String, Double> set = new HashMap<>();
+        List<String> removed = new ArrayList<>();
+        entry.ops.forEach(op -> {
+            if (op.remove) {
+                removed.add(op.key);
+            } else if (set.put(op.key, op.value) != null) {
+                throw refused("the request changes " + op.key + " twice");
+            }
+        });
+        return new AlterQuotas.Change(
+                Optional.ofNullable(names.get(USER)), Optional.ofNullable(names.get(CLIENT_ID)), set, removed);
+    }
+
+    private static AlterClientQuotasResponse altered(
+            KafkaCall<?> call,
+            Elements<AlterClientQuotasRequest.EntryData, AlterQuotas.Change> changes,
+            List<AlterQuotas.Outcome> outcomes) {
+        AlterClientQuotasResponse answer = new AlterClientQuotasResponse();
+        answer.entries = changes.answers(
+                outcomes, (entry, error) -> new AlterQuotas.Outcome(Optional.of(error)), (entry, outcome) -> {
+                    AlterClientQuotasResponse.EntryData result = new AlterClientQuotasResponse.EntryData();
+                    result.errorCode = call.code(outcome.error);
+                    result.errorMessage =
+                            outcome.error.map(error -> error.message).orElse(null);
+                    result.entity =
+                            entry.entity.stream().map(QuotaApi::answered).toList();
+                    return result;
+                });
+        return answer;
+    }
+
+    private static AlterClientQuotasResponse.EntityData answered(AlterClientQuotasRequest.EntityData entity) {
+        AlterClientQuotasResponse.EntityData result = new AlterClientQuotasResponse.EntityData();
+        result.entityType = entity.entityType;
+        result.entityName = entity.entityName;
+        return result;
+    }
+}

@@ -1,0 +1,163 @@
+package io.minikafka.broker.kafka.api;
+
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.mapping;
+import static java.util.stream.Collectors.toList;
+
+import io.minikafka.broker.kafka.KafkaApi;
+import io.minikafka.broker.kafka.KafkaCall;
+import io.minikafka.broker.kafka.KafkaHandlers;
+import io.minikafka.common.api.AlterScramCredentials;
+import io.minikafka.common.api.ApiMethod;
+import io.minikafka.common.api.DescribeUsers;
+import io.minikafka.common.error.BrokerException;
+import io.minikafka.common.error.ErrorCode;
+import io.minikafka.common.sasl.ScramMechanism;
+import io.minikafka.wire.message.AlterUserScramCredentialsRequest;
+import io.minikafka.wire.message.AlterUserScramCredentialsRequest.ScramCredentialUpsertion;
+import io.minikafka.wire.message.AlterUserScramCredentialsResponse;
+import io.minikafka.wire.message.AlterUserScramCredentialsResponse.AlterUserScramCredentialsResult;
+import io.minikafka.wire.message.DescribeUserScramCredentialsRequest;
+import io.minikafka.wire.message.DescribeUserScramCredentialsResponse;
+import io.minikafka.wire.message.DescribeUserScramCredentialsResponse.CredentialInfo;
+import io.minikafka.wire.message.DescribeUserScramCredentialsResponse.DescribeUserScramCredentialsResult;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** DescribeUserScramCredentials and AlterUserScramCredentials: users, as {@code kafka-configs} sees them. */
+final class ScramCredentialsApi {
+    private ScramCredentialsApi() {}
+
+    static void addTo(KafkaHandlers handlers) {
+        handlers.with(
+                        KafkaApi.DESCRIBE_USER_SCRAM_CREDENTIALS,
+                        DescribeUserScramCredentialsRequest::new,
+                        (request, call) -> call.ask(
+                                ApiMethod.DESCRIBE_USERS,
+                                new DescribeUsers.Request(),
+                                known -> describe(request, known, call)),
+                        (request, call, failure) -> {
+                            DescribeUserScramCredentialsResponse answer = new DescribeUserScramCredentialsResponse();
+                            answer.errorCode = call.code(failure.code());
+                            answer.errorMessage = failure.getMessage();
+                            return answer;
+                        },
+                        DescribeUserScramCredentialsResponse::write)
+                .with(
+                        KafkaApi.ALTER_USER_SCRAM_CREDENTIALS,
+                        AlterUserScramCredentialsRequest::new,
+                        (request, call) -> call.ask(
+                                ApiMethod.ALTER_SCRAM_CREDENTIALS,
+                                new AlterScramCredentials.Request(users(request)),
+                                altered -> answer(altered.users.stream()
+                                        .map(user -> result(
+                                                user.name,
+                                                call.code(user.error),
+                                                user.error
+                                                        .map(error -> error.message)
+                                                        .orElse(null))))),
+                        ScramCredentialsApi::failed,
+                        AlterUserScramCredentialsResponse::write);
+    }
+
+    private static DescribeUserScramCredentialsResponse describe(
+            DescribeUserScramCredentialsRequest request, DescribeUsers.Result known, KafkaCall<?> call) {
+        Map<String, DescribeUsers.User> users =
+                known.users.stream().collect(Collectors.toMap(user -> user.name, Function.identity()));
+        Map<String, Integer> asked = new LinkedHashMap<>(); // and how often
+        Stream.ofNullable(request.users).flatMap(List::stream).forEach(user -> asked.merge(user.name, 1, Integer::sum));
+        if (asked.isEmpty()) {
+            known.users.forEach(user -> asked.put(user.name, 1));
+        }
+        DescribeUserScramCredentialsResponse answer = new DescribeUserScramCredentialsResponse();
+        answer.errorMessage = null;
+        answer.results = new ArrayList<>();
+        asked.forEach((name, times) -> answer.results.add(describe(name, times, users.get(name), call)));
+        return answer;
+    }
+
+    /** @param user null if there is none */
+    private static DescribeUserScramCredentialsResult describe(
+            String name, int times, DescribeUsers.User user, KafkaCall<?> call) {
+        DescribeUserScramCredentialsResult result = new DescribeUserScramCredentialsResult();
+        result.user = name;
+        result.errorMessage = null;
+        if (times > 1) {
+            result.errorCode = call.code(ErrorCode.DUPLICATE_RESOURCE);
+            result.errorMessage = "the request names user " + name + " " + times + " times";
+        } else if (user == null) {
+            result.errorCode = call.code(ErrorCode.RESOURCE_NOT_FOUND);
+            result.errorMessage = "there is no user " + name;
+        } else {
+            result.credentialInfos = user.credentials.stream()
+                    .map(ScramCredentialsApi::credential)
+                    .toList();
+        }
+        return result;
+    }
+
+    private static CredentialInfo credential(DescribeUsers.Credential credential) {
+        CredentialInfo info = new CredentialInfo();
+        info.mechanism = ScramMechanism.of(credential.mechanism).orElseThrow().code;
+        info.iterations = credential.iterations;
+        return info;
+    }
+
+    /** The changes of each user. */
+    private static List<AlterScramCredentials.User> users(AlterUserScramCredentialsRequest request) {
+        Map<String, List<String>> removed = request.deletions.stream()
+                .collect(groupingBy(
+                        deletion -> deletion.name, mapping(deletion -> mechanism(deletion.mechanism), toList())));
+        Map<String, List<AlterScramCredentials.Credential>> set = request.upsertions.stream()
+                .collect(groupingBy(upsertion -> upsertion.name, mapping(ScramCredentialsApi::credential, toList())));
+        return names(request)
+                .map(name -> new AlterScramCredentials.User(
+                        name, set.getOrDefault(name, List.of()), removed.getOrDefault(name, List.of())))
+                .toList();
+    }
+
+    private static Stream<String> names(AlterUserScramCredentialsRequest request) {
+        return Stream.concat(
+                        request.deletions.stream().map(deletion -> deletion.name),
+                        request.upsertions.stream().map(upsertion -> upsertion.name))
+                .distinct();
+    }
+
+    private static AlterScramCredentials.Credential credential(ScramCredentialUpsertion upsertion) {
+        return new AlterScramCredentials.Credential(
+                mechanism(upsertion.mechanism), upsertion.iterations, upsertion.salt, upsertion.saltedPassword);
+    }
+
+    private static String mechanism(byte code) {
+        return Stream.of(ScramMechanism.values())
+                .filter(mechanism -> mechanism.code == code)
+                .map(mechanism -> mechanism.wireName)
+                .findFirst()
+                .orElse("number " + code);
+    }
+
+    private static AlterUserScramCredentialsResponse failed(
+            AlterUserScramCredentialsRequest request, KafkaCall<?> call, BrokerException failure) {
+        short code = call.code(failure.code());
+        return answer(names(request).map(name -> result(name, code, failure.getMessage())));
+    }
+
+    private static AlterUserScramCredentialsResponse answer(Stream<AlterUserScramCredentialsResult> results) {
+        AlterUserScramCredentialsResponse answer = new AlterUserScramCredentialsResponse();
+        answer.results = results.toList();
+        return answer;
+    }
+
+    private static AlterUserScramCredentialsResult result(String name, short code, String message) {
+        AlterUserScramCredentialsResult result = new AlterUserScramCredentialsResult();
+        result.user = name;
+        result.errorCode = code;
+        result.errorMessage = message;
+        return result;
+    }
+}

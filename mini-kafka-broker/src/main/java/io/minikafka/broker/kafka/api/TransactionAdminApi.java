@@ -1,0 +1,219 @@
+package io.minikafka.broker.kafka.api;
+
+import com.google.re2j.Pattern;
+import io.minikafka.broker.group.ClientRegex;
+import io.minikafka.broker.kafka.KafkaApi;
+import io.minikafka.broker.kafka.KafkaCall;
+import io.minikafka.broker.kafka.KafkaHandlers;
+import io.minikafka.broker.transaction.TransactionCoordinator;
+import io.minikafka.broker.transaction.TransactionState;
+import io.minikafka.common.TopicPartition;
+import io.minikafka.common.api.ApiMethod;
+import io.minikafka.common.api.DescribeProducers;
+import io.minikafka.common.api.DescribeTransactions;
+import io.minikafka.common.error.BrokerException;
+import io.minikafka.wire.message.DescribeProducersRequest;
+import io.minikafka.wire.message.DescribeProducersResponse;
+import io.minikafka.wire.message.DescribeProducersResponse.PartitionResponse;
+import io.minikafka.wire.message.DescribeProducersResponse.ProducerState;
+import io.minikafka.wire.message.DescribeProducersResponse.TopicResponse;
+import io.minikafka.wire.message.DescribeTransactionsRequest;
+import io.minikafka.wire.message.DescribeTransactionsResponse;
+import io.minikafka.wire.message.DescribeTransactionsResponse.TopicData;
+import io.minikafka.wire.message.ListTransactionsRequest;
+import io.minikafka.wire.message.ListTransactionsResponse;
+import java.util.Arrays;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+
+/** ListTransactions, DescribeTransactions and DescribeProducers: what {@code kafka-transactions.sh} shows. */
+final class TransactionAdminApi {
+    private static final Set<String> STATES = Arrays.stream(TransactionState.values())
+            .map(TransactionState::kafkaName)
+            .collect(Collectors.toUnmodifiableSet());
+
+    private final TransactionCoordinator coordinator;
+
+    TransactionAdminApi(TransactionCoordinator coordinator) {
+        this.coordinator = coordinator;
+    }
+
+    void addTo(KafkaHandlers handlers) {
+        handlers.with(
+                        KafkaApi.LIST_TRANSACTIONS,
+                        ListTransactionsRequest::new,
+                        this::list,
+                        (request, call, failure) -> {
+                            ListTransactionsResponse answer = new ListTransactionsResponse();
+                            answer.errorCode = call.code(failure.code());
+                            return answer;
+                        },
+                        ListTransactionsResponse::write)
+                .with(
+                        KafkaApi.DESCRIBE_TRANSACTIONS,
+                        DescribeTransactionsRequest::new,
+                        TransactionAdminApi::describe,
+                        TransactionAdminApi::notDescribed,
+                        DescribeTransactionsResponse::write)
+                .with(
+                        KafkaApi.DESCRIBE_PRODUCERS,
+                        DescribeProducersRequest::new,
+                        TransactionAdminApi::describeProducers,
+                        (request, call, failure) -> producers(request, () -> failed(call, failure)),
+                        DescribeProducersResponse::write);
+    }
+
+    private static String kafkaName(String state) {
+        return TransactionState.of(state).map(TransactionState::kafkaName).orElse("");
+    }
+
+    private void list(ListTransactionsRequest request, KafkaCall<ListTransactionsResponse> call) {
+        Set<String> states = Set.copyOf(request.stateFilters);
+        Set<Long> producerIds = Arrays.stream(request.producerIdFilters).boxed().collect(Collectors.toSet());
+        Optional<Pattern> pattern = Optional.ofNullable(request.transactionalIdPattern)
+                .filter(text -> !text.isEmpty())
+                .map(ClientRegex::compile);
+        pattern.ifPresent(any -> call.expectLongWork());
+        call.replyOffloadedWith(coordinator.listElsewhere(call.client().access(), request.durationFilter), listed -> {
+            ListTransactionsResponse answer = new ListTransactionsResponse();
+            answer.unknownStateFilters = request.stateFilters.stream()
+                    .filter(state -> !STATES.contains(state))
+                    .toList();
+            answer.transactionStates = listed.get().stream()
+                    .filter(one ->
+                            states.isEmpty() || states.contains(one.state().kafkaName()))
+                    .filter(one -> producerIds.isEmpty()
+                            || producerIds.contains(one.producer().producerId()))
+                    .filter(one -> pattern.isEmpty() || pattern.get().matches(one.transactionalId()))
+                    .map(one -> {
+                        ListTransactionsResponse.TransactionState state =
+                                new ListTransactionsResponse.TransactionState();
+                        state.transactionalId = one.transactionalId();
+                        state.producerId = one.producer().producerId();
+                        state.transactionState = one.state().kafkaName();
+                        return state;
+                    })
+                    .toList();
+            return answer;
+        });
+    }
+
+    private static void describe(DescribeTransactionsRequest request, KafkaCall<DescribeTransactionsResponse> call) {
+        call.ask(
+                ApiMethod.DESCRIBE_TRANSACTIONS,
+                new DescribeTransactions.Request(request.transactionalIds),
+                described -> {
+                    DescribeTransactionsResponse answer = new DescribeTransactionsResponse();
+                    answer.transactionStates = described.transactions.stream()
+                            .map(one -> described(one, call))
+                            .toList();
+                    return answer;
+                });
+    }
+
+    private static DescribeTransactionsResponse.TransactionState described(
+            DescribeTransactions.Transaction transaction, KafkaCall<?> call) {
+        DescribeTransactionsResponse.TransactionState state = new DescribeTransactionsResponse.TransactionState();
+        state.errorCode = call.code(transaction.error);
+        state.transactionalId = transaction.producer.transactionalId;
+        state.transactionState = kafkaName(transaction.state);
+        state.transactionTimeoutMs = transaction.transactionTimeoutMs;
+        state.transactionStartTimeMs = transaction.startMs;
+        state.producerId = transaction.producer.producerId;
+        state.producerEpoch = (short) transaction.producer.producerEpoch;
+        Map<String, List<TopicPartition>> byTopic = transaction.partitions.stream()
+                .collect(Collectors.groupingBy(TopicPartition::topic, TreeMap::new, Collectors.toList()));
+        state.topics = byTopic.entrySet().stream()
+                .map(partitions -> {
+                    TopicData topic = new TopicData();
+                    topic.topic = partitions.getKey();
+                    topic.partitions = partitions.getValue().stream()
+                            .mapToInt(TopicPartition::partition)
+                            .toArray();
+                    return topic;
+                })
+                .toList();
+        return state;
+    }
+
+    private static DescribeTransactionsResponse notDescribed(
+            DescribeTransactionsRequest request,
+            KafkaCall<DescribeTransactionsResponse> call,
+            BrokerException failure) {
+        DescribeTransactionsResponse answer = new DescribeTransactionsResponse();
+        answer.transactionStates = request.transactionalIds.stream()
+                .map(id -> {
+                    DescribeTransactionsResponse.TransactionState state =
+                            new DescribeTransactionsResponse.TransactionState();
+                    state.errorCode = call.code(failure.code());
+                    state.transactionalId = id;
+                    return state;
+                })
+                .toList();
+        return answer;
+    }
+
+    private static void describeProducers(DescribeProducersRequest request, KafkaCall<DescribeProducersResponse> call) {
+        List<TopicPartition> asked = request.topics.stream()
+                .flatMap(topic ->
+                        Arrays.stream(topic.partitionIndexes).mapToObj(index -> new TopicPartition(topic.name, index)))
+                .toList();
+        call.ask(ApiMethod.DESCRIBE_PRODUCERS, new DescribeProducers.Request(asked), described -> {
+            Iterator<DescribeProducers.Partition> next = described.partitions.iterator();
+            return producers(request, () -> producers(next.next(), call));
+        });
+    }
+
+    /** @param partition makes the answer for each partition, in the order of the request */
+    private static DescribeProducersResponse producers(
+            DescribeProducersRequest request, Supplier<PartitionResponse> partition) {
+        DescribeProducersResponse answer = new DescribeProducersResponse();
+        answer.topics = request.topics.stream()
+                .map(asked -> {
+                    TopicResponse topic = new TopicResponse();
+                    topic.name = asked.name;
+                    topic.partitions = Arrays.stream(asked.partitionIndexes)
+                            .mapToObj(index -> {
+                                PartitionResponse element = partition.get();
+                                element.partitionIndex = index;
+                                return element;
+                            })
+                            .toList();
+                    return topic;
+                })
+                .toList();
+        return answer;
+    }
+
+    private static PartitionResponse producers(DescribeProducers.Partition described, KafkaCall<?> call) {
+        PartitionResponse answer = new PartitionResponse();
+        answer.errorCode = call.code(described.error);
+        answer.errorMessage = described.error.map(error -> error.message).orElse(null);
+        answer.activeProducers = described.producers.stream()
+                .map(producer -> {
+                    ProducerState state = new ProducerState();
+                    state.producerId = producer.producerId;
+                    state.producerEpoch = producer.producerEpoch;
+                    state.lastSequence = producer.lastSequence;
+                    state.lastTimestamp = producer.lastBatchTimestamp;
+                    state.coordinatorEpoch = producer.coordinatorEpoch;
+                    state.currentTxnStartOffset = producer.currentTxnStartOffset;
+                    return state;
+                })
+                .toList();
+        return answer;
+    }
+
+    private static PartitionResponse failed(KafkaCall<?> call, BrokerException failure) {
+        PartitionResponse answer = new PartitionResponse();
+        answer.errorCode = call.code(failure.code());
+        answer.errorMessage = failure.getMessage();
+        return answer;
+    }
+}

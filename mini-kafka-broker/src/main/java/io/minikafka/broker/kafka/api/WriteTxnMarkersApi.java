@@ -1,0 +1,133 @@
+package io.minikafka.broker.kafka.api;
+
+import io.minikafka.broker.kafka.KafkaApi;
+import io.minikafka.broker.kafka.KafkaCall;
+import io.minikafka.broker.kafka.KafkaErrors;
+import io.minikafka.broker.kafka.KafkaHandlers;
+import io.minikafka.broker.request.Dispatcher;
+import io.minikafka.broker.security.Access;
+import io.minikafka.broker.topic.Partition;
+import io.minikafka.broker.topic.TopicRegistry;
+import io.minikafka.broker.transaction.TransactionEntry;
+import io.minikafka.common.TopicPartition;
+import io.minikafka.common.acl.AclOperation;
+import io.minikafka.common.api.AbortTransaction;
+import io.minikafka.common.api.ApiMethod;
+import io.minikafka.common.error.BrokerException;
+import io.minikafka.common.error.ErrorCode;
+import io.minikafka.wire.message.WriteTxnMarkersRequest;
+import io.minikafka.wire.message.WriteTxnMarkersRequest.WritableTxnMarker;
+import io.minikafka.wire.message.WriteTxnMarkersRequest.WritableTxnMarkerTopic;
+import io.minikafka.wire.message.WriteTxnMarkersResponse;
+import io.minikafka.wire.message.WriteTxnMarkersResponse.WritableTxnMarkerPartitionResult;
+import io.minikafka.wire.message.WriteTxnMarkersResponse.WritableTxnMarkerResult;
+import io.minikafka.wire.message.WriteTxnMarkersResponse.WritableTxnMarkerTopicResult;
+import java.util.Arrays;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * WriteTxnMarkers, as {@code kafka-transactions.sh abort} sends it. Apache Kafka writes the marker into the named partition
+ * alone. Here the transaction ends in all of its partitions, so that it has one outcome.
+ */
+final class WriteTxnMarkersApi {
+    private final TransactionEntry coordinators;
+    private final TopicRegistry topics;
+
+    WriteTxnMarkersApi(TransactionEntry coordinators, TopicRegistry topics) {
+        this.coordinators = coordinators;
+        this.topics = topics;
+    }
+
+    void addTo(KafkaHandlers handlers) {
+        handlers.with(
+                KafkaApi.WRITE_TXN_MARKERS,
+                WriteTxnMarkersRequest::new,
+                (request, call) -> abort(request, call, handlers.dispatcher()),
+                (request, call, failure) -> written(request, call.code(failure.code())),
+                WriteTxnMarkersResponse::write);
+    }
+
+    private void abort(WriteTxnMarkersRequest request, KafkaCall<WriteTxnMarkersResponse> call, Dispatcher dispatcher) {
+        AbortTransaction.Hanging asked = hanging(request);
+        Access access = call.client().access();
+        int count = topics.partitionCount(
+                access.ofCluster(AclOperation.ALTER), AclOperation.ALTER, asked.partition.topic());
+        int index = asked.partition.partition();
+        if (index < 0 || index >= count) {
+            throw new BrokerException(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, "there is no partition " + asked.partition);
+        }
+        topics.find(access.ofCluster(AclOperation.ALTER), AclOperation.ALTER, asked.partition.topic(), index)
+                .ifPresent(Partition::requireNotMirrored); // a producer of ours may have the same id
+        AbortTransaction.Request abort = AbortTransaction.Request.of(asked);
+        CompletableFuture<Boolean> byCoordinator = coordinators.abort(access, asked.producerId);
+        byCoordinator.whenComplete((known, failure) -> {
+            if (failure == null && !known) {
+                call.client().onLoop(() -> abortHanging(abort, request, call));
+            } else {
+                CompletableFuture<AbortTransaction.Result> outcome =
+                        byCoordinator.thenApply(done -> new AbortTransaction.Result());
+                call.exchange()
+                        .replyWith(dispatcher
+                                .audited(access, abort.method().wireName(), abort, outcome)
+                                .thenApply(aborted -> written(request, KafkaErrors.NONE)));
+            }
+        });
+    }
+
+    /** The dispatcher has returned, and would not catch a refusal. */
+    private static void abortHanging(
+            AbortTransaction.Request abort, WriteTxnMarkersRequest request, KafkaCall<WriteTxnMarkersResponse> call) {
+        try {
+            call.ask(ApiMethod.ABORT_TRANSACTION, abort, aborted -> written(request, KafkaErrors.NONE));
+        } catch (BrokerException e) {
+            call.fail(e);
+        }
+    }
+
+    private static AbortTransaction.Hanging hanging(WriteTxnMarkersRequest request) {
+        List<AbortTransaction.Hanging> aborts = request.markers.stream()
+                .filter(marker -> !marker.transactionResult)
+                .flatMap(marker -> marker.topics.stream()
+                        .flatMap(topic -> Arrays.stream(topic.partitionIndexes)
+                                .mapToObj(index -> new AbortTransaction.Hanging(
+                                        new TopicPartition(topic.name, index), marker.producerId))))
+                .toList();
+        if (request.markers.size() != 1 || aborts.size() != 1) {
+            throw new BrokerException(
+                    ErrorCode.KAFKA_INVALID_REQUEST,
+                    request.markers.size() + " markers, and " + aborts.size()
+                            + " partitions to abort in them; allowed: 1 to abort 1 partition");
+        }
+        return aborts.get(0);
+    }
+
+    private static WriteTxnMarkersResponse written(WriteTxnMarkersRequest request, short code) {
+        WriteTxnMarkersResponse answer = new WriteTxnMarkersResponse();
+        answer.markers =
+                request.markers.stream().map(marker -> written(marker, code)).toList();
+        return answer;
+    }
+
+    private static WritableTxnMarkerResult written(WritableTxnMarker marker, short code) {
+        WritableTxnMarkerResult result = new WritableTxnMarkerResult();
+        result.producerId = marker.producerId;
+        result.topics =
+                marker.topics.stream().map(topic -> written(topic, code)).toList();
+        return result;
+    }
+
+    private static WritableTxnMarkerTopicResult written(WritableTxnMarkerTopic topic, short code) {
+        WritableTxnMarkerTopicResult result = new WritableTxnMarkerTopicResult();
+        result.name = topic.name;
+        result.partitions = Arrays.stream(topic.partitionIndexes)
+                .mapToObj(index -> {
+                    WritableTxnMarkerPartitionResult partition = new WritableTxnMarkerPartitionResult();
+                    partition.partitionIndex = index;
+                    partition.errorCode = code;
+                    return partition;
+                })
+                .toList();
+        return result;
+    }
+}

@@ -1,0 +1,165 @@
+package io.minikafka.broker.topic.config;
+
+import io.minikafka.broker.metadata.GroupConfigs;
+import io.minikafka.common.TopicName;
+import io.minikafka.common.config.Key;
+import io.minikafka.common.config.Parser;
+import io.minikafka.common.error.BrokerException;
+import java.time.Duration;
+import java.time.format.DateTimeParseException;
+import java.util.List;
+import java.util.Optional;
+
+/** The table of the configs of a group. If the broker has the setting {@code group.NAME}, that is the default of {@code NAME}. */
+public final class GroupConfigKeys {
+    static final int MAX_BACKOFF_STEPS = 20;
+    static final Parser<Integer> NOT_NEGATIVE = GroupDefaults.NOT_NEGATIVE;
+
+    private static final String BY_DURATION = "by_duration:";
+    private static final String AT_ONCE = "Without effect: the coordinator assigns partitions at once";
+
+    static final Key<String> OFFSET_RESET = new Key<>(
+            "share.auto.offset.reset",
+            "latest",
+            new Parser<>(
+                    "latest, earliest, or by_duration: and a duration of ISO 8601, such as by_duration:PT1H", text -> {
+                        if (!text.equals("latest")
+                                && !text.equals("earliest")
+                                && lookBack(text).isEmpty()) {
+                            throw new IllegalArgumentException();
+                        }
+                        return text;
+                    }),
+            "Where the queue starts reading a topic that it has not read before");
+    static final Key<String> ISOLATION = new Key<>(
+            "share.isolation.level",
+            "read_uncommitted",
+            Parser.oneOf("read_uncommitted", "read_committed"),
+            "With read_committed, the records of a transaction are only delivered if it commits");
+    static final Key<Boolean> RENEW =
+            new Key<>("share.renew.acknowledge.enable", "true", Parser.bool(), "Whether workers may renew their locks");
+    static final Key<Integer> LOCK_MS = inherited("share.record.lock.duration.ms", GroupDefaults.LOCK_MS);
+    static final Key<Integer> DELIVERY_LIMIT = inherited("share.delivery.count.limit", GroupDefaults.DELIVERIES);
+    static final Key<Integer> MAX_LOCKS = inherited("share.partition.max.record.locks", GroupDefaults.LOCKS);
+    static final Key<Integer> MAX_WAITING = inherited("share.partition.max.waiting.records", GroupDefaults.WAITING);
+    static final Key<List<Long>> BACKOFF_MS = new Key<>(
+            "share.redelivery.backoff.ms",
+            "",
+            Parser.anyNumberOf(Parser.int64(0, Long.MAX_VALUE)),
+            "Delay before redelivery after the first failure, the second failure and so on, in ms. The list may have"
+                    + " up to " + MAX_BACKOFF_STEPS
+                    + " entries, the last entry applies to all later failures, and delays are capped at 366 days");
+    static final Key<Boolean> DELAY = new Key<>(
+            "share.delay.enable",
+            "false",
+            Parser.bool(),
+            "Whether the headers x-delay and x-deliver-at can postpone the first delivery of a record");
+    static final Key<String> ORDERING = new Key<>(
+            "share.ordering",
+            "none",
+            Parser.oneOf("none", "key"),
+            "With the value key, a record is not delivered until all earlier records with the same key in its partition are finished");
+    static final Key<String> DEAD_LETTER_TOPIC = new Key<>(
+            GroupConfigs.DEAD_LETTER_TOPIC,
+            "",
+            new Parser<>("the name of a topic, or empty", GroupConfigKeys::topicOrNothing),
+            "Dead-letter topic for records that are rejected or reach the delivery limit; if unset, they are dropped."
+                    + " The topic needs errors.deadletterqueue.group.enable=true, and the user who sets this config needs WRITE"
+                    + " on it");
+    static final Key<Boolean> COPY_RECORD = new Key<>(
+            GroupConfigs.COPY_RECORD,
+            "true",
+            Parser.bool(),
+            "Whether a dead letter contains the key, value and headers of the original record. With false, it contains"
+                    + " only the location of the original");
+    static final Key<Integer> SHARE_SESSION_MS = inherited("share.session.timeout.ms", GroupDefaults.POSITIVE);
+    static final Key<Integer> SHARE_HEARTBEAT_MS = inherited("share.heartbeat.interval.ms", GroupDefaults.POSITIVE);
+    static final Key<Integer> CONSUMER_SESSION_MS = inherited("consumer.session.timeout.ms", GroupDefaults.POSITIVE);
+    static final Key<Integer> CONSUMER_HEARTBEAT_MS =
+            inherited("consumer.heartbeat.interval.ms", GroupDefaults.POSITIVE);
+    static final Key<Integer> STREAMS_SESSION_MS = inherited("streams.session.timeout.ms", GroupDefaults.POSITIVE);
+    static final Key<Integer> STREAMS_HEARTBEAT_MS = inherited("streams.heartbeat.interval.ms", GroupDefaults.POSITIVE);
+    static final Key<List<String>> ACCEPTED_GROWN_TOPICS = new Key<>(
+            GroupConfigs.ACCEPTED_GROWN_TOPICS,
+            "",
+            Parser.anyNumberOf(new Parser<>(
+                    "a topic with its number of partitions, such as orders:6", GroupConfigKeys::grownTopic)),
+            "Topics from which a streams group may build state although partitions were added to them. See limits.md for when that is safe");
+
+    private static final Key<Integer> SHARE_ASSIGNMENT_MS =
+            new Key<>("share.assignment.interval.ms", "1000", NOT_NEGATIVE, AT_ONCE);
+    private static final Key<Integer> CONSUMER_ASSIGNMENT_MS =
+            new Key<>("consumer.assignment.interval.ms", "1000", NOT_NEGATIVE, AT_ONCE);
+    private static final Key<Integer> STREAMS_ASSIGNMENT_MS =
+            new Key<>("streams.assignment.interval.ms", "1000", NOT_NEGATIVE, AT_ONCE);
+    static final List<Key<Integer>> ASSIGNMENT_INTERVALS =
+            List.of(SHARE_ASSIGNMENT_MS, CONSUMER_ASSIGNMENT_MS, STREAMS_ASSIGNMENT_MS);
+
+    /** In the order of {@code docs/reference/settings.md}. */
+    public static final List<Key<?>> ALL = List.of(
+            OFFSET_RESET,
+            ISOLATION,
+            RENEW,
+            LOCK_MS,
+            DELIVERY_LIMIT,
+            MAX_LOCKS,
+            MAX_WAITING,
+            BACKOFF_MS,
+            DELAY,
+            ORDERING,
+            DEAD_LETTER_TOPIC,
+            COPY_RECORD,
+            SHARE_SESSION_MS,
+            SHARE_HEARTBEAT_MS,
+            CONSUMER_SESSION_MS,
+            CONSUMER_HEARTBEAT_MS,
+            SHARE_ASSIGNMENT_MS,
+            new Key<>("share.assignor.offload.enable", "true", Parser.bool(), AT_ONCE),
+            CONSUMER_ASSIGNMENT_MS,
+            STREAMS_SESSION_MS,
+            STREAMS_HEARTBEAT_MS,
+            inherited("streams.num.standby.replicas", NOT_NEGATIVE),
+            inherited("streams.initial.rebalance.delay.ms", NOT_NEGATIVE),
+            ACCEPTED_GROWN_TOPICS,
+            STREAMS_ASSIGNMENT_MS);
+
+    private GroupConfigKeys() {}
+
+    static int maxValueBytes(String name) {
+        return name.equals(GroupConfigs.ACCEPTED_GROWN_TOPICS) ? 16 * 1024 : 1024;
+    }
+
+    /** The duration in a value of {@link #OFFSET_RESET}; empty if it has none, or a wrong one. */
+    static Optional<Duration> lookBack(String reset) {
+        try {
+            return Optional.of(reset)
+                    .filter(text -> text.startsWith(BY_DURATION))
+                    .map(text -> Duration.parse(text.substring(BY_DURATION.length())))
+                    .filter(duration -> !duration.isNegative());
+        } catch (DateTimeParseException e) {
+            return Optional.empty();
+        }
+    }
+
+    private static Key<Integer> inherited(String name, Parser<Integer> parser) {
+        return new Key<>(
+                name, "", parser, "Overrides the broker setting " + GroupDefaults.PREFIX + name + " for this group");
+    }
+
+    private static String grownTopic(String text) {
+        int colon = text.indexOf(':');
+        int partitions = Integer.parseInt(text.substring(colon + 1));
+        if (colon < 1 || partitions < 1) {
+            throw new IllegalArgumentException();
+        }
+        return topicOrNothing(text.substring(0, colon)) + ":" + partitions;
+    }
+
+    private static String topicOrNothing(String text) {
+        try {
+            return text.isEmpty() ? text : TopicName.check(text);
+        } catch (BrokerException e) {
+            throw new IllegalArgumentException(e);
+        }
+    }
+}
