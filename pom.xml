@@ -13,8 +13,8 @@
     <modules>
         <module>dev/test-support</module>
         <module>mini-kafka-common</module>
-        <module>mini-kafka-test-doubles</module>
-        <module>mini-kafka-wire-generator</module>
+        <module>dev/test-doubles</module>
+        <module>dev/wire-generator</module>
         <module>mini-kafka-wire</module>
         <module>mini-kafka-formats</module>
         <module>mini-kafka-broker</module>
@@ -172,23 +172,23 @@
             <!-- Measures beside Apache Kafka, which is 50 MB of jars: no part of what every build makes and tests. -->
             <id>benchmarks</id>
             <modules>
-                <module>mini-kafka-benchmarks</module>
-                <module>mini-kafka-benchmarks/embedded-kafka</module>
-                <module>mini-kafka-benchmarks/mirror-maker</module>
+                <module>dev/benchmarks</module>
+                <module>dev/benchmarks/embedded-kafka</module>
+                <module>dev/benchmarks/mirror-maker</module>
             </modules>
         </profile>
         <profile>
             <!-- Compares with Apache Kafka, and runs Connect and Spring: 150 jars more. -->
             <id>compatibility</id>
             <modules>
-                <module>mini-kafka-compatibility</module>
+                <module>dev/compatibility</module>
             </modules>
         </profile>
         <profile>
             <!-- Builds the same module, but runs Apache Kafka's own tests against our broker. CI runs the quick ones. -->
             <id>kafka-tests</id>
             <modules>
-                <module>mini-kafka-compatibility</module>
+                <module>dev/compatibility</module>
             </modules>
         </profile>
         <profile>

@@ -2,7 +2,7 @@
  * Apache Kafka's messages over Netty buffers.
  *
  * <p>Apache Kafka describes each message in a JSON file, and the kafka-clients jar contains these files. The build turns
- * those that the broker needs into the classes of {@link io.minikafka.wire.message}; {@code mini-kafka-wire-generator}
+ * those that the broker needs into the classes of {@link io.minikafka.wire.message}; {@code dev/wire-generator}
  * does that, and {@code target/generated-sources/wire} has the result. Neither the broker nor this module contains
  * kafka-clients.
  *

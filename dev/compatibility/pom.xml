@@ -7,6 +7,7 @@
         <groupId>io.minikafka</groupId>
         <artifactId>mini-kafka</artifactId>
         <version>0.1.0-SNAPSHOT</version>
+        <relativePath>../../pom.xml</relativePath>
     </parent>
 
     <artifactId>mini-kafka-compatibility</artifactId>
@@ -328,7 +329,7 @@
                                 <dependency>io.minikafka:mini-kafka-integration-tests</dependency>
                             </dependenciesToScan>
                             <testClassesDirectory>${project.build.directory}/none</testClassesDirectory>
-                            <workingDirectory>${project.basedir}/../mini-kafka-integration-tests</workingDirectory>
+                            <workingDirectory>${project.basedir}/../../mini-kafka-integration-tests</workingDirectory>
                             <systemPropertyVariables>
                                 <minikafka.broker>apache</minikafka.broker>
                             </systemPropertyVariables>

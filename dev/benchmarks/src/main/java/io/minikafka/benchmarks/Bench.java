@@ -122,7 +122,7 @@ public final class Bench implements Callable<Integer> {
     }
 
     private int measure(List<Benchmark> benchmarks, Results results) throws IOException, InterruptedException {
-        Path data = folder == null ? Home.folder().resolve("mini-kafka-benchmarks/target/bench") : folder;
+        Path data = folder == null ? Home.folder().resolve("dev/benchmarks/target/bench") : folder;
         Map<String, String> machine = describeMachine(data);
         String today = LocalDate.now(ZoneOffset.UTC).toString();
         Runner runner = new Runner(data, runs, seconds);

@@ -68,7 +68,7 @@ public final class MirrorMaker implements BrokerSystem {
         List<String> command = new ArrayList<>(List.of(Home.java()));
         command.addAll(Kafka.SCRIPT_OPTIONS);
         command.addAll(jvm);
-        command.addAll(List.of("-cp", Home.folder().resolve("mini-kafka-benchmarks/mirror-maker/target/lib") + "/*"));
+        command.addAll(List.of("-cp", Home.folder().resolve("dev/benchmarks/mirror-maker/target/lib") + "/*"));
         command.addAll(List.of("org.apache.kafka.connect.mirror.MirrorMaker", properties.toString()));
         return new Server(new ProcessBuilder(command), 0, folder.resolve("mirror-maker.log"));
     }

@@ -7,6 +7,7 @@
         <groupId>io.minikafka</groupId>
         <artifactId>mini-kafka</artifactId>
         <version>0.1.0-SNAPSHOT</version>
+        <relativePath>../../pom.xml</relativePath>
     </parent>
 
     <artifactId>mini-kafka-test-doubles</artifactId>

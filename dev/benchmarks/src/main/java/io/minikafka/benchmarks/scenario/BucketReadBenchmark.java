@@ -56,7 +56,7 @@ final class BucketReadBenchmark implements Benchmark {
     }
 
     private static Map<String, String> localTieredStorage(Path folder) {
-        Path plugin = Home.folder().resolve("mini-kafka-benchmarks/target/tiered-storage");
+        Path plugin = Home.folder().resolve("dev/benchmarks/target/tiered-storage");
         Map<String, String> settings = new HashMap<>(Map.of(
                 "remote.log.storage.system.enable", "true",
                 "remote.log.storage.manager.class.name",

@@ -83,7 +83,7 @@ final class TestKitBenchmark implements Benchmark {
 
     /** Each side has the libraries that a test with it has. Java looks for each class in one jar after the other. */
     private static String classPath(boolean ours) {
-        Path module = Home.folder().resolve("mini-kafka-benchmarks");
+        Path module = Home.folder().resolve("dev/benchmarks");
         String libraries = ours
                 ? Arrays.stream(Home.classPath().split(File.pathSeparator))
                         .filter(jar -> OUR_LIBRARIES.matcher(jar).find())
