@@ -26,7 +26,7 @@ public final class ProducerSnapshot {
      * @param batch if the producer has no batch in its epoch, one with sequence and offset -1
      * @param openFrom the first offset of the producer's open transaction; -1 if there is none
      */
-    record Row(BatchMetadata batch, int coordinatorEpoch, long openFrom) {
+    public record Row(BatchMetadata batch, int coordinatorEpoch, long openFrom) {
         boolean hasBatch() {
             return batch.lastSequence() >= 0 && batch.lastOffset() >= 0;
         }
