@@ -1,7 +1,95 @@
 #!/bin/sh
-# Makes the archives that speed up starts. This is a part of the launcher, which reads it in a process of its own and calls train.
+# Checks and makes the archives that speed up starts. This is a part of the launcher, which calls train in a process of its own.
 # The work is done in a temporary folder, so that the installation can be rebuilt or deleted meanwhile.
 # shellcheck disable=SC2154 # the launcher sets the other variables
+
+# Sets $archive to the archive of a module's jar for this Java, or to nothing. It more than halves the start time.
+# If it is missing, a training makes it for later starts.
+share() {
+    [ "$training_mode" != foreground ] || train_in_foreground "$1" || true
+    if ! is_ready "$1"; then
+        if [ "$training_mode" = background ] && can_train "$1"; then
+            train_in_background
+            training_mode=off
+        fi
+        archive=
+    fi
+    [ -s "$archive" ] || archive=
+}
+
+# Also deletes the module's archive if it is outdated, because java -jar would use it unchecked.
+can_train() {
+    can_write "$cache" || return 1
+    # The second check spares an archive that a training has published since the first.
+    is_ready "$1" || [ ! -f "$archive" ] || is_ready "$1" || rm -f "$archive"
+}
+
+# Makes the archives of a module and of the broker, so that one command prepares both. Tells whether they exist then.
+train_in_foreground() {
+    training_mode=off
+    has_archive mini-kafka-broker && has_archive "$1" && return
+    can_train mini-kafka-broker && can_train "$1" || return 1
+    echo "preparing quick starts (once, some seconds) ..." >&2
+    [ -L "$cache/trainer" ] || rm -f "$cache/training.log" # a running training may be writing to it
+    sh "$script" --train foreground "$1" </dev/null >>"$cache/training.log" 2>&1 || true
+    has_archive mini-kafka-broker && has_archive "$1" && return
+    echo "mini-kafka: the training failed, so starts are slower; see $cache/training.log" >&2
+    return 1
+}
+
+require_archives() {
+    train_in_foreground mini-kafka-cli || fail "cannot create the startup cache in $cache; MINI_KAFKA_TRAINING=off runs without it"
+}
+
+# The training gets the lowest priority. It is no child of the command, and has neither its terminal nor its open files.
+# shellcheck disable=SC2016 # the inner shells expand them
+train_in_background() (
+    [ $$ -ne 1 ] || return 0 # process 1 inherits orphans, and Java would leave them as zombies
+    # The command starts first, and may delete the folder.
+    set -- sh -c 'sleep 5 && [ -d "$0" ] && exec "$@"' "$cache" sh "$script" --train background mini-kafka-cli
+    if command -v setsid >/dev/null; then # Linux may divide the processor among sessions first, which have their own priority
+        set -- setsid sh -c 'echo 19 >/proc/self/autogroup; exec "$@"' sh "$@"
+    fi
+    if command -v bash >/dev/null; then # sh cannot close descriptors above 9
+        set -- bash -c 'for fd in /dev/fd/??*; do [[ $fd != *[0-9] ]] || eval "exec ${fd##*/}>&-"; done; exec "$@"' bash "$@"
+    fi
+    trap '' HUP
+    exec </dev/null >/dev/null 2>&1 3>&- 4>&- 5>&- 6>&- 7>&- 8>&- 9>&-
+    nice -n 19 "$@" &
+)
+
+# From Java 25 on, a broker has an ahead-of-time cache (JEP 483), which also tells the compiler what ran often (JEP 515).
+# It is made from one process, so the command line, which is trained with several, always has a class-data archive (CDS).
+name_archive() {
+    identify_java
+    archive=$cache/$1-$java_id.jsa
+    [ "$1" != mini-kafka-broker ] || [ "$version" -lt 25 ] || archive=$cache/$1-$java_id.aot
+}
+
+# Sets $archive, and tells whether it needs no training. A failed training leaves an empty one, which counts for an hour.
+is_ready() {
+    for archive in "$cache/$1"-*; do
+        [ "$archive" != "$cache/$1-*" ] || return 1 # a first start does not have to identify Java
+    done
+    name_archive "$1"
+    belongs_to "$1" "$archive" && { [ -s "$archive" ] || [ -z "$(find "$archive" -mmin +60)" ]; }
+}
+
+has_archive() {
+    is_ready "$1" && [ -s "$archive" ]
+}
+
+# Whether an archive is complete and belongs to a module's jar. Java cannot be trusted with this: 17 crashes with a truncated
+# archive, and 25 may run the classes of a replaced jar. An unpacked jar can be older than the one that it replaces.
+belongs_to() {
+    [ -f "$2" ] && read -r made_of <"$2.stamp" && [ "$made_of" = "$(inputs_of "$1") $(wc -c <"$2")" ] &&
+        [ -z "$(find "$jars/$1.jar" "$2.stamp" \( -newer "$jars/$1.jar" -o -newer "$2.stamp" \) -print)" ]
+} 2>/dev/null
+
+# The end of a jar lists its files with their checksums.
+inputs_of() {
+    { echo "$jars"; cat "$broker_options" || true; tail -c 2000000 "$jars/$1.jar"; } 2>/dev/null | cksum
+}
 
 # Arguments: foreground or background, and the module that needs an archive. The broker always gets one.
 train() {

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -200,7 +201,7 @@ final class BackgroundTrainingTest extends LauncherFixture {
     @Test
     void benchTakesTheTrainingOverAndTurnsItOffForItsBrokers() throws Exception {
         Files.createFile(home.resolve("pom.xml"));
-        script("bin/mvn", BUILDS.replace(" cli;", " cli benchmarks;"));
+        script("bin/mvn", BUILDS + "mkdir -p dev/benchmarks/target\n");
         script("jdk/bin/java", Files.readString(folder.resolve("jdk/bin/java")) + "echo $MINI_KAFKA_TRAINING\n");
         startTraining();
 
@@ -269,7 +270,7 @@ final class BackgroundTrainingTest extends LauncherFixture {
                 cd "$JAVA_HOME/.." && exec "$(PATH=${PATH#*:} command -v setsid)" "${@/\\/proc\\/self\\//}"
                 """);
         Path stat = script("stat", "");
-        Files.writeString(home.resolve("config/training.sh"), "train() { cat /proc/$$/stat >\"$JAVA_HOME/../stat\"; }");
+        Files.writeString(home.resolve("config/training.sh"), "train() { cat /proc/$$/stat >\"$JAVA_HOME/../stat\"; }", StandardOpenOption.APPEND);
 
         broker(home, DEFAULT);
         eventually(() -> Files.readString(stat).endsWith("\n"));

@@ -86,7 +86,7 @@ final class ForegroundTrainingTest extends LauncherFixture {
     @Test
     void benchDoesNotMeasureAfterAFailure() throws Exception {
         Files.createFile(home.resolve("pom.xml"));
-        script("bin/mvn", BUILDS.replace(" cli;", " cli benchmarks;"));
+        script("bin/mvn", BUILDS + "mkdir -p dev/benchmarks/target\n");
 
         Ended ended = shell(home, "FAILS='.Training ' ./mini-kafka bench");
 
@@ -99,7 +99,7 @@ final class ForegroundTrainingTest extends LauncherFixture {
     @ValueSource(strings = {"--list", "--help", "--runs 1 --report-only"})
     void benchDoesNotTrainIfItMeasuresNothing(String arguments) throws Exception {
         Files.createFile(home.resolve("pom.xml"));
-        script("bin/mvn", BUILDS.replace(" cli;", " cli benchmarks;"));
+        script("bin/mvn", BUILDS + "mkdir -p dev/benchmarks/target\n");
 
         assertThat(shell(home, "./mini-kafka bench " + arguments).out()).endsWith(".Bench " + arguments + "\n");
         assertThat(folder.resolve("java-calls")).content().hasLineCount(1);

@@ -56,9 +56,12 @@ abstract class LauncherFixture {
         script("jdk/bin/java", SHARES);
         script("bin/mvn", mvn);
         for (String module :
-                List.of("common", "wire", "wire-generator", "broker", "producer", "consumer", "admin", "cli")) {
+                List.of("common", "wire", "broker", "producer", "consumer", "admin", "cli")) {
             Files.createDirectory(home.resolve("mini-kafka-" + module));
         }
+        Files.createDirectories(home.resolve("dev/wire-generator"));
+        Files.createDirectory(home.resolve("scripts"));
+        Files.copy(SCRIPT.resolveSibling("scripts/build-on-demand.sh"), home.resolve("scripts/build-on-demand.sh"));
         Files.createDirectories(home.resolve(".mvn"));
         Files.createDirectories(home.resolve("config"));
         Files.createFile(home.resolve("config/logback.xml"));
