@@ -95,6 +95,9 @@ public final class MetadataFeatures {
         if (format >= MetadataFormat.STORED_FORMAT) {
             features.add(FolderFeature.METADATA_FORMAT_9);
         }
+        if (format >= MetadataFormat.TENTH) {
+            features.add(FolderFeature.METADATA_FORMAT_10);
+        }
     }
 
     /** @param configs of a topic */

@@ -83,10 +83,13 @@ public final class MetadataFormat {
     /** The controller checks the configs that a command {@linkplain MetadataCommand.AlterConfigs#expected expects}. */
     static final int EXPECTED_CONFIGS = 9;
 
-    public static final int NEWEST = STORED_FORMAT;
+    /** The first format that release 9a2d52a28 does not know. It belongs to format 5 of the data folder. */
+    static final int TENTH = 10;
+
+    public static final int NEWEST = TENTH;
 
     /** For each format of a data folder, from 1 on: the format that a broker needs for whatever such a folder may have. */
-    private static final int[] OF_FOLDERS = {FIRST, FIRST, MIRRORS, STORED_FORMAT};
+    private static final int[] OF_FOLDERS = {FIRST, FIRST, MIRRORS, STORED_FORMAT, TENTH};
 
     private MetadataFormat() {}
 

@@ -32,7 +32,8 @@ public enum FolderFeature {
     BUCKET(4, "a bucket, or the result of a restore"),
     STREAMS_GROUPS(4, "a streams group"),
     GROWN_TOPICS(4, "the initial number of partitions of a topic, or a group that accepts grown topics"),
-    METADATA_FORMAT_9(4, "metadata of format 9");
+    METADATA_FORMAT_9(4, "metadata of format 9"),
+    METADATA_FORMAT_10(5, "metadata of format 10");
 
     private final int format;
     private final String description;
