@@ -19,18 +19,28 @@ import java.util.function.Consumer;
 /** Reads and writes the objects of one bucket, and checks what it reads. Each call blocks. Threads: any. */
 public final class Bucket {
     private static final byte[] FORMAT = ("{\"format\":" + PointJson.FORMAT + "}\n").getBytes(StandardCharsets.UTF_8);
-    private static final int ATTEMPTS = 3;
 
     private final String url;
     private final ObjectStore store;
+    private final Patience patience;
 
     private interface Request<T> {
         T send() throws IOException;
     }
 
     public Bucket(String url, ObjectStore store) {
+        this(url, store, Patience.BRIEF);
+    }
+
+    private Bucket(String url, ObjectStore store, Patience patience) {
         this.url = url;
         this.store = store;
+        this.patience = patience;
+    }
+
+    /** Returns the same bucket, with another rule for failed requests. */
+    public Bucket with(Patience other) {
+        return new Bucket(url, store, other);
     }
 
     public String url() {
@@ -207,13 +217,12 @@ public final class Bucket {
     }
 
     private <T> T send(String key, Request<T> request) {
+        Patience.Attempts attempts = patience.begin();
         for (int attempt = 1; ; attempt++) {
             try {
                 return sendOnce(key, request);
             } catch (BrokerException e) {
-                if (attempt == ATTEMPTS
-                        || Failures.isLasting(e)
-                        || Thread.currentThread().isInterrupted()) {
+                if (Failures.isLasting(e) || Thread.currentThread().isInterrupted() || !attempts.awaitNext(e, attempt)) {
                     throw e;
                 }
             }
