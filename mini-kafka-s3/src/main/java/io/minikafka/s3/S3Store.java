@@ -1,12 +1,13 @@
 package io.minikafka.s3;
 
+import io.minikafka.broker.feature.bucket.store.Listing;
 import io.minikafka.broker.feature.bucket.store.ObjectStore;
 import java.io.ByteArrayInputStream;
 import java.io.EOFException;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
-import java.util.function.Consumer;
 import software.amazon.awssdk.auth.credentials.AwsCredentialsProvider;
 import software.amazon.awssdk.awscore.retry.AwsRetryStrategy;
 import software.amazon.awssdk.core.ResponseInputStream;
@@ -18,7 +19,6 @@ import software.amazon.awssdk.services.s3.S3ClientBuilder;
 import software.amazon.awssdk.services.s3.model.GetObjectResponse;
 import software.amazon.awssdk.services.s3.model.ListObjectsV2Response;
 import software.amazon.awssdk.services.s3.model.S3Exception;
-import software.amazon.awssdk.services.s3.model.S3Object;
 import software.amazon.awssdk.utils.Md5Utils;
 
 /** The objects below one prefix of an S3 bucket. It sends each request once, because its caller repeats them. Threads: any. */
@@ -124,30 +124,45 @@ final class S3Store implements ObjectStore {
     }
 
     @Override
-    public void list(String directory, Consumer<String> keys) throws IOException {
-        String token = null;
-        do {
-            ListObjectsV2Response page = page(location.prefix() + directory, token);
-            for (S3Object object : page.contents()) {
-                if (!object.key().endsWith("/")) { // consoles create such objects to show directories
-                    keys.accept(object.key().substring(location.prefix().length()));
-                }
+    public Listing list(String directory, String after) {
+        return new Listing() {
+            private String token; // null before the first page
+
+            @Override
+            public Page next() throws IOException {
+                String startAfter = token == null && !after.isEmpty() ? location.prefix() + after : null;
+                ListObjectsV2Response page = page(location.prefix() + directory, startAfter, token);
+                token = page.nextContinuationToken();
+                return new Page(entriesOf(page, after), !page.isTruncated());
             }
-            token = page.isTruncated() ? page.nextContinuationToken() : null;
-        } while (token != null);
+        };
+    }
+
+    private List<Listing.Entry> entriesOf(ListObjectsV2Response page, String after) {
+        return page.contents().stream()
+                .filter(object -> !object.key().endsWith("/")) // consoles create such objects to show directories
+                .map(object -> new Listing.Entry(
+                        object.key().substring(location.prefix().length()), object.size()))
+                .filter(entry -> entry.key().compareTo(after) > 0) // a store may ignore start-after
+                .toList();
     }
 
     /** The SDK reads any XML document as a listing. That of another kind of server must not pass for an empty bucket. */
-    private ListObjectsV2Response page(String prefix, String token) throws IOException {
+    private ListObjectsV2Response page(String prefix, String startAfter, String token) throws IOException {
         ListObjectsV2Response page = send(
                 "s3:ListBucket",
-                () -> client.listObjectsV2(
-                        list -> list.bucket(location.bucket()).prefix(prefix).continuationToken(token)));
+                () -> client.listObjectsV2(list -> list.bucket(location.bucket())
+                        .prefix(prefix)
+                        .startAfter(startAfter)
+                        .maxKeys(Listing.PAGE_SIZE)
+                        .continuationToken(token)));
         String next = page.nextContinuationToken();
         if (page.isTruncated() == null
                 || (page.isTruncated() && (next == null || next.isEmpty() || next.equals(token)))
                 || !page.contents().stream()
-                        .allMatch(object -> object.key() != null && object.key().startsWith(prefix))) {
+                        .allMatch(object -> object.size() != null
+                                && object.key() != null
+                                && object.key().startsWith(prefix))) {
             throw diagnosis.notS3("its listing is not valid");
         }
         return page;

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.minikafka.broker.feature.bucket.store.Listing;
 import io.minikafka.broker.feature.bucket.store.ObjectStore;
 import io.minikafka.broker.feature.bucket.store.StoreRefusedException;
 import java.io.IOException;
@@ -20,6 +21,7 @@ import java.util.concurrent.ExecutorCompletionService;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -140,7 +142,7 @@ abstract class ObjectStoreContract {
         assertThat(list("logs/")).containsExactlyInAnyOrderElementsOf(keys);
 
         List<String> deleted = new ArrayList<>();
-        store.list("logs/", key -> {
+        list("logs/", key -> {
             try {
                 store.delete(key);
                 deleted.add(key);
@@ -154,14 +156,17 @@ abstract class ObjectStoreContract {
     }
 
     @Test
-    void aFailureOfTheListenerReachesTheCallerUnchanged() throws IOException {
-        put(store, "logs/1");
-        RuntimeException failure = new IllegalStateException();
+    void aListingHasTheSizesAndBeginsAfterAKeyThatNeedNotExist() throws IOException {
+        for (int number : List.of(5, 1, 4, 2)) {
+            store.putIfAbsent("points/" + number, new byte[number]);
+        }
+        put(store, "tails/1");
+        Listing.Page rest =
+                new Listing.Page(List.of(new Listing.Entry("points/4", 4), new Listing.Entry("points/5", 5)), true);
 
-        assertThatThrownBy(() -> store.list("logs/", key -> {
-                    throw failure;
-                }))
-                .isSameAs(failure);
+        assertThat(store.list("points/", "points/2").next()).isEqualTo(rest);
+        assertThat(store.list("points/", "points/3").next()).isEqualTo(rest);
+        assertThat(store.list("points/", "points/5").next()).isEqualTo(new Listing.Page(List.of(), true));
     }
 
     @Test
@@ -170,7 +175,7 @@ abstract class ObjectStoreContract {
             assertThatThrownBy(() -> missing.get("points/1"))
                     .isInstanceOf(StoreRefusedException.class)
                     .hasMessageContaining("does not exist");
-            assertThatThrownBy(() -> missing.list("points/", key -> {}))
+            assertThatThrownBy(() -> missing.list("points/", "").next())
                     .isInstanceOf(StoreRefusedException.class)
                     .hasMessageContaining("does not exist");
             assertThatThrownBy(() -> put(missing, "points/1")).isInstanceOf(StoreRefusedException.class);
@@ -183,8 +188,18 @@ abstract class ObjectStoreContract {
 
     private List<String> list(String directory) throws IOException {
         List<String> keys = new ArrayList<>();
-        store.list(directory, keys::add);
+        list(directory, keys::add);
         return keys;
+    }
+
+    private void list(String directory, Consumer<String> keys) throws IOException {
+        Listing listing = store.list(directory, "");
+        Listing.Page page;
+        do {
+            page = listing.next();
+            assertThat(page.objects()).hasSizeLessThanOrEqualTo(KEYS_PER_PAGE);
+            page.objects().forEach(object -> keys.accept(object.key()));
+        } while (!page.isLast());
     }
 
     private List<Boolean> inParallel(List<Callable<Boolean>> tasks) throws Exception {

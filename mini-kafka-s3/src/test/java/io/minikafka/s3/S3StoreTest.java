@@ -136,7 +136,7 @@ final class S3StoreTest {
     void aPageOfAnotherServerIsNotAnEmptyListing(String page) {
         script = exchange -> exchange.respond(200, page);
 
-        assertThatThrownBy(() -> store.list("points/", key -> {}))
+        assertThatThrownBy(() -> store.list("points/", "").next())
                 .isInstanceOf(IOException.class)
                 .hasMessageContaining("does not answer like an S3 store");
     }
@@ -207,7 +207,7 @@ final class S3StoreTest {
         return List.of(
                 () -> target.putIfAbsent("k", SMALL),
                 () -> target.get("k"),
-                () -> target.list("points/", key -> {}),
+                () -> target.list("points/", "").next(),
                 () -> target.delete("k"));
     }
 

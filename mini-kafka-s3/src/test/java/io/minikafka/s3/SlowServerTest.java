@@ -53,7 +53,7 @@ final class SlowServerTest {
                         MockS3.start(exchange -> exchange.write("HTTP/1.1 200 OK\r\nContent-Length: 99\r\n\r\n<a>"));
                 ObjectStore store = server.open(PATIENCE)) {
             assertStalls(() -> store.get("k"));
-            assertStalls(() -> store.list("points/", key -> {}));
+            assertStalls(() -> store.list("points/", "").next());
         }
     }
 

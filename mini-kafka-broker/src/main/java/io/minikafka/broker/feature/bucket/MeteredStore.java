@@ -4,6 +4,7 @@ import io.minikafka.broker.config.BucketConfig;
 import io.minikafka.broker.feature.OnDemand;
 import io.minikafka.broker.feature.bucket.core.Failures;
 import io.minikafka.broker.feature.bucket.store.FolderStore;
+import io.minikafka.broker.feature.bucket.store.Listing;
 import io.minikafka.broker.feature.bucket.store.ObjectStore;
 import io.minikafka.broker.feature.bucket.store.S3Opener;
 import io.minikafka.common.error.BrokerException;
@@ -14,7 +15,6 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.BiConsumer;
-import java.util.function.Consumer;
 
 /** The store that the settings name. It is opened at the first request, because the AWS SDK loads slowly, and counts the requests. */
 public final class MeteredStore implements ObjectStore {
@@ -69,11 +69,9 @@ public final class MeteredStore implements ObjectStore {
     }
 
     @Override
-    public void list(String directory, Consumer<String> keys) throws IOException {
-        count("list", opened -> {
-            opened.list(directory, keys);
-            return directory;
-        });
+    public Listing list(String directory, String after) {
+        Listing pages = store.get().list(directory, after);
+        return () -> count("list", opened -> pages.next());
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.minikafka.broker.feature.bucket.core;
 
+import io.minikafka.broker.feature.bucket.store.Listing;
 import io.minikafka.broker.feature.bucket.store.ObjectStore;
 import io.minikafka.broker.feature.bucket.store.StoreRefusedException;
 import io.minikafka.common.error.BrokerException;
@@ -15,6 +16,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.ObjLongConsumer;
+import java.util.function.Predicate;
 
 /** Reads and writes the objects of one bucket, and checks what it reads. Each call blocks. Threads: any. */
 public final class Bucket {
@@ -195,10 +198,24 @@ public final class Bucket {
     }
 
     void list(String directory, Consumer<String> keys) {
-        sendOnce(directory, () -> {
-            store.list(directory, keys);
-            return directory;
+        listSizes(directory, (key, bytes) -> keys.accept(key));
+    }
+
+    /** Passes on the key and the size of each object below {@code directory}. {@code objects} may delete them. */
+    public void listSizes(String directory, ObjLongConsumer<String> objects) {
+        listWhile(directory, "", page -> {
+            page.objects().forEach(object -> objects.accept(object.key(), object.bytes()));
+            return true;
         });
+    }
+
+    /** Passes on the pages with the keys that follow {@code after}, while {@code wantsMore} returns true. Each takes one request. */
+    void listWhile(String directory, String after, Predicate<Listing.Page> wantsMore) {
+        Listing listing = store.list(directory, after);
+        Listing.Page page;
+        do {
+            page = send(directory, listing::next);
+        } while (wantsMore.test(page) && !page.isLast());
     }
 
     void delete(String key) {
@@ -222,7 +239,9 @@ public final class Bucket {
             try {
                 return sendOnce(key, request);
             } catch (BrokerException e) {
-                if (Failures.isLasting(e) || Thread.currentThread().isInterrupted() || !attempts.awaitNext(e, attempt)) {
+                if (Failures.isLasting(e)
+                        || Thread.currentThread().isInterrupted()
+                        || !attempts.awaitNext(e, attempt)) {
                     throw e;
                 }
             }

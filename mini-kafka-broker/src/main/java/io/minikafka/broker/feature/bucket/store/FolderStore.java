@@ -13,11 +13,8 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.function.Consumer;
-import java.util.stream.Stream;
 
 /**
  * A bucket in a directory. An object is written to a temporary file, synced, and then gets its name by a hard link, which fails if the
@@ -104,7 +101,7 @@ public final class FolderStore implements ObjectStore {
     }
 
     /** Unlike {@link Files#isDirectory}, this tells a removed directory from a file: it throws {@link NoSuchFileException}. */
-    private static BasicFileAttributes attributesOf(Path path) throws IOException {
+    static BasicFileAttributes attributesOf(Path path) throws IOException {
         return Files.readAttributes(path, BasicFileAttributes.class, LinkOption.NOFOLLOW_LINKS);
     }
 
@@ -161,31 +158,16 @@ public final class FolderStore implements ObjectStore {
     }
 
     @Override
-    public void list(String directory, Consumer<String> keys) throws IOException {
-        requireRoot();
-        List<Path> entries;
-        try (Stream<Path> listed = Files.list(root.resolve(directory))) {
-            entries = listed.toList();
-        } catch (NoSuchFileException e) {
-            return;
-        } catch (AccessDeniedException e) {
-            throw denied(e);
-        }
-        for (Path entry : entries) {
-            BasicFileAttributes attributes;
+    public Listing list(String directory, String after) {
+        Listing pages = new FolderListing(root, directory, after);
+        return () -> {
+            requireRoot();
             try {
-                attributes = attributesOf(entry);
-            } catch (NoSuchFileException e) {
-                continue; // it was deleted meanwhile, and may have been a directory
+                return pages.next();
             } catch (AccessDeniedException e) {
                 throw denied(e);
             }
-            if (attributes.isDirectory()) {
-                list(directory + entry.getFileName() + "/", keys);
-            } else {
-                keys.accept(directory + entry.getFileName());
-            }
-        }
+        };
     }
 
     /** Syncs the directory, because restore points have to disappear in the order in which they are deleted. */

@@ -2,7 +2,6 @@ package io.minikafka.broker.feature.bucket.store;
 
 import java.io.IOException;
 import java.util.Optional;
-import java.util.function.Consumer;
 
 /**
  * The objects below one prefix of a bucket. Keys are relative to that prefix, and consist of ASCII letters, digits and {@code ._-/}.
@@ -26,8 +25,13 @@ public interface ObjectStore extends AutoCloseable {
     /** Returns empty if there is no such object. */
     Optional<byte[]> get(String key) throws IOException;
 
-    /** Passes on each key below {@code directory}, which ends with a slash, in any order. {@code keys} may delete objects. */
-    void list(String directory, Consumer<String> keys) throws IOException;
+    /**
+     * Begins a listing of the objects below {@code directory}, which ends with a slash, without sending a request. The keys of a directory
+     * without subdirectories come in ascending order.
+     *
+     * @param after only greater keys are listed; empty for all
+     */
+    Listing list(String directory, String after);
 
     /** Does nothing if there is no such object. */
     void delete(String key) throws IOException;

@@ -1,12 +1,13 @@
 package io.minikafka.broker.feature.bucket.core;
 
+import io.minikafka.broker.feature.bucket.store.Listing;
 import io.minikafka.broker.feature.bucket.store.ObjectStore;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.Optional;
-import java.util.function.Consumer;
+import java.util.concurrent.atomic.AtomicReference;
 
 /** A store in memory without faults. */
 class MemoryStore implements ObjectStore {
@@ -27,8 +28,23 @@ class MemoryStore implements ObjectStore {
     }
 
     @Override
-    public void list(String directory, Consumer<String> keys) throws IOException {
-        keysBelow(directory).forEach(keys);
+    public Listing list(String directory, String after) {
+        AtomicReference<String> position = new AtomicReference<>(after);
+        return () -> advance(position, page(directory, position.get(), Listing.PAGE_SIZE));
+    }
+
+    Listing.Page page(String directory, String after, int size) {
+        List<Listing.Entry> found = objects.tailMap(after.isEmpty() ? directory : after, false).entrySet().stream()
+                .takeWhile(object -> object.getKey().startsWith(directory))
+                .limit(size + 1L)
+                .map(object -> new Listing.Entry(object.getKey(), object.getValue().length))
+                .toList();
+        return new Listing.Page(found.subList(0, Math.min(size, found.size())), found.size() <= size);
+    }
+
+    static Listing.Page advance(AtomicReference<String> position, Listing.Page page) {
+        page.objects().forEach(object -> position.set(object.key()));
+        return page;
     }
 
     @Override

@@ -1,18 +1,20 @@
 package io.minikafka.broker.feature.bucket.core;
 
+import io.minikafka.broker.feature.bucket.store.Listing;
 import io.minikafka.broker.feature.bucket.store.ObjectStore;
 import io.minikafka.broker.feature.bucket.store.StoreRefusedException;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.Consumer;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 
 /** The store of the simulation. It delays, refuses, stores without answering, and lands PUTs late. */
 final class SimStore {
+    private static final int PAGE_SIZE = 16;
+
     final MemoryStore content = new MemoryStore(new TreeMap<>());
     final SimChain chain;
     private final SimWorld world;
@@ -82,10 +84,10 @@ final class SimStore {
         }
 
         @Override
-        public void list(String directory, Consumer<String> keys) throws IOException {
-            List<String> listed = request(() -> content.keysBelow(directory), 200);
-            Collections.shuffle(listed, world.random);
-            listed.forEach(keys);
+        public Listing list(String directory, String after) {
+            AtomicReference<String> position = new AtomicReference<>(after);
+            return () -> MemoryStore.advance(
+                    position, request(() -> content.page(directory, position.get(), PAGE_SIZE), 200));
         }
 
         @Override
