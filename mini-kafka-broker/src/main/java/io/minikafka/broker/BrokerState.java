@@ -3,10 +3,10 @@ package io.minikafka.broker;
 import io.minikafka.broker.feature.queue.QueueFeature;
 import io.minikafka.broker.feature.schema.SchemaFeature;
 import io.minikafka.broker.group.GroupCoordinator;
+import io.minikafka.broker.topic.GroupChanges;
 import io.minikafka.broker.topic.TopicRegistry;
 import io.minikafka.broker.topic.Topics;
 import io.minikafka.broker.topic.config.ConfigViews;
-import io.minikafka.broker.topic.config.GroupChanges;
 import io.minikafka.broker.transaction.TransactionCoordinator;
 
 /** The topics, partitions, groups, transactions, queues and schemas of a running broker. */

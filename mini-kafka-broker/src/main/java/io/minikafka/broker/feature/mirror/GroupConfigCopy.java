@@ -5,7 +5,7 @@ import io.minikafka.broker.metadata.GroupConfigs;
 import io.minikafka.broker.metadata.MetadataImage;
 import io.minikafka.broker.metadata.MirrorHistory;
 import io.minikafka.broker.metadata.MirrorImage;
-import io.minikafka.broker.topic.config.GroupChanges;
+import io.minikafka.broker.topic.GroupChanges;
 import io.minikafka.broker.topic.config.GroupSettings;
 import io.minikafka.broker.topic.config.QueueTopics;
 import io.minikafka.broker.topic.config.ShareSettings;

@@ -29,7 +29,7 @@ public record BrokerSettings(List<Key<?>> keys, Map<String, String> given, Map<S
         return Map.copyOf(shown);
     }
 
-    Optional<Key<?>> key(String name) {
+    public Optional<Key<?>> key(String name) {
         return keys.stream().filter(key -> key.name().equals(name)).findFirst();
     }
 
@@ -42,7 +42,7 @@ public record BrokerSettings(List<Key<?>> keys, Map<String, String> given, Map<S
         return given.containsKey(name) ? sources.getOrDefault(name, ConfigSource.BROKER) : ConfigSource.DEFAULT;
     }
 
-    String valueOf(Key<?> key) {
+    public String valueOf(Key<?> key) {
         return given.getOrDefault(key.name(), key.defaultText());
     }
 }

@@ -33,7 +33,7 @@ public final class DynamicKeys {
     static final List<Key<?>> EXTRA =
             Stream.concat(THROTTLES.stream(), ASSIGNMENT_INTERVALS.stream()).toList();
 
-    static final List<Key<?>> ALL =
+    public static final List<Key<?>> ALL =
             Stream.concat(TopicConfig.BROKER_KEYS.stream(), EXTRA.stream()).toList();
 
     private DynamicKeys() {}

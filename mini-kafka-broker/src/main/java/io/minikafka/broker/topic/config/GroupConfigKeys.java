@@ -12,7 +12,7 @@ import java.util.Optional;
 
 /** The table of the configs of a group. If the broker has the setting {@code group.NAME}, that is the default of {@code NAME}. */
 public final class GroupConfigKeys {
-    static final int MAX_BACKOFF_STEPS = 20;
+    public static final int MAX_BACKOFF_STEPS = 20;
     static final Parser<Integer> NOT_NEGATIVE = GroupDefaults.NOT_NEGATIVE;
 
     private static final String BY_DURATION = "by_duration:";
@@ -42,7 +42,7 @@ public final class GroupConfigKeys {
     static final Key<Integer> DELIVERY_LIMIT = inherited("share.delivery.count.limit", GroupDefaults.DELIVERIES);
     static final Key<Integer> MAX_LOCKS = inherited("share.partition.max.record.locks", GroupDefaults.LOCKS);
     static final Key<Integer> MAX_WAITING = inherited("share.partition.max.waiting.records", GroupDefaults.WAITING);
-    static final Key<List<Long>> BACKOFF_MS = new Key<>(
+    public static final Key<List<Long>> BACKOFF_MS = new Key<>(
             "share.redelivery.backoff.ms",
             "",
             Parser.anyNumberOf(Parser.int64(0, Long.MAX_VALUE)),
@@ -59,26 +59,30 @@ public final class GroupConfigKeys {
             "none",
             Parser.oneOf("none", "key"),
             "With the value key, a record is not delivered until all earlier records with the same key in its partition are finished");
-    static final Key<String> DEAD_LETTER_TOPIC = new Key<>(
+    public static final Key<String> DEAD_LETTER_TOPIC = new Key<>(
             GroupConfigs.DEAD_LETTER_TOPIC,
             "",
             new Parser<>("the name of a topic, or empty", GroupConfigKeys::topicOrNothing),
             "Dead-letter topic for records that are rejected or reach the delivery limit; if unset, they are dropped."
                     + " The topic needs errors.deadletterqueue.group.enable=true, and the user who sets this config needs WRITE"
                     + " on it");
-    static final Key<Boolean> COPY_RECORD = new Key<>(
+    public static final Key<Boolean> COPY_RECORD = new Key<>(
             GroupConfigs.COPY_RECORD,
             "true",
             Parser.bool(),
             "Whether a dead letter contains the key, value and headers of the original record. With false, it contains"
                     + " only the location of the original");
-    static final Key<Integer> SHARE_SESSION_MS = inherited("share.session.timeout.ms", GroupDefaults.POSITIVE);
-    static final Key<Integer> SHARE_HEARTBEAT_MS = inherited("share.heartbeat.interval.ms", GroupDefaults.POSITIVE);
-    static final Key<Integer> CONSUMER_SESSION_MS = inherited("consumer.session.timeout.ms", GroupDefaults.POSITIVE);
-    static final Key<Integer> CONSUMER_HEARTBEAT_MS =
+    public static final Key<Integer> SHARE_SESSION_MS = inherited("share.session.timeout.ms", GroupDefaults.POSITIVE);
+    public static final Key<Integer> SHARE_HEARTBEAT_MS =
+            inherited("share.heartbeat.interval.ms", GroupDefaults.POSITIVE);
+    public static final Key<Integer> CONSUMER_SESSION_MS =
+            inherited("consumer.session.timeout.ms", GroupDefaults.POSITIVE);
+    public static final Key<Integer> CONSUMER_HEARTBEAT_MS =
             inherited("consumer.heartbeat.interval.ms", GroupDefaults.POSITIVE);
-    static final Key<Integer> STREAMS_SESSION_MS = inherited("streams.session.timeout.ms", GroupDefaults.POSITIVE);
-    static final Key<Integer> STREAMS_HEARTBEAT_MS = inherited("streams.heartbeat.interval.ms", GroupDefaults.POSITIVE);
+    public static final Key<Integer> STREAMS_SESSION_MS =
+            inherited("streams.session.timeout.ms", GroupDefaults.POSITIVE);
+    public static final Key<Integer> STREAMS_HEARTBEAT_MS =
+            inherited("streams.heartbeat.interval.ms", GroupDefaults.POSITIVE);
     static final Key<List<String>> ACCEPTED_GROWN_TOPICS = new Key<>(
             GroupConfigs.ACCEPTED_GROWN_TOPICS,
             "",
@@ -125,7 +129,7 @@ public final class GroupConfigKeys {
 
     private GroupConfigKeys() {}
 
-    static int maxValueBytes(String name) {
+    public static int maxValueBytes(String name) {
         return name.equals(GroupConfigs.ACCEPTED_GROWN_TOPICS) ? 16 * 1024 : 1024;
     }
 

@@ -76,8 +76,8 @@ public final class GroupSettings {
         return own(group, "consumer.heartbeat.interval.ms");
     }
 
-    /** @throws io.minikafka.common.config.ConfigException that names every wrong config */
-    Settings parse(Map<String, String> configs) {
+    /** Parses the configs, or throws a {@code ConfigException} that names every wrong one. */
+    public Settings parse(Map<String, String> configs) {
         Map<String, String> texts = new HashMap<>(configs);
         for (Key<?> key : GroupConfigKeys.ALL) {
             broker.defaultOf(key).ifPresent(inherited -> texts.putIfAbsent(key.name(), broker.valueOf(inherited)));

@@ -64,7 +64,7 @@ public record TopicConfig(
     public record Validation(boolean keys, boolean values, boolean content) {}
 
     /** The longest string of Kafka's protocol. */
-    static final int MAX_VALUE_CHARS = Short.MAX_VALUE;
+    public static final int MAX_VALUE_CHARS = Short.MAX_VALUE;
 
     /** The interval of flush policy {@code interval} if {@code flush.ms} has no limit. */
     private static final long FLUSH_INTERVAL_MS = 1000;

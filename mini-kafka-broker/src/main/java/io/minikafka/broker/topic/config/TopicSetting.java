@@ -8,7 +8,7 @@ import io.minikafka.common.config.Parser;
  *
  * @param topicKey has no default of its own
  */
-record TopicSetting<T>(Key<T> topicKey, Key<T> brokerKey) {
+public record TopicSetting<T>(Key<T> topicKey, Key<T> brokerKey) {
 
     /** Returns this setting with another range for the topic. */
     TopicSetting<T> withTopicRange(Parser<T> parser) {

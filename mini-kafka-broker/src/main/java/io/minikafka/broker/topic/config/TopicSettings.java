@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** The table of the topic configs whose default is a setting of the broker. */
-final class TopicSettings {
+public final class TopicSettings {
     static final String DELETE = "delete";
     static final String COMPACT = "compact";
 
@@ -151,7 +151,7 @@ final class TopicSettings {
             "Number of unsynced records in a partition that triggers a sync to disk; 1 syncs every write. The write"
                     + " that reaches this number is acknowledged only after the sync");
 
-    static final List<TopicSetting<?>> ALL = withClusterSettings(
+    public static final List<TopicSetting<?>> ALL = withClusterSettings(
             MAX_MESSAGE_BYTES,
             COMPRESSION_TYPE,
             GZIP_LEVEL,

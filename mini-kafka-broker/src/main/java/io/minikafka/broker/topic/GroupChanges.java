@@ -1,4 +1,4 @@
-package io.minikafka.broker.topic.config;
+package io.minikafka.broker.topic;
 
 import io.minikafka.broker.metadata.GroupConfigs;
 import io.minikafka.broker.metadata.MetadataCommand.AlterGroupConfigs;
@@ -7,6 +7,10 @@ import io.minikafka.broker.metadata.MetadataStore;
 import io.minikafka.broker.metadata.TopicImage;
 import io.minikafka.broker.security.Access;
 import io.minikafka.broker.topic.TopicChanges.Mode;
+import io.minikafka.broker.topic.config.BrokerSettings;
+import io.minikafka.broker.topic.config.GroupConfigKeys;
+import io.minikafka.broker.topic.config.GroupSettings;
+import io.minikafka.broker.topic.config.QueueTopics;
 import io.minikafka.common.acl.AclOperation;
 import io.minikafka.common.acl.ResourceType;
 import io.minikafka.common.config.ConfigException;

@@ -1,4 +1,4 @@
-package io.minikafka.broker.topic.config;
+package io.minikafka.broker.topic;
 
 import io.minikafka.broker.config.kafka.KafkaTable;
 import io.minikafka.broker.metadata.BrokerConfigs;
@@ -9,6 +9,14 @@ import io.minikafka.broker.metadata.MetadataStore;
 import io.minikafka.broker.metadata.TopicImage;
 import io.minikafka.broker.security.Access;
 import io.minikafka.broker.topic.TopicChanges.Mode;
+import io.minikafka.broker.topic.config.BrokerSettings;
+import io.minikafka.broker.topic.config.DynamicKeys;
+import io.minikafka.broker.topic.config.InternalConfigs;
+import io.minikafka.broker.topic.config.TieringConfigs;
+import io.minikafka.broker.topic.config.TieringSupport;
+import io.minikafka.broker.topic.config.TopicConfig;
+import io.minikafka.broker.topic.config.TopicDefaults;
+import io.minikafka.broker.topic.config.TopicSettings;
 import io.minikafka.common.acl.AclOperation;
 import io.minikafka.common.config.ConfigException;
 import io.minikafka.common.config.Key;

@@ -1,4 +1,4 @@
-package io.minikafka.broker.topic.config;
+package io.minikafka.broker.topic;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -6,6 +6,7 @@ import io.minikafka.broker.metadata.GroupConfigs;
 import io.minikafka.broker.metadata.MetadataCommand.AlterGroupConfigs;
 import io.minikafka.broker.security.Access;
 import io.minikafka.broker.security.Authorizer;
+import io.minikafka.broker.topic.config.GroupConfigKeys;
 import io.minikafka.common.acl.AclOperation;
 import io.minikafka.common.acl.ResourceType;
 import java.util.Map;
