@@ -2,6 +2,7 @@ package io.minikafka.benchmarks;
 
 import io.minikafka.benchmarks.machine.Machine;
 import io.minikafka.benchmarks.report.Report;
+import io.minikafka.benchmarks.report.Verdicts;
 import io.minikafka.benchmarks.result.Measurement;
 import io.minikafka.benchmarks.result.Results;
 import io.minikafka.benchmarks.scenario.Benchmark;
@@ -73,7 +74,8 @@ public final class Bench implements Callable<Integer> {
 
     @Option(
             names = "--report-only",
-            description = "Writes the page from the results in docs/benchmarks.json, and measures nothing.")
+            description =
+                    "Writes the page from the results in docs/benchmarks.json, prints them with their goals, and measures nothing.")
     private boolean reportOnly;
 
     @Option(names = "--no-report", description = "Prints the results only, and changes no file in docs.")
@@ -113,6 +115,7 @@ public final class Bench implements Callable<Integer> {
                 return FAILED;
             }
             Report.write(docs, results);
+            System.out.print(Verdicts.of(results));
             return 0;
         }
         return names.isEmpty()

@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.Properties;
 import java.util.stream.Collectors;
 
-/** Writes {@code docs/reference/benchmarks.md}. It contains measured values only; {@link GoalsPage} has the goals. */
+/** Writes {@code docs/reference/benchmarks.md}. It contains measured values only; {@link Verdicts} has the goals. */
 public final class Report {
     /** Among the facts about the machine, this name has the commit. */
     static final String OURS = "Mini Kafka";
@@ -35,7 +35,7 @@ public final class Report {
         sections = Page.properties("sections.properties");
     }
 
-    /** Writes both pages, the charts and the table of the README. There must be a result. */
+    /** Writes the page, the charts and the table of the README. There must be a result. */
     public static void write(Path docs, Results results) throws IOException {
         Report report = new Report(results);
         report.head();
@@ -44,7 +44,6 @@ public final class Report {
         report.measured.forEach(report::section);
         report.charts(Charts.write(docs.resolve("images"), results, report.measured));
         report.page.write(docs.resolve("reference/benchmarks.md"));
-        GoalsPage.write(docs.resolve("internals/performance-goals.md"), results, report.measured);
         ReadmeFigures.write(docs.resolveSibling("README.md"), results);
     }
 
@@ -98,13 +97,12 @@ public final class Report {
         String what = benchmark.what();
         String summary = what.substring(0, 1).toUpperCase(Locale.ROOT) + what.substring(1) + ".";
         page.line("### " + sections.getProperty(name + ".title", name) + "\n");
-        page.line("    ./mini-kafka bench " + name + "\n");
         page.paragraph(sections.getProperty(name + ".method", summary));
         if (!entry.hasConditionsOf(run)) {
             page.paragraph("These figures were measured " + dateAndRuns(entry) + differences(entry) + ".");
         }
         List<String> peers = peers(entry);
-        List<String> titles = new ArrayList<>(List.of("figure", OURS));
+        List<String> titles = new ArrayList<>(List.of("`" + name + "`", OURS));
         titles.addAll(peers);
         if (!peers.isEmpty()) {
             titles.add("factor");
@@ -118,8 +116,9 @@ public final class Report {
     private static List<String> cells(Measurement measurement, List<String> peers) {
         List<String> cells = new ArrayList<>();
         cells.add(Page.label(measurement.metric()));
-        cells.add(Numbers.of(Spread.of(measurement.ours())));
-        peers.forEach(peer -> cells.add(Numbers.of(Spread.of(measurement.peers().getOrDefault(peer, List.of())))));
+        cells.add(Numbers.of(Spread.of(measurement.ours()).median()));
+        peers.forEach(peer -> cells.add(Numbers.of(
+                Spread.of(measurement.peers().getOrDefault(peer, List.of())).median())));
         if (!peers.isEmpty()) {
             cells.add(factor(measurement.factor()));
         }

@@ -5,7 +5,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.stream.IntStream;
 
 /**
  * The values of a metric in all measured runs, in their order.
@@ -17,24 +16,21 @@ public record Measurement(Metric metric, List<Double> ours, Map<String, List<Dou
         ours = List.copyOf(ours);
         peers = Collections.unmodifiableMap(new TreeMap<>(peers));
         for (Map.Entry<String, List<Double>> peer : peers.entrySet()) {
-            if (peer.getValue().size() != ours.size()) { // the runs are compared in pairs
+            if (peer.getValue().size() != ours.size()) { // the runs alternate
                 throw new IllegalArgumentException(metric.name() + " was measured " + ours.size() + " times for us and "
                         + peer.getValue().size() + " times for " + peer.getKey() + "; allowed: the same number");
             }
         }
     }
 
-    /** How many times Mini Kafka is better than the best peer, as the median over the pairs of runs. NaN without a peer. */
+    /** How many times Mini Kafka is better than the best peer, as the ratio of the medians. NaN without a peer. */
     @JsonIgnore
     public double factor() {
         return peers.values().stream().mapToDouble(this::factor).min().orElse(Double.NaN);
     }
 
     private double factor(List<Double> peer) {
-        return Spread.of(IntStream.range(0, peer.size())
-                        .mapToObj(i -> metric.factor(ours.get(i), peer.get(i)))
-                        .toList())
-                .median();
+        return metric.factor(Spread.of(ours).median(), Spread.of(peer).median());
     }
 
     /** The factor that is compared with the goal. NaN if the goal's peer was not measured. */

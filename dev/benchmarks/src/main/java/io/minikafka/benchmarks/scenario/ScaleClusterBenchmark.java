@@ -15,10 +15,10 @@ final class ScaleClusterBenchmark implements Benchmark {
     private static final String NAME = "scale-cluster";
     private static final int FEW = 1_000;
     private static final int MANY = 10_000;
-    private static final String WRITTEN = "a record in each partition";
-    private static final String WRITABLE = "from kill -9 until a record is in 3 partitions of each topic";
-    private static final String ALL_WRITTEN = "from kill -9 until another is in each partition";
-    private static final String IN_SYNC = "from its start until it is in sync";
+    private static final String WRITTEN = "writing to every partition";
+    private static final String WRITABLE = "failover until 3 partitions of each topic are written";
+    private static final String ALL_WRITTEN = "failover until every partition is written";
+    private static final String IN_SYNC = "restart until the broker is in sync";
     private static final String MEMORY = "memory of all brokers";
     private static final String GROWTH = "largest growth from 1000 to 10000";
 
@@ -50,7 +50,7 @@ final class ScaleClusterBenchmark implements Benchmark {
     }
 
     private static String of(int count, String figure) {
-        return count + ": " + figure;
+        return count + " partitions: " + figure;
     }
 
     @Override

@@ -23,7 +23,7 @@ final class ReportTest {
     private Path folder;
 
     @Test
-    void figuresAndGoalsHaveAPageEachThatSaysWhatWasMeasured() throws IOException {
+    void thePageHasTheFiguresAndTheTerminalTheGoals() throws IOException {
         Path docs = folder.resolve("docs");
         Path readme = Files.writeString(
                 folder.resolve("README.md"),
@@ -40,19 +40,17 @@ final class ReportTest {
                 .content(UTF_8)
                 .contains("`./mini-kafka bench` on 2026-11-27, in 3 runs of 3 s.")
                 .containsOnlyOnce("with a different build of Mini Kafka")
-                .contains("| figure | Mini Kafka | NATS | Redis | factor |\n")
+                .contains("| `send-to-receipt` | Mini Kafka | NATS | Redis | factor |\n")
                 .contains("| p50 after 10 s, µs | 200 | 300 | 100 | 0.50 x |\n")
                 .contains("were not measured: kafka-tools, kafka-tools-cluster,")
                 .contains("no comparison with RabbitMQ or MirrorMaker 2.")
                 .doesNotContain("goal", "**RabbitMQ**");
-        assertThat(docs.resolve("internals/performance-goals.md"))
-                .content(UTF_8)
+        assertThat(Verdicts.of(results))
                 .containsSubsequence(
-                        "commit aaa.",
-                        "| p50 after 10 s, µs | 0.50 x | 1.00 x | **no** |",
-                        "commit bbb.",
-                        "| p50, µs | 2.00 x | 1.00 x | yes |",
-                        "waking threads");
+                        "commit aaa",
+                        "p50 after 10 s, µs: 200, NATS 300, Redis 100; goal: 1.00 x as good, not reached",
+                        "commit bbb",
+                        "p50, µs: 200, Apache Kafka 400; goal: 1.00 x as good, reached");
         assertThat(readme).content(UTF_8).contains("native clients | 200 µs | 400 µs |");
     }
 
