@@ -93,7 +93,7 @@ public final class OpenTransactions {
                 .toList();
     }
 
-    /** @throws BrokerException LEADER_NOT_AVAILABLE if this is {@link #UNKNOWN} */
+    /** Throws a {@link BrokerException} with LEADER_NOT_AVAILABLE if this is {@link #UNKNOWN}. */
     public void requireKnown(TopicPartition partition) {
         if (this == UNKNOWN) {
             throw new BrokerException(
