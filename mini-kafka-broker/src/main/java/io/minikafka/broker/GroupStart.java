@@ -88,6 +88,7 @@ final class GroupStart {
         }
         GroupCoordinator groups = new GroupCoordinator(
                 config.with(new MetadataGroupSettings(
+                        context.config.brokerId(),
                         metadata,
                         new GroupSettings(metadata, context.config.settings()),
                         context.config.queues().maxMembers(),

@@ -172,6 +172,7 @@ final class LogsStart {
         LogCleaner compaction = new LogCleaner(
                 logs,
                 partition -> registry.replica(partition)
+                        .filter(replica -> !registry.isDeletionPaused(replica))
                         .map(replica -> Math.min(replica.lastStableOffset(), tier.compactionLimit(replica)))
                         .orElse(0L),
                 others,

@@ -2,6 +2,7 @@ package io.minikafka.broker;
 
 import io.minikafka.broker.coordinator.NotYetException;
 import io.minikafka.broker.group.LiveSettings;
+import io.minikafka.broker.metadata.BrokerConfigs;
 import io.minikafka.broker.metadata.MetadataCommand;
 import io.minikafka.broker.metadata.MetadataFormat;
 import io.minikafka.broker.metadata.MetadataImage;
@@ -11,12 +12,14 @@ import io.minikafka.broker.storage.FolderFeature;
 import io.minikafka.broker.topic.config.GroupSettings;
 import io.minikafka.broker.topic.config.ShareSettings;
 import io.minikafka.broker.topic.config.StreamsSettings;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.Consumer;
 
 /** The configs of groups and the formats of brokers, as the group coordinator sees them. */
 record MetadataGroupSettings(
+        int brokerId,
         MetadataStore metadata,
         GroupSettings settings,
         int maxShareMembers,
@@ -42,6 +45,19 @@ record MetadataGroupSettings(
     @Override
     public StreamsSettings streams(String groupId) {
         return settings.streams(groupId, maxStreamsMembers);
+    }
+
+    @Override
+    public Optional<Duration> offsetsRetention() {
+        return metadata.image()
+                .brokerConfigs()
+                .value(brokerId, BrokerConfigs.OFFSETS_RETENTION)
+                .map(minutes -> Duration.ofMinutes(Long.parseLong(minutes.trim())));
+    }
+
+    @Override
+    public boolean isDeletionPaused() {
+        return metadata.image().brokerConfigs().pausesDeletion();
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.minikafka.broker.config;
 
+import io.minikafka.broker.topic.config.DeletionKeys;
 import io.minikafka.common.config.ConfigException;
 import io.minikafka.common.config.Key;
 import io.minikafka.common.config.Parser;
@@ -35,19 +36,13 @@ final class BucketKeys {
             "10000",
             Parser.int64(100, Duration.ofDays(1).toMillis()),
             "Time between two restore points, in ms");
-    private static final Key<Long> HISTORY_MS = new Key<>(
-            "bucket.history.ms",
-            "86400000",
-            Parser.int64(1000, Duration.ofDays(36_500).toMillis()),
-            "How far back restore --at reaches, in ms. Deleted records stay in the bucket for up to twice this time");
-
     private static final Key<Long> CACHE_BYTES = new Key<>(
             "bucket.cache.bytes",
             "1073741824",
             Parser.int64(64L << 20, Long.MAX_VALUE),
             "Disk space for the old records of tiered topics that are being read, in bytes");
 
-    static final List<Key<?>> KEYS = List.of(URL, ENDPOINT, REGION, INTERVAL_MS, HISTORY_MS, CACHE_BYTES);
+    static final List<Key<?>> KEYS = List.of(URL, ENDPOINT, REGION, INTERVAL_MS, DeletionKeys.HISTORY_MS, CACHE_BYTES);
 
     private BucketKeys() {}
 
@@ -75,7 +70,7 @@ final class BucketKeys {
                 endpoint,
                 region,
                 Duration.ofMillis(s.get(INTERVAL_MS)),
-                Duration.ofMillis(s.get(HISTORY_MS)),
+                Duration.ofMillis(s.get(DeletionKeys.HISTORY_MS)),
                 s.get(CACHE_BYTES)));
     }
 

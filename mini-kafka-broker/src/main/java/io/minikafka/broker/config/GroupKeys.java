@@ -3,6 +3,7 @@ package io.minikafka.broker.config;
 import io.minikafka.broker.group.GroupConfig;
 import io.minikafka.broker.group.MigrationPolicy;
 import io.minikafka.broker.overload.HeapBudgets;
+import io.minikafka.broker.topic.config.DeletionKeys;
 import io.minikafka.common.config.ConfigException;
 import io.minikafka.common.config.Key;
 import io.minikafka.common.config.Parser;
@@ -14,12 +15,6 @@ import java.util.Map;
 
 /** The settings of groups and their offsets. */
 final class GroupKeys {
-    private static final Key<Integer> OFFSETS_RETENTION_MINUTES = new Key<>(
-            "offsets.retention.minutes",
-            "10080",
-            Parser.int32(1, Integer.MAX_VALUE),
-            "How long committed offsets are kept, in minutes. The period starts at the commit or when the group"
-                    + " becomes empty, whichever is later");
     private static final Key<Long> OFFSETS_CHECK_MS = new Key<>(
             "offsets.retention.check.interval.ms",
             "600000",
@@ -104,7 +99,7 @@ final class GroupKeys {
                     + " single group may use a quarter of this memory");
 
     static final List<Key<?>> KEYS = List.of(
-            OFFSETS_RETENTION_MINUTES,
+            DeletionKeys.OFFSETS_RETENTION_MINUTES,
             OFFSETS_CHECK_MS,
             OFFSET_METADATA_MAX_BYTES,
             MIN_SESSION_MS,
@@ -137,7 +132,7 @@ final class GroupKeys {
                         new GroupConfig.Limits(
                                 s.get(GROUP_MAX_SIZE), s.get(OFFSET_METADATA_MAX_BYTES), groupMemoryBytes(s)),
                         new GroupConfig.Expiry(
-                                Duration.ofMinutes(s.get(OFFSETS_RETENTION_MINUTES)),
+                                Duration.ofMinutes(s.get(DeletionKeys.OFFSETS_RETENTION_MINUTES)),
                                 Intervals.of(s.get(OFFSETS_CHECK_MS))))
                 .with(s.get(MIGRATION_POLICY));
     }

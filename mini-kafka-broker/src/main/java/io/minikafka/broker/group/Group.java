@@ -456,8 +456,10 @@ public final class Group {
         if (offsets.renewCopies(most) == most) {
             return true;
         }
-        long lastMs = context.clock().ageMillis()
-                - context.config().expiry().retention().toMillis();
+        if (context.config().live().isDeletionPaused()) {
+            return false;
+        }
+        long lastMs = context.clock().ageMillis() - context.offsetsRetentionMs();
         if (journal.metadata().emptySinceMs() > lastMs) {
             return false;
         }

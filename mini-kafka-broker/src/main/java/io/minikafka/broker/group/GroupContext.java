@@ -26,6 +26,13 @@ public record GroupContext(
         assert owner.inEventLoop() : "on " + Thread.currentThread() + ", not on the owner of the groups";
     }
 
+    long offsetsRetentionMs() {
+        return config.live()
+                .offsetsRetention()
+                .orElse(config.expiry().retention())
+                .toMillis();
+    }
+
     /** Writes all records of one event of one group, or on failure none. */
     public void write(List<StateRecord> records) {
         assertOwner();

@@ -124,7 +124,7 @@ final class GroupOffsets {
      */
     int renewCopies(int most) {
         long nowMs = context.clock().ageMillis();
-        long oldMs = nowMs - context.config().expiry().retention().toMillis() / 10;
+        long oldMs = nowMs - context.offsetsRetentionMs() / 10;
         Map<TopicPartition, CommittedOffset> renewed = offsets.entrySet().stream()
                 .filter(entry -> entry.getValue().commitTimeMs() <= oldMs
                         && entry.getValue().origin() != OffsetOrigin.LOCAL

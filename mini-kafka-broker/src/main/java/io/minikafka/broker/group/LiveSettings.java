@@ -1,6 +1,7 @@
 package io.minikafka.broker.group;
 
 import io.minikafka.broker.topic.config.StreamsSettings;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -28,6 +29,16 @@ public interface LiveSettings {
 
     default StreamsSettings streams(String groupId) {
         return new StreamsSettings(45_000, 5_000, false, 0, 100, 1_000, List.of());
+    }
+
+    /** How long committed offsets are kept, if that differs from the setting with which the broker was started. */
+    default Optional<Duration> offsetsRetention() {
+        return Optional.empty();
+    }
+
+    /** Whether no offset and no group may expire now. */
+    default boolean isDeletionPaused() {
+        return false;
     }
 
     /** Whether a mirror copies the topic. */

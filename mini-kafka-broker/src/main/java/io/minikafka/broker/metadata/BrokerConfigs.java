@@ -18,6 +18,9 @@ public record BrokerConfigs(Map<Integer, Map<String, String>> byBroker) {
 
     public static final String MIN_INSYNC_REPLICAS = "min.insync.replicas";
     public static final String UNCLEAN_ELECTION = "unclean.leader.election.enable";
+    public static final String OFFSETS_RETENTION = "offsets.retention.minutes";
+    public static final String BUCKET_HISTORY = "bucket.history.ms";
+    public static final String DELETION_PAUSED = "deletion.paused";
 
     /** The leaders and the controller must agree on these topic defaults, so a single broker cannot have its own. */
     public static final Set<String> SHARED = Set.of(MIN_INSYNC_REPLICAS, UNCLEAN_ELECTION);
@@ -46,6 +49,11 @@ public record BrokerConfigs(Map<Integer, Map<String, String>> byBroker) {
     /** The value of the broker, or else that of all brokers. */
     public Optional<String> value(int broker, String name) {
         return Optional.ofNullable(of(broker).getOrDefault(name, of(ALL).get(name)));
+    }
+
+    /** Whether brokers delete only what a client asks them to. */
+    public boolean pausesDeletion() {
+        return TopicImage.isTrue(of(ALL), DELETION_PAUSED);
     }
 
     /** Returns these configs with {@code configs} in place of all those of the broker. */

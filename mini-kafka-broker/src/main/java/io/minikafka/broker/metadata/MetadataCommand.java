@@ -293,6 +293,9 @@ public sealed interface MetadataCommand
     record AlterBrokerConfigs(int broker, Map<String, String> set, Set<String> unset) implements MetadataCommand {
         @Override
         public int format() {
+            if (MetadataFeatures.governsDeletion(set)) {
+                return MetadataFormat.DELETION_SETTINGS;
+            }
             return MetadataFeatures.hasLocalRetention(set) ? MetadataFormat.BUCKET : MetadataFormat.KAFKA_CONFIGS;
         }
 

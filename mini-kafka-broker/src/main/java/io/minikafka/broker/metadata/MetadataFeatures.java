@@ -70,6 +70,9 @@ public final class MetadataFeatures {
 
     private static void addBroker(Map<String, String> configs, Set<FolderFeature> features) {
         features.add(FolderFeature.BROKER_CONFIGS);
+        if (governsDeletion(configs)) {
+            features.add(FolderFeature.DELETION_SETTINGS);
+        }
         if (hasLocalRetention(configs)) {
             features.add(FolderFeature.BUCKET);
         }
@@ -79,6 +82,13 @@ public final class MetadataFeatures {
     static boolean hasLocalRetention(Map<String, String> brokerConfigs) {
         return brokerConfigs.containsKey("log.local.retention.ms")
                 || brokerConfigs.containsKey("log.local.retention.bytes");
+    }
+
+    /** Older releases would ignore these dynamic settings, and delete what they keep. */
+    static boolean governsDeletion(Map<String, String> brokerConfigs) {
+        return brokerConfigs.containsKey(BrokerConfigs.DELETION_PAUSED)
+                || brokerConfigs.containsKey(BrokerConfigs.OFFSETS_RETENTION)
+                || brokerConfigs.containsKey(BrokerConfigs.BUCKET_HISTORY);
     }
 
     private static void addGroup(Map<String, String> configs, Set<FolderFeature> features) {

@@ -86,6 +86,9 @@ public final class MetadataFormat {
     /** The first format that release 9a2d52a28 does not know. It belongs to format 5 of the data folder. */
     static final int TENTH = 10;
 
+    /** {@link BrokerConfigs} can pause deletion, and have the retention of offsets and the history of the bucket. */
+    static final int DELETION_SETTINGS = 10;
+
     public static final int NEWEST = TENTH;
 
     /** For each format of a data folder, from 1 on: the format that a broker needs for whatever such a folder may have. */

@@ -33,6 +33,7 @@ public enum FolderFeature {
     STREAMS_GROUPS(4, "a streams group"),
     GROWN_TOPICS(4, "the initial number of partitions of a topic, or a group that accepts grown topics"),
     METADATA_FORMAT_9(4, "metadata of format 9"),
+    DELETION_SETTINGS(5, "paused deletion, or a dynamic retention of offsets or restore points"),
     METADATA_FORMAT_10(5, "metadata of format 10");
 
     private final int format;

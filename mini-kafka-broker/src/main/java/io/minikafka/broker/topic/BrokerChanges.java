@@ -84,7 +84,8 @@ public final class BrokerChanges {
         command.unset().forEach(name -> requireDynamic(command, name));
         command.set().forEach((name, value) -> {
             requireDynamic(command, name);
-            if (broker != BrokerConfigs.ALL && BrokerConfigs.SHARED.contains(name)) {
+            if (broker != BrokerConfigs.ALL
+                    && (BrokerConfigs.SHARED.contains(name) || name.equals(BrokerConfigs.DELETION_PAUSED))) {
                 throw refusal(
                         ErrorCode.INVALID_CONFIG,
                         command,
@@ -120,7 +121,7 @@ public final class BrokerChanges {
                 .findFirst()
                 .orElseGet(() -> exists(name)
                         ? " cannot be changed while the broker runs; allowed: the defaults of topic configs, such as"
-                                + " log.retention.ms, and the rates of replication throttles. Other settings are read when it starts"
+                                + " log.retention.ms, the other settings that govern deletion, and the rates of replication throttles. Other settings are read when it starts"
                         : " is not a setting"
                                 + Nearest.setting(name, dynamic)
                                         .map(near -> "; did you mean " + near + "?")

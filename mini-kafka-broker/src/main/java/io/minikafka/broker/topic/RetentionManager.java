@@ -46,6 +46,9 @@ public final class RetentionManager {
     private void applyRetention() {
         assert cleaner.inEventLoop();
         for (Partition partition : topics.partitions()) {
+            if (topics.isDeletionPaused(partition)) {
+                continue;
+            }
             try {
                 partition.records().applyRetention(() -> isLed(partition.id()));
                 failing.remove(partition.id());

@@ -26,6 +26,11 @@ final class TopicLog {
         LOG.info("Topic {} was deleted", topic.name());
     }
 
+    static void deletionPaused() {
+        LOG.warn("Nothing expires, so the disk and the bucket grow. Check the retention settings, and then run:"
+                + " mini-kafka configs unset --broker " + BrokerConfigs.DELETION_PAUSED);
+    }
+
     static void grew(TopicImage topic, int before) {
         LOG.info("Topic {} has {} now, {} before", topic.name(), partitions(topic.partitionCount()), before);
     }

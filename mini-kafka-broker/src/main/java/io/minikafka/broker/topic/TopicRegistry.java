@@ -4,6 +4,7 @@ import io.minikafka.broker.log.LogManager;
 import io.minikafka.broker.metadata.MetadataImage;
 import io.minikafka.broker.metadata.TopicIds;
 import io.minikafka.broker.metadata.TopicImage;
+import io.minikafka.broker.metadata.TopicNames;
 import io.minikafka.broker.security.Access;
 import io.minikafka.broker.topic.config.InternalConfigs;
 import io.minikafka.broker.topic.config.TopicDefaults;
@@ -36,6 +37,7 @@ public final class TopicRegistry {
     private final LeadershipChanges leadership = new LeadershipChanges();
     private volatile Map<String, ServedTopic> topics = Map.of(); // written by the owner only
     private volatile Map<UUID, ServedTopic> topicsById = Map.of(); // published before topics, by the same thread
+    private volatile boolean isDeletionPaused; // written by the owner, after the logs have the configs of that image
     private volatile long version; // written by the owner only
 
     /** @param roles decides in a cluster which partitions this broker has and leads */
@@ -101,6 +103,7 @@ public final class TopicRegistry {
             }
         }
         publish(next);
+        takePause(after);
         if (roles != ReplicaRoles.ALONE) {
             leadership.tell(served, next);
         }
@@ -140,7 +143,21 @@ public final class TopicRegistry {
     public void open(MetadataImage image) {
         roles.onDelayed(topic -> owner.execute(() -> replace(topic, replicas::assignAgain)));
         roles.apply(image);
+        takePause(image);
         publish(replicas.open(image));
+    }
+
+    private void takePause(MetadataImage image) {
+        boolean wasPaused = isDeletionPaused;
+        isDeletionPaused = image.brokerConfigs().pausesDeletion();
+        if (isDeletionPaused && !wasPaused) {
+            TopicLog.deletionPaused();
+        }
+    }
+
+    /** Whether retention and compaction have to wait. Internal topics lose nothing by compaction, so theirs goes on. */
+    public boolean isDeletionPaused(Partition replica) {
+        return isDeletionPaused && !TopicNames.isInternal(replica.id().topic());
     }
 
     private void publish(Map<String, ServedTopic> served) {

@@ -80,7 +80,10 @@ final class BrokerChecks {
         if (broker.methods.contains(ApiMethod.DESCRIBE_ACLS.wireName())) { // not in older brokers
             findings.addAll(AclChecks.findings(session));
         }
-        findings.add(exposure());
+        List<ConfigEntry> configs = session.get(session.admin().describeBrokerConfigs());
+        findings.addAll(pausedDeletion(configs));
+        findings.add(exposure(
+                value(configs, "host"), value(configs, "authentication").equals("required")));
     }
 
     /** The broker that was asked, one of a cluster perhaps. Valid after {@link #addTo}. */
@@ -195,9 +198,14 @@ final class BrokerChecks {
                 .toList();
     }
 
-    private Finding exposure() {
-        List<ConfigEntry> configs = session.get(session.admin().describeBrokerConfigs());
-        return exposure(value(configs, "host"), value(configs, "authentication").equals("required"));
+    private static List<Finding> pausedDeletion(List<ConfigEntry> configs) {
+        return Boolean.parseBoolean(value(configs, "deletion.paused").strip())
+                ? List.of(
+                        Finding.warn(
+                                "deletion",
+                                "nothing expires, so the disk and the bucket grow",
+                                "check the retention settings, and then run: mini-kafka configs unset --broker deletion.paused"))
+                : List.of();
     }
 
     /** Empty if there is no such config. */

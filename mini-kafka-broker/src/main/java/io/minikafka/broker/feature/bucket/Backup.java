@@ -87,7 +87,11 @@ public final class Backup implements AutoCloseable {
         this.owner = owner;
         this.store = new MeteredStore(config);
         Bucket bucket = new Bucket(config.url(), store);
-        BackupLimits limits = BackupLimits.of(config.history().toMillis(), HeapBudgets.BUCKET_OBJECT.bytes());
+        BackupLimits limits = BackupLimits.of(
+                () -> new DeletionSettings(
+                                broker.config(), broker.metadata().image().brokerConfigs())
+                        .historyMs(),
+                HeapBudgets.BUCKET_OBJECT.bytes());
         SecureRandom random = new SecureRandom();
         Uploader.Identity self = new Uploader.Identity(
                 broker.config().brokerId(),
@@ -107,7 +111,8 @@ public final class Backup implements AutoCloseable {
         this.brokers = new ClusterBrokers(broker, peers, directory, this::take);
         this.status = new BackupStatus(config, owner, InstantSource.system());
         Driver driver = new Driver(bucket, brokers, follower, limits, InstantSource.system(), random);
-        Sweeps sweeps = new Sweeps(new Sweeper(bucket, owner, limits.historyMs()), sweepThread, status, config);
+        Sweeps sweeps =
+                new Sweeps(historyMs -> new Sweeper(bucket, owner, historyMs), sweepThread, status, limits.history());
         this.rounds = new Rounds(driver, peers, sweeps, status, driverThread, config.interval());
     }
 

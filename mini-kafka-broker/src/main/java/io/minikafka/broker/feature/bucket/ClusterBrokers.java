@@ -78,7 +78,10 @@ final class ClusterBrokers implements Brokers {
         if (image != viewed) {
             partitions = new HashMap<>(); // earlier views keep theirs
             image.topics().values().forEach(this::add);
-            viewedJson = SavedMetadata.toJson(image, broker.folder().format());
+            viewedJson = SavedMetadata.toJson(
+                    image,
+                    broker.folder().format(),
+                    new DeletionSettings(broker.config(), image.brokerConfigs()).toSave());
             viewed = image;
         }
         // Without a controller, brokers become unreachable although the image stays the same.

@@ -10,15 +10,22 @@ import io.minikafka.common.rpc.Json;
 import io.minikafka.common.rpc.JsonObject;
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
+import java.util.Map;
+import java.util.TreeMap;
 
-/** The metadata in a restore point, together with the format that a data directory needs for the saved logs. */
+/** The metadata in a restore point, with the settings that govern deletion and the format that a data directory needs for the logs. */
 public final class SavedMetadata {
     private SavedMetadata() {}
 
-    static String toJson(MetadataImage image, int dataFormat) {
+    static String toJson(MetadataImage image, int dataFormat, Map<String, String> settings) {
         return Json.text(out -> {
             out.writeStartObject();
             out.writeNumberField("dataFormat", dataFormat);
+            out.writeObjectFieldStart("settings");
+            for (Map.Entry<String, String> setting : settings.entrySet()) {
+                out.writeStringField(setting.getKey(), setting.getValue());
+            }
+            out.writeEndObject();
             out.writeFieldName("image");
             MetadataJson.write(out, StandaloneImage.toSave(image));
             out.writeEndObject();
@@ -27,13 +34,25 @@ public final class SavedMetadata {
 
     /** Throws a {@link BrokerException} if a later release has written it. */
     public static MetadataImage read(String json) {
-        JsonObject in =
-                Json.readTrustedObject("metadata", new ByteArrayInputStream(json.getBytes(StandardCharsets.UTF_8)));
+        JsonObject in = parse(json);
         int dataFormat = in.int32("dataFormat");
         if (dataFormat > FolderFeature.newestFormat()) {
             throw Failures.lasting("the backup is of a data directory of format " + dataFormat
                     + ", and this release knows up to " + FolderFeature.newestFormat() + "; use a later release");
         }
         return MetadataJson.readImage(in.object("image"));
+    }
+
+    /** Returns the saved settings by the names that they have on a broker. Restore points of release 9a2d52a28 have none. */
+    public static Map<String, String> settings(String json) {
+        JsonObject in = parse(json);
+        JsonObject saved = in.has("settings") ? in.object("settings") : JsonObject.EMPTY;
+        Map<String, String> settings = new TreeMap<>();
+        saved.names().forEach(name -> settings.put(name, saved.string(name)));
+        return settings;
+    }
+
+    private static JsonObject parse(String json) {
+        return Json.readTrustedObject("metadata", new ByteArrayInputStream(json.getBytes(StandardCharsets.UTF_8)));
     }
 }

@@ -1,6 +1,5 @@
 package io.minikafka.broker.feature.bucket;
 
-import io.minikafka.broker.config.BucketConfig;
 import io.minikafka.broker.feature.bucket.core.Driver;
 import io.minikafka.broker.feature.bucket.core.PointHead;
 import io.minikafka.broker.feature.bucket.core.Sweeper;
@@ -9,6 +8,8 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
+import java.util.function.LongFunction;
+import java.util.function.LongSupplier;
 
 /**
  * Runs the {@link Sweeper} beside the rounds: once when this broker begins to drive, and whenever a full restore point has become older
@@ -19,19 +20,20 @@ import java.util.function.Consumer;
 final class Sweeps {
     private static final Duration RETRY_AFTER = Duration.ofMinutes(1);
 
-    private final Sweeper sweeper;
+    private final LongFunction<Sweeper> sweeperOfHistory;
     private final Executor thread;
     private final BackupStatus status;
-    private final long historyMs;
+    private final LongSupplier history;
 
+    private long historyMs; // for which dueMs holds
     private CompletableFuture<Sweeper.Result> running; // null between sweeps
     private long dueMs = Long.MIN_VALUE;
 
-    Sweeps(Sweeper sweeper, Executor thread, BackupStatus status, BucketConfig config) {
-        this.sweeper = sweeper;
+    Sweeps(LongFunction<Sweeper> sweeperOfHistory, Executor thread, BackupStatus status, LongSupplier history) {
+        this.sweeperOfHistory = sweeperOfHistory;
         this.thread = thread;
         this.status = status;
-        this.historyMs = config.history().toMillis();
+        this.history = history;
     }
 
     void resign() {
@@ -39,12 +41,18 @@ final class Sweeps {
     }
 
     void afterRound(Driver.Outcome outcome) {
+        long currentMs = history.getAsLong();
+        if (currentMs != historyMs) {
+            historyMs = currentMs;
+            dueMs = Long.MIN_VALUE;
+        }
         PointHead head = outcome.catalog().head();
         if (outcome.hasWritten() && head.isFull()) {
             dueMs = Math.min(dueMs, head.timeMs() + historyMs);
         }
         if (running == null && outcome.timeMs() >= dueMs && !head.isTakeOver()) {
             dueMs = Long.MAX_VALUE;
+            Sweeper sweeper = sweeperOfHistory.apply(historyMs);
             running = CompletableFuture.supplyAsync(() -> sweeper.sweep(outcome.catalog(), outcome.timeMs()), thread)
                     .whenComplete((result, failure) -> report(result, failure));
         }

@@ -71,7 +71,7 @@ final class ConsumedRecords {
             List<String> groups = QueueTopics.consumedBy(topic);
             for (int i = 0; i < topic.partitionCount() && !groups.isEmpty(); i++) {
                 led(new TopicPartition(topic.name(), i))
-                        .filter(partition -> !skipped.contains(partition))
+                        .filter(partition -> !skipped.contains(partition) && !registry.isDeletionPaused(partition))
                         .ifPresent(partition -> underWay.put(partition, trim(partition, groups)));
             }
         }

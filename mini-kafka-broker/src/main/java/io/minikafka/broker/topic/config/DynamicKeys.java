@@ -30,11 +30,14 @@ public final class DynamicKeys {
             .toList();
 
     /** Those that are not among the settings in {@code docs/reference/settings.md}. */
-    static final List<Key<?>> EXTRA =
-            Stream.concat(THROTTLES.stream(), ASSIGNMENT_INTERVALS.stream()).toList();
+    static final List<Key<?>> EXTRA = Stream.of(THROTTLES, ASSIGNMENT_INTERVALS, List.<Key<?>>of(DeletionKeys.PAUSED))
+            .flatMap(List::stream)
+            .toList();
 
-    public static final List<Key<?>> ALL =
-            Stream.concat(TopicConfig.BROKER_KEYS.stream(), EXTRA.stream()).toList();
+    public static final List<Key<?>> ALL = Stream.of(TopicConfig.BROKER_KEYS, DeletionKeys.SAVED, EXTRA)
+            .flatMap(List::stream)
+            .distinct()
+            .toList();
 
     private DynamicKeys() {}
 

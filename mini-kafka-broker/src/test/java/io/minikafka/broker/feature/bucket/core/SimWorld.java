@@ -51,7 +51,7 @@ final class SimWorld {
     SimWorld(long seed) {
         hasTiering = seed % 2 != 0;
         random = new Random(new SplittableRandom(seed).nextLong());
-        limits = new BackupLimits(oneIn(2) ? 230 : 600, 220, 400, 3 + random.nextInt(5), HISTORY_MS);
+        limits = new BackupLimits(oneIn(2) ? 230 : 600, 220, 400, 3 + random.nextInt(5), () -> HISTORY_MS);
     }
 
     boolean oneIn(int count) {
