@@ -116,6 +116,14 @@
         </dependency>
     </dependencies>
     <build>
+        <resources>
+            <resource>
+                <directory>${project.build.directory}/generated-sources/messages</directory>
+                <includes>
+                    <include>**/openrpc.json</include>
+                </includes>
+            </resource>
+        </resources>
         <plugins>
             <plugin>
                 <groupId>org.codehaus.mojo</groupId>

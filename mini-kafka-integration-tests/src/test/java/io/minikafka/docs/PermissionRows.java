@@ -73,6 +73,7 @@ final class PermissionRows {
 
     static final List<Row> ALL = List.of(
             json("apiVersions", "", "", "{}"),
+            json("rpc.discover", "", "", "{}"),
             json("authenticate", "", "", "{user:'ann',password:'secret'}"),
             json("metadata", "", "DESCRIBE topic", "{topics:['NAME']}"),
             json("metadata", "all topics", "DESCRIBE topic of each", "{}"),

@@ -10,6 +10,8 @@ import io.minikafka.broker.request.HandlerSet;
 import io.minikafka.common.api.ApiMethod;
 import io.minikafka.common.api.ApiVersions;
 import io.minikafka.common.api.DescribeBroker;
+import io.minikafka.common.api.OpenRpc;
+import io.minikafka.common.api.RpcDiscover;
 
 /** The methods about the broker itself and its coordinators. */
 public final class ClusterHandlers implements HandlerSet {
@@ -29,8 +31,12 @@ public final class ClusterHandlers implements HandlerSet {
     public void addTo(Dispatcher dispatcher) {
         Handler<DescribeBroker.Request, DescribeBroker.Result> describeBroker = (request, exchange) ->
                 dispatcher.offload().run(exchange, Cost.HIGH, () -> exchange.reply(description.now()));
+        Handler<RpcDiscover.Request, RpcDiscover.Result> discover = (request, exchange) -> dispatcher
+                .offload()
+                .run(exchange, Cost.HIGH, () -> exchange.reply(new RpcDiscover.Result(OpenRpc.read())));
         dispatcher
                 .with(ApiMethod.API_VERSIONS, this::apiVersions)
+                .with(ApiMethod.RPC_DISCOVER, discover)
                 .with(ApiMethod.FIND_COORDINATOR, coordinators)
                 .with(ApiMethod.DESCRIBE_BROKER, describeBroker);
     }

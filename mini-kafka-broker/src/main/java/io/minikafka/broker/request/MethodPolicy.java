@@ -80,6 +80,7 @@ public record MethodPolicy(
     private static MethodPolicy rowOf(ApiMethod method) {
         return switch (method) {
             case API_VERSIONS -> row(NONE, OTHER, UNAUDITED, BEFORE_LOGIN, NEVER);
+            case RPC_DISCOVER -> row(NONE, LISTING, READ_ONLY, LOGGED_IN, BY_TIME);
             case METADATA -> row(NONE, OTHER, READ_ONLY, LOGGED_IN, BY_TIME);
             case CREATE_TOPICS -> row(NONE, OTHER, AUDITED, LOGGED_IN, BY_TIME);
             case DELETE_TOPICS -> row(NONE, OTHER, AUDITED, LOGGED_IN, BY_TIME);

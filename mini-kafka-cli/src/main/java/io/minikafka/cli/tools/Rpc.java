@@ -13,23 +13,32 @@ import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import io.minikafka.common.text.UserText;
 import java.io.IOException;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletionException;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.IModelTransformer;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
 
 /** {@code rpc METHOD '{json}'}. */
 @Command(
         name = "rpc",
+        modelTransformer = Rpc.OwnHelp.class,
         description = {
             "Calls any method of docs/reference/json-rpc.md and prints its result. On a terminal the result has line breaks, unless"
                     + " --json is set.",
-            "Without METHOD it lists the methods of the broker."
+            "Without METHOD it lists the methods of the broker. With METHOD, --help describes that method, and needs no broker."
         })
 public final class Rpc implements Callable<Integer> {
     private final Streams streams;
+
+    @Spec
+    private CommandSpec spec;
 
     @Mixin
     private CommonOptions common;
@@ -49,8 +58,25 @@ public final class Rpc implements Callable<Integer> {
         this.streams = streams;
     }
 
+    /** Leaves {@code --help} to {@link Rpc#call}, because the help depends on METHOD. */
+    static final class OwnHelp implements IModelTransformer {
+        @Override
+        public CommandSpec transform(CommandSpec command) {
+            OptionSpec help = command.findOption("--help");
+            return command.remove(help)
+                    .addOption(OptionSpec.builder(help).usageHelp(false).build());
+        }
+    }
+
     @Override
     public Integer call() throws IOException {
+        if (spec.commandLine().getParseResult().hasMatchedOption("--help")) {
+            List<String> help = method == null
+                    ? spec.commandLine().getUsageMessage().lines().toList()
+                    : MethodHelp.of(method);
+            help.forEach(streams.out()::line);
+            return ExitCode.OK;
+        }
         String text = params.equals("-") ? UserText.read("standard input", streams.in()) : params;
         try (Session session = new Session(common)) {
             if (method == null) {

@@ -9,7 +9,7 @@ import java.util.Optional;
 
 /**
  * {@code verifyMirror}: compares a copy with its source. The first request gets the plan, and each further one compares a bounded
- * part of one partition. docs/reference/json-rpc.md has the fields of both results.
+ * part of one partition. Its specification has the fields of both results.
  */
 public final class VerifyMirror {
     private VerifyMirror() {}

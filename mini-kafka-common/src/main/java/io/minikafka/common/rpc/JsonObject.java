@@ -67,6 +67,11 @@ public final class JsonObject implements Json.Writer {
         return value instanceof JsonObject ? ((JsonObject) value).fields : value;
     }
 
+    /** The value of a field of any type. */
+    public Json.Writer value(String name) {
+        return out -> Json.writeValue(out, fields.get(name));
+    }
+
     /** Whether the field is there and not {@code null}. */
     public boolean has(String name) {
         return fields.get(name) != null;

@@ -29,6 +29,31 @@ final class ToolsCommandsTest extends CliTestBase {
     }
 
     @Test
+    void theHelpOfAMethodNeedsNoBroker() {
+        Ran help = ok(run("rpc", "produce", "--help", "--bootstrap-server", "127.0.0.1:1"));
+
+        assertThat(help.out())
+                .containsSubsequence(
+                        "Appends records",
+                        "\n  partitions: list of object, required\n",
+                        "\n    topic: string, required\n",
+                        "\n  timeoutMs: int32, at least 0, default 30000\n",
+                        "\n    baseOffset: int64",
+                        "POLICY_VIOLATION (a mirrored topic)",
+                        "WRITE topic");
+        assertThat(ok(run("rpc", "-h")).out()).contains("[METHOD]", "--bootstrap-server");
+        assertFails(run("rpc", "metadta", "-h"), 4, "rpc: this version has no method metadta; did you mean metadata?");
+    }
+
+    @Test
+    void eachMethodHasAHelp() {
+        assertThat(ok(run("rpc")).out().lines())
+                .isNotEmpty()
+                .allSatisfy(
+                        method -> assertThat(ok(run("rpc", method, "-h")).out()).contains("\nPermissions:\n"));
+    }
+
+    @Test
     void theErrorOfACallIsShown() {
         assertFails(run("rpc", "metadta"), 4, "rpc: the broker has no method metadta; did you mean metadata?");
         assertFails(run("rpc", "metadata", "{topics}"), 2, "rpc: not JSON: ");

@@ -71,7 +71,7 @@ final class ChangeAuditTest extends KafkaTestBase {
 
     /** What only reads, by its name. */
     private static final String READS =
-            "(?i)(.*describe|list|explain|find|fetch|follow|get|check|verify|..code|metadata|apiVersions).*";
+            "(?i)(.*describe|list|explain|find|fetch|follow|get|check|verify|..code|metadata|apiVersions|rpc.discover).*";
 
     /** What producers, consumers and brokers do all the time, and logins, which have lines of their own. */
     private static final Set<String> NO_ADMINISTRATION = Set.of(

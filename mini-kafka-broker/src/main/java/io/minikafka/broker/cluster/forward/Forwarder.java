@@ -139,6 +139,7 @@ public final class Forwarder implements Forwarding {
                     ALTER_SUBJECTS -> throw new IllegalStateException("no feature has added a router for " + method);
             // The broker that was asked serves these.
             case API_VERSIONS,
+                    RPC_DISCOVER,
                     METADATA,
                     CREATE_TOPICS,
                     DELETE_TOPICS,

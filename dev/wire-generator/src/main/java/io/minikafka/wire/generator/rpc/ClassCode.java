@@ -27,7 +27,7 @@ final class ClassCode {
     }
 
     private void method() {
-        file.allowOnly("name about result constants classes");
+        file.allowOnly("name about result constants classes " + OpenRpcDocument.METHOD_KEYS);
         List<String> classes =
                 file.list("classes").stream().map(nested -> nested.text("name")).toList();
         file.require(classes.contains("Request"), "a method needs a class Request");

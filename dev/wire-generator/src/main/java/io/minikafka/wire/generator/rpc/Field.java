@@ -6,7 +6,7 @@ import java.util.Optional;
 /** The specification of one field. Its keys are known and do not contradict each other. */
 record Field(SpecNode spec, FieldType type) {
     private static final String KEYS = "name type about javaName min max maxElements default omitDefault optional"
-            + " inline transient check readCheck readFirst reader writer writeIf writeAfter with";
+            + " inline transient check readCheck readFirst reader writer writeIf writeAfter with wire";
 
     static Field of(SpecNode spec) {
         spec.allowOnly(KEYS);

@@ -42,9 +42,9 @@ final class JavaFile {
     static void javadoc(JavaSource out, SpecNode spec) {
         if (spec.has("about")) {
             String html = Pattern.compile("[&<>@*\\\\]")
-                    .matcher(spec.text("about"))
+                    .matcher(spec.about())
                     .replaceAll(special -> "&#" + special.group().codePointAt(0) + ";");
-            out.line("/** " + html.replaceAll("`([^`]*)`", "<code>$1</code>") + " */");
+            out.line("/** " + html.replaceAll("`([^`]*)`", "<code>$1</code>").replaceAll("\n+", " <p>") + " */");
         }
     }
 

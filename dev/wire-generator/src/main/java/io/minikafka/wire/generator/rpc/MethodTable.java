@@ -3,9 +3,11 @@ package io.minikafka.wire.generator.rpc;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Writes {@code ApiMethod} and {@code RequestReader} from the list of all methods, which includes the hand-written ones. */
-record MethodTable(List<SpecNode> methods) {
+record MethodTable(List<SpecNode> methods, List<SpecNode> tags) {
     static final String FILE = "methods.json";
 
     private static final String API_METHOD = """
@@ -65,22 +67,24 @@ record MethodTable(List<SpecNode> methods) {
             """;
 
     static MethodTable of(SpecNode file) {
-        file.allowOnly("about methods");
+        file.allowOnly("about tags methods");
         List<SpecNode> methods = file.list("methods");
         methods.forEach(method -> method.allowOnly("name reader"));
-        return new MethodTable(methods);
+        return new MethodTable(methods, file.list("tags"));
     }
 
     static String constantOf(String name) {
-        return name.replaceAll("(?<=.)[A-Z]", "_$0").toUpperCase(Locale.ROOT);
+        return name.replaceAll("(?<=.)[A-Z]", "_$0").replace('.', '_').toUpperCase(Locale.ROOT);
     }
 
     boolean hasClass(String name) {
         return methods.stream().map(MethodTable::classOf).anyMatch(name::equals);
     }
 
-    private static String classOf(SpecNode method) {
-        return JavaFile.capitalized(method.text("name"));
+    static String classOf(SpecNode method) {
+        return Stream.of(method.text("name").split("\\."))
+                .map(JavaFile::capitalized)
+                .collect(Collectors.joining());
     }
 
     /** The two sources, by file name. */

@@ -75,6 +75,20 @@ record SpecNode(String place, JsonNode json) {
         return has(key) ? text(key) : absent;
     }
 
+    /** The strings of a key that has one string or a list of them; none if the key is absent. */
+    List<String> texts(String key) {
+        if (!json.path(key).isArray()) {
+            return has(key) ? List.of(text(key)) : List.of();
+        }
+        needs(key, json.get(key).valueStream().allMatch(JsonNode::isTextual), "strings");
+        return json.get(key).valueStream().map(JsonNode::asText).toList();
+    }
+
+    /** The paragraphs and list items of {@code about}, as Markdown. */
+    String about() {
+        return String.join("\n\n", texts("about")).replace("\n\n- ", "\n- ");
+    }
+
     /** The name of a hand-written static method, if the key is present. */
     Optional<String> method(String key) {
         needs(key, text(key, "").matches("[A-Z]\\w*\\.\\w+"), "a name of the form Class.method");

@@ -24,6 +24,8 @@ final class RpcGeneratorTest {
     @BeforeEach
     void listMethods() throws IOException {
         specify("methods", "{'methods':[{'name':'getItem'},{'name':'byHand','reader':'Other.read'}]}");
+        specify("types", "{'classes':[{'name':'Item','fields':[{'name':'id','type':'int32'}]}]}");
+        specify("errors", "{'codes':[{'name':'GONE','code':7,'retry':'NEVER'}]}");
     }
 
     @Test
@@ -39,6 +41,24 @@ final class RpcGeneratorTest {
         assertThat(source("RequestReader"))
                 .content()
                 .contains("GetItem.Request.read(params)", "Other.read(method, params)");
+    }
+
+    @Test
+    void aHandWrittenMethodIsDescribedButGetsNoClass() throws IOException {
+        specify("ByHand", """
+                {'name':'ByHand','handWritten':true,'about':['A.','B.'],'result':'Item','errors':['GONE (sold)'],'classes':[
+                  {'name':'Request','fields':[{'name':'all','type':'bool'},{'name':'item','type':'Item','inline':true}]}]}""");
+
+        generate();
+
+        assertThat(source("ByHand")).doesNotExist();
+        assertThat(Files.readString(source("ByHand").resolveSibling("openrpc.json"))
+                        .replace('"', '\''))
+                .containsSubsequence(
+                        "'name':'byHand','description':'A.\\n\\nB.'",
+                        "{'name':'id','schema':{'type':'integer','format':'int32'},'required':true}",
+                        "{'name':'all','schema':{'type':'boolean','default':false}}",
+                        "'errors':[{'code':7,'message':'GONE (sold)'}]");
     }
 
     @Test
@@ -107,6 +127,10 @@ final class RpcGeneratorTest {
                 "Item | 'fields':[],'allFailed':true | allFailed needs firstError",
                 "Item | 'fields':[],'firstError':['a'] | there is no field a",
                 "Item | 'fields':[{'name':'a','type':'int32'}],'constructorsWithout':[['a']] | needs a default",
+                "GetItem | 'result':'A','classes':[{'name':'Request'}] | A has no specification",
+                "GetItem | 'result':'Item','errors':['LOST'],'classes':[{'name':'Request'}] | not in errors.json",
+                "GetItem | 'result':'Item','tag':'a','classes':[{'name':'Request'}] | tag needs one of the tags",
+                "ByHand | 'handWritten':true,'classes':[{'name':'Request','constants':[]}] | unknown key constants",
                 "PutItem | 'classes':[] | add it to methods.json",
                 "GetItem | 'classes':[] | a method needs a class Request",
                 "GetItem | 'result':'A','classes':[{'name':'Request'},{'name':'Result'}] | either a class Result"
