@@ -87,6 +87,11 @@ public final class Json {
         return object(name, read(utf8, Integer.MAX_VALUE, Integer.MAX_VALUE));
     }
 
+    /** The same for one object of a longer text. It begins at the parser's current token, and leaves the parser at its last one. */
+    public static JsonObject readTrustedObject(String name, JsonParser parser) throws IOException {
+        return object(name, new Reader(parser, Integer.MAX_VALUE, Integer.MAX_VALUE).value());
+    }
+
     static JsonObject object(String name, Object value) {
         if (value instanceof Map) {
             @SuppressWarnings("unchecked") // the readers make no other maps

@@ -2,19 +2,19 @@ package io.minikafka.broker.feature.bucket.core;
 
 import io.minikafka.broker.feature.bucket.store.Listing;
 import io.minikafka.broker.feature.bucket.store.ObjectStore;
+import io.minikafka.broker.feature.bucket.store.StoreFullException;
 import io.minikafka.broker.feature.bucket.store.StoreRefusedException;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.rpc.Json;
-import io.minikafka.common.rpc.JsonObject;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.ObjLongConsumer;
 import java.util.function.Predicate;
@@ -26,6 +26,9 @@ public final class Bucket {
     private final String url;
     private final ObjectStore store;
     private final Patience patience;
+
+    /** Where the search for the newest restore point begins. Any thread writes it, and a wrong value only costs requests. */
+    private volatile long lastKnownNumber;
 
     private interface Request<T> {
         T send() throws IOException;
@@ -82,16 +85,12 @@ public final class Bucket {
         }
     }
 
-    /** Returns the numbers of all restore points, in ascending order. */
-    List<Long> pointNumbers() {
-        List<Long> numbers = new ArrayList<>();
-        list(ObjectKeys.POINTS, key -> ObjectKeys.numberOfPoint(key).ifPresent(numbers::add));
-        Collections.sort(numbers);
-        return numbers;
+    PointNumbers numbers() {
+        return new PointNumbers(this);
     }
 
     public boolean hasPoints() {
-        return !pointNumbers().isEmpty();
+        return numbers().firstFrom(1).isPresent();
     }
 
     /** It downloads the object. */
@@ -101,13 +100,35 @@ public final class Bucket {
 
     /** Returns 0 if there is no restore point. */
     public long newestNumber() {
-        List<Long> numbers = pointNumbers();
-        return numbers.isEmpty() ? 0 : numbers.get(numbers.size() - 1);
+        long newest = numbers().newest(lastKnownNumber);
+        lastKnownNumber = newest;
+        return newest;
     }
 
     public Optional<RestorePoint> findPoint(long number) {
+        return findPoint(number, Optional.of((partition, segment) -> true));
+    }
+
+    public Optional<PointHead> findHead(long number) {
+        return findPoint(number, Optional.empty()).map(RestorePoint::head);
+    }
+
+    /** Returns a restore point without its remote segments, which take nearly all the memory of a full one. */
+    RestorePoint outline(long number) {
+        return findPoint(number, Optional.empty()).orElseThrow(() -> missing(ObjectKeys.point(number)));
+    }
+
+    /** The same, but it passes the remote segments on. They count only if it throws nothing. */
+    Optional<RestorePoint> findOutline(long number, BiConsumer<PartitionId, RemoteSegment> segments) {
+        return findPoint(number, Optional.of((partition, segment) -> {
+            segments.accept(partition, segment);
+            return false;
+        }));
+    }
+
+    private Optional<RestorePoint> findPoint(long number, Optional<PointReader.Filter> filter) {
         String key = ObjectKeys.point(number);
-        return find(key).map(compressed -> parse(key, compressed)).map(point -> {
+        return find(key).map(compressed -> parse(key, compressed, filter)).map(point -> {
             if (point.head().number() != number) {
                 throw Failures.damaged(
                         name(key) + " contains restore point " + point.head().number());
@@ -116,11 +137,9 @@ public final class Bucket {
         });
     }
 
-    private RestorePoint parse(String key, byte[] compressed) {
+    private RestorePoint parse(String key, byte[] compressed, Optional<PointReader.Filter> filter) {
         try {
-            JsonObject json = PointJson.inflate(key, compressed);
-            requireKnown(key, json.int32("format"));
-            return PointJson.read(json);
+            return PointReader.read(key, compressed, filter, format -> requireKnown(key, format));
         } catch (IOException | BrokerException e) {
             throw e instanceof BrokerException refused && Failures.isLasting(refused)
                     ? refused
@@ -136,17 +155,16 @@ public final class Bucket {
     boolean put(RestorePoint point) {
         PointId id = point.head().id();
         String key = ObjectKeys.point(id.number());
+        lastKnownNumber = id.number() - 1;
         return put(key, send(key, () -> PointJson.compress(point))) || has(id);
     }
 
     boolean has(PointId id) {
-        return findPoint(id.number())
-                .filter(found -> found.head().id().equals(id))
-                .isPresent();
+        return findHead(id.number()).filter(found -> found.id().equals(id)).isPresent();
     }
 
     boolean isNewest(PointId id) {
-        return findPoint(id.number() + 1).isEmpty() && has(id);
+        return findHead(id.number() + 1).isEmpty() && has(id);
     }
 
     /** Throws damage, after which the driver reads the bucket again, if it was emptied or another broker has written to it. */
@@ -209,13 +227,14 @@ public final class Bucket {
         });
     }
 
-    /** Passes on the pages with the keys that follow {@code after}, while {@code wantsMore} returns true. Each takes one request. */
-    void listWhile(String directory, String after, Predicate<Listing.Page> wantsMore) {
+    /** Passes on the pages with the keys that follow {@code after}, while {@code wantsMore} returns true. Returns whether it has passed on the last. */
+    boolean listWhile(String directory, String after, Predicate<Listing.Page> wantsMore) {
         Listing listing = store.list(directory, after);
         Listing.Page page;
         do {
             page = send(directory, listing::next);
         } while (wantsMore.test(page) && !page.isLast());
+        return page.isLast();
     }
 
     void delete(String key) {
@@ -226,7 +245,14 @@ public final class Bucket {
     }
 
     private boolean put(String key, byte[] content) {
-        return send(key, () -> store.putIfAbsent(key, content));
+        try {
+            return send(key, () -> store.putIfAbsent(key, content));
+        } catch (BrokerException e) {
+            if (Failures.isFull(e) && contains(key)) { // a full store refuses before it looks for the key
+                return false;
+            }
+            throw e;
+        }
     }
 
     private Optional<byte[]> find(String key) {
@@ -251,6 +277,8 @@ public final class Bucket {
     private <T> T sendOnce(String key, Request<T> request) {
         try {
             return request.send();
+        } catch (StoreFullException e) {
+            throw Failures.full(url, e.getMessage());
         } catch (StoreRefusedException e) {
             throw Failures.lasting(url + " cannot be used: " + e.getMessage());
         } catch (IOException e) {

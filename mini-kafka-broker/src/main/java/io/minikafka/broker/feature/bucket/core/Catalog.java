@@ -42,12 +42,13 @@ public record Catalog(
     /** Reads the chain that ends with {@code last}. The executor downloads a few restore points ahead. */
     public static Catalog load(Bucket bucket, PointHead last, Executor downloads) {
         if (last.isTakeOver()) {
-            Catalog restored = load(bucket, bucket.point(last.restores()).head(), downloads);
+            Catalog restored = load(bucket, bucket.outline(last.restores()).head(), downloads);
             return new Catalog(
                     last, restored.metadata, restored.partitions, restored.tailKeys, OptionalLong.empty(), true);
         }
         Catalog catalog = EMPTY;
-        for (Iterator<RestorePoint> chain = chain(bucket, last, downloads); chain.hasNext(); ) {
+        for (Iterator<RestorePoint> chain = new Prefetch<>(numbersOfChain(last), bucket::point, downloads);
+                chain.hasNext(); ) {
             RestorePoint point = chain.next();
             if (!catalog.isFollowedBy(point.head())) {
                 throw Failures.damaged(
@@ -61,9 +62,13 @@ public record Catalog(
         return catalog;
     }
 
-    /** Returns the restore points from the full one on which {@code last} builds up to {@code last}. */
+    /** Returns the restore points from the full one on which {@code last} builds up to {@code last}, without their remote segments. */
     static Iterator<RestorePoint> chain(Bucket bucket, PointHead last, Executor downloads) {
-        return new Prefetch<>(LongStream.rangeClosed(last.full(), last.number()).iterator(), bucket::point, downloads);
+        return new Prefetch<>(numbersOfChain(last), bucket::outline, downloads);
+    }
+
+    private static Iterator<Long> numbersOfChain(PointHead last) {
+        return LongStream.rangeClosed(last.full(), last.number()).iterator();
     }
 
     /** Whether {@link #with} can take that restore point. */
@@ -98,8 +103,10 @@ public record Catalog(
     boolean isWholeIn(Bucket bucket) {
         Set<String> missing = new HashSet<>(tailKeys);
         LongStream.rangeClosed(head.full(), head.number()).forEach(number -> missing.add(ObjectKeys.point(number)));
-        bucket.list(ObjectKeys.POINTS, missing::remove);
-        bucket.list(ObjectKeys.TAILS, missing::remove);
+        bucket.numbers()
+                .between(head.full(), head.number())
+                .forEach(number -> missing.remove(ObjectKeys.point(number)));
+        TailListing.between(bucket, head.full(), head.number(), (key, bytes) -> missing.remove(key));
         return missing.isEmpty();
     }
 

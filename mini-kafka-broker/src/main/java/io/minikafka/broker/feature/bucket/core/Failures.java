@@ -7,6 +7,8 @@ import java.util.concurrent.ExecutionException;
 
 /** The kinds of failure of backup and restore. Each has its own error code, so that the kind survives the way to another broker. */
 public final class Failures {
+    private static final String IS_FULL = " has no room left (";
+
     private Failures() {}
 
     /** The store cannot be reached now. */
@@ -17,6 +19,16 @@ public final class Failures {
     /** Nothing can be saved until an operator acts. */
     public static BrokerException lasting(String message) {
         return new BrokerException(ErrorCode.POLICY_VIOLATION, message);
+    }
+
+    /** A lasting failure, which only its text tells from the others. */
+    static BrokerException full(String url, String cause) {
+        return lasting(url + IS_FULL + cause + "). Give it more room, or delete topics or records and lower"
+                + " bucket.history.ms. A running broker then frees what has been deleted for that long");
+    }
+
+    public static boolean isFull(BrokerException failure) {
+        return isLasting(failure) && failure.getMessage().contains(IS_FULL);
     }
 
     /** An object of the bucket is missing, or does not have the expected content. */

@@ -1,82 +1,72 @@
 package io.minikafka.broker.feature.bucket.core;
 
+import io.minikafka.common.error.BrokerException;
 import java.time.Instant;
-import java.util.List;
 import java.util.Optional;
-import java.util.function.Predicate;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /**
  * Which restore point to restore.
  *
  * @param atMs the newest restore point up to this time is chosen
- * @param acceptsIncomplete whether it may have partitions in an earlier state than the others
+ * @param acceptsIncomplete whether it may have partitions in an earlier state than the others, or may be followed by lost ones
  */
 public record PointChoice(long atMs, boolean acceptsIncomplete) {
     private static final int SHOWN_PARTITIONS = 5;
 
     /** Returns the chosen restore point, which is never that of a take-over. */
     public PointHead in(Bucket bucket, long newestNumber) {
-        PointHead chosen = newest(bucket, newestNumber, head -> true)
-                .orElseThrow(() -> Failures.lasting(bucket.url() + " has no restore point"
-                        + (atMs == Long.MAX_VALUE ? " whose upload was finished" : " up to " + time(atMs))));
+        return in(bucket, newestNumber, warning -> {});
+    }
+
+    /** The same. {@code warnings} is told if a lost restore point may have been a better choice. */
+    public PointHead in(Bucket bucket, long newestNumber, Consumer<String> warnings) {
+        Timeline timeline = new Timeline(bucket, newestNumber);
+        Optional<PointHead> last = timeline.lastUpTo(atMs);
+        long number = last.map(PointHead::number).orElseGet(() -> timeline.oldest() - 1);
+        Optional<String> lostNext = timeline.lossOf(number + 1);
+        PointHead chosen = last.flatMap(head -> finished(timeline, number))
+                .orElseThrow(() -> lostNext.map(Failures::damaged).orElseGet(() -> noneIn(bucket)));
+        if (lostNext.isPresent() && last.get().timeMs() < atMs) {
+            // The time of a lost restore point is not known. A single one has the changes of only one round.
+            if (!acceptsIncomplete
+                    && (atMs == Long.MAX_VALUE || timeline.lossOf(number + 2).isPresent())) {
+                throw Failures.damaged(lostNext.get() + ". Put it back, or restore the state before it with --at "
+                        + time(last.get().timeMs()));
+            }
+            warnings.accept(lostNext.get() + ", so changes after " + time(chosen.timeMs()) + " are not restored");
+        }
         if (chosen.isComplete() || acceptsIncomplete) {
             return chosen;
         }
-        String complete = newest(bucket, chosen.number(), PointHead::isComplete)
+        String complete = timeline.completeBefore(chosen)
                 .map(head -> "--at " + time(head.timeMs()) + " restores the last consistent state, and ")
                 .orElse("");
         throw Failures.lasting("the restore point of " + time(chosen.timeMs()) + " has only an earlier state of "
                 + unsavedOf(chosen) + ". " + complete + "--accept-incomplete restores this one");
     }
 
-    private Optional<PointHead> newest(Bucket bucket, long from, Predicate<PointHead> wanted) {
+    /** Goes back over a backlog, which has one restore point a minute. */
+    private Optional<PointHead> finished(Timeline timeline, long from) {
         long number = from;
-        while (number > 0) {
-            // A gap is the end of the history. A damaged restore point is an error, because it may be the wanted one.
-            Optional<PointHead> found = bucket.findPoint(number).map(RestorePoint::head);
-            if (found.isEmpty()) {
-                return requireNoneBefore(bucket, number);
+        for (; timeline.head(number).isPresent(); number--) {
+            Optional<PointHead> state =
+                    timeline.stateOf(number).filter(head -> !head.isBacklog() && head.timeMs() <= atMs);
+            if (state.isPresent()) {
+                return state;
             }
-            PointHead head = found.get();
-            if (head.timeMs() <= atMs) {
-                Optional<PointHead> state = stateOf(bucket, head).filter(one -> !one.isBacklog());
-                if (state.isPresent() && wanted.test(state.get())) {
-                    return state;
-                }
-            }
-            number = mayPassOverChain(bucket, head) ? head.full() - 1 : number - 1;
+        }
+        Optional<String> lost = timeline.lossOf(number);
+        if (lost.isPresent()) {
+            throw Failures.damaged(lost.get() + ". Put it back, or choose an earlier time with --at");
         }
         return Optional.empty();
     }
 
-    /** Saves up to a thousand requests for each full restore point that is too new. */
-    private boolean mayPassOverChain(Bucket bucket, PointHead head) {
-        return head.timeMs() > atMs
-                && !head.isTakeOver()
-                && !head.isFull()
-                && (head.number() - head.full()) % 100 == 1
-                && bucket.point(head.full()).head().timeMs() > atMs;
-    }
-
-    private static Optional<PointHead> requireNoneBefore(Bucket bucket, long missing) {
-        List<Long> numbers = bucket.pointNumbers();
-        boolean isInChain = numbers.contains(missing + 1)
-                && !bucket.point(missing + 1).head().isFull();
-        if (isInChain && numbers.get(0) < missing) {
-            throw Failures.damaged(bucket.name(ObjectKeys.point(missing)) + " is missing");
-        }
-        return Optional.empty();
-    }
-
-    /** Returns empty for a take-over whose restore point was swept meanwhile. That take-over has failed, and restored nothing. */
-    private static Optional<PointHead> stateOf(Bucket bucket, PointHead head) {
-        if (!head.isTakeOver()) {
-            return Optional.of(head);
-        }
-        return bucket.findPoint(head.full())
-                .flatMap(full -> bucket.findPoint(head.restores()))
-                .map(RestorePoint::head);
+    private BrokerException noneIn(Bucket bucket) {
+        return Failures.lasting(bucket.url() + " has no restore point"
+                + (atMs == Long.MAX_VALUE ? " whose upload was finished" : " up to " + time(atMs)));
     }
 
     /** Names the partitions that have an earlier state, with the reasons. */

@@ -3,7 +3,6 @@ package io.minikafka.broker.feature.bucket.core;
 import com.fasterxml.jackson.core.JsonGenerator;
 import io.minikafka.common.rpc.Json;
 import io.minikafka.common.rpc.JsonObject;
-import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.Collection;
@@ -12,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.zip.GZIPInputStream;
+import java.util.function.Function;
 import java.util.zip.GZIPOutputStream;
 
 /** Restore points and their parts as JSON. docs/internals/bucket.md describes the fields. */
@@ -27,13 +26,6 @@ final class PointJson {
             Json.write(gzip, out -> write(out, point));
         }
         return bytes.toByteArray();
-    }
-
-    /** Inflates everything first, because gzip checks its CRC only at the end. */
-    static JsonObject inflate(String key, byte[] compressed) throws IOException {
-        try (GZIPInputStream gzip = new GZIPInputStream(new ByteArrayInputStream(compressed))) {
-            return Json.readTrustedObject(key, new ByteArrayInputStream(gzip.readAllBytes()));
-        }
     }
 
     private static void write(JsonGenerator out, RestorePoint point) throws IOException {
@@ -60,7 +52,8 @@ final class PointJson {
         out.writeEndObject();
     }
 
-    static RestorePoint read(JsonObject in) {
+    /** @param added returns the remote segments that an edit adds */
+    static RestorePoint read(JsonObject in, Function<JsonObject, List<RemoteSegment>> added) {
         Map<String, String> unsaved = new TreeMap<>();
         in.list("unsaved", one -> unsaved.put(one.string("partition"), one.string("reason")));
         return new RestorePoint(
@@ -73,7 +66,7 @@ final class PointJson {
                         in.bool("backlog", false),
                         unsaved),
                 in.has("metadata") ? Optional.of(Json.text(in.object("metadata"))) : Optional.empty(),
-                in.list("partitions", PointJson::readChange),
+                in.list("partitions", change -> readChange(change, added)),
                 in.list("removed", PointJson::readPartition),
                 in.list("tailObjects", PointJson::readObject));
     }
@@ -154,6 +147,10 @@ final class PointJson {
     }
 
     static PartitionChange readChange(JsonObject in) {
+        return readChange(in, edit -> edit.list("added", PointJson::readSegment));
+    }
+
+    private static PartitionChange readChange(JsonObject in, Function<JsonObject, List<RemoteSegment>> added) {
         return new PartitionChange(
                 readPartition(in),
                 new SavedRange(
@@ -167,8 +164,8 @@ final class PointJson {
                         readTag(in, "source"),
                         in.bool("behind", false),
                         in.bool("tiered", false)),
-                readEdit(in, "segments"),
-                readEdit(in, "staged"),
+                readEdit(in, "segments", added),
+                readEdit(in, "staged", added),
                 in.list(
                         "tails",
                         tail -> new TailRange(
@@ -199,25 +196,26 @@ final class PointJson {
         out.writeEndObject();
     }
 
-    private static SegmentEdit readEdit(JsonObject change, String name) {
+    private static SegmentEdit readEdit(
+            JsonObject change, String name, Function<JsonObject, List<RemoteSegment>> added) {
         if (!change.has(name)) {
             return new SegmentEdit(0, 0, List.of());
         }
         JsonObject in = change.object(name);
         return new SegmentEdit(
-                in.int32("dropped", 0, Integer.MAX_VALUE),
-                in.int32("kept", 0, Integer.MAX_VALUE),
-                in.list(
-                        "added",
-                        segment -> new RemoteSegment(
-                                segment.int64("firstOffset"),
-                                segment.int64("endOffset"),
-                                segment.int32("lastEpoch"),
-                                segment.int64("maxTimestamp"),
-                                segment.has("uploadedMs") ? segment.int64("uploadedMs") : segment.int64("maxTimestamp"),
-                                segment.int32("batchBytes"),
-                                readId(segment),
-                                segment.int32("bytes"),
-                                segment.int32("crc"))));
+                in.int32("dropped", 0, Integer.MAX_VALUE), in.int32("kept", 0, Integer.MAX_VALUE), added.apply(in));
+    }
+
+    static RemoteSegment readSegment(JsonObject segment) {
+        return new RemoteSegment(
+                segment.int64("firstOffset"),
+                segment.int64("endOffset"),
+                segment.int32("lastEpoch"),
+                segment.int64("maxTimestamp"),
+                segment.has("uploadedMs") ? segment.int64("uploadedMs") : segment.int64("maxTimestamp"),
+                segment.int32("batchBytes"),
+                readId(segment),
+                segment.int32("bytes"),
+                segment.int32("crc"));
     }
 }

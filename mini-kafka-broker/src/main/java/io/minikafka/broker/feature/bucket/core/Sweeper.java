@@ -1,7 +1,6 @@
 package io.minikafka.broker.feature.bucket.core;
 
 import io.minikafka.common.error.BrokerException;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
@@ -13,7 +12,7 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /**
- * Deletes what no restore point within the history needs. Nothing else deletes objects.
+ * Deletes what no restore point within the history needs.
  *
  * <p>The <em>boundary</em> is the newest complete, full restore point that is older than the history. The sweep deletes the restore points
  * before it, oldest first, and then the objects of earlier rounds that no remaining full restore point names.
@@ -23,7 +22,10 @@ import java.util.stream.Stream;
 public final class Sweeper {
     private final Bucket bucket;
     private final OwnerFile owner;
-    private final long historyMs;
+    private final History history;
+    private long historyMs;
+    private long tailsSweptBefore;
+    private long listsAllTailsAt; // the number of a boundary
 
     /**
      * What a sweep has found.
@@ -39,28 +41,30 @@ public final class Sweeper {
             Map<PartitionId, String> missing,
             boolean lacksChain) {}
 
-    /** A full restore point, with a hash of each key that it names. */
-    @SuppressWarnings("ArrayRecordComponent") // it is never compared, and a list would take four times the memory
-    private record Full(PointHead head, long[] keys) {}
-
     public Sweeper(Bucket bucket, OwnerFile owner, long historyMs) {
         this.bucket = bucket;
         this.owner = owner;
+        this.history = new History(bucket);
         this.historyMs = historyMs;
+    }
+
+    /** Sets the length of the history for the next sweeps. */
+    public void keep(long newHistoryMs) {
+        historyMs = newHistoryMs;
     }
 
     /** Sweeps the bucket. {@code catalog} is that of a restore point which this broker has written or continued. */
     public Result sweep(Catalog catalog, long nowMs) {
-        List<Full> kept = new ArrayList<>();
-        Optional<PointHead> boundary = findBoundary(catalog.head(), nowMs, kept);
+        Optional<PointHead> boundary =
+                history.readBackTo(catalog.head(), head -> head.isComplete() && nowMs - head.timeMs() >= historyMs);
         PointId firstKept = boundary.map(PointHead::id).orElse(PointId.NONE);
         if (boundary.isPresent()) {
             requireOwn();
             deletePointsBefore(firstKept.number());
-            bucket.list(ObjectKeys.TAILS, key -> deleteIfBefore(key, firstKept));
+            sweepTails(firstKept, catalog.head().number());
         }
-        Map<PartitionId, String> missing = sweepSegments(catalog, kept, firstKept);
-        List<PointHead> heads = kept.stream().map(Full::head).toList();
+        Map<PartitionId, String> missing = sweepSegments(catalog, history.namedSegments(), firstKept);
+        List<PointHead> heads = history.fullPoints();
         return new Result(
                 heads.stream()
                         .filter(PointHead::isComplete)
@@ -77,68 +81,51 @@ public final class Sweeper {
 
     /** A take-over looks for the notice after it has fenced this broker, so at least one of the two notices the other. */
     private void deletePointsBefore(long firstKept) {
-        List<Long> expired = bucket.pointNumbers().stream()
-                .filter(number -> number < firstKept)
-                .toList();
-        if (!expired.isEmpty()) {
-            bucket.announceSweep(firstKept);
-            requireOwn();
-            expired.forEach(number -> bucket.delete(ObjectKeys.point(number)));
+        boolean isAnnounced = false;
+        for (long number : bucket.numbers().between(1, firstKept - 1)) {
+            if (!isAnnounced) {
+                isAnnounced = announce(firstKept);
+                requireOwn();
+            }
+            bucket.delete(ObjectKeys.point(number));
         }
     }
 
-    /** Goes back from one full restore point to the one before, and adds each to {@code kept}. */
-    private Optional<PointHead> findBoundary(PointHead newest, long nowMs, List<Full> kept) {
-        long needed = Long.MAX_VALUE; // a take-over that is kept stands for a restore point that builds on this one
-        Optional<PointHead> last = Optional.of(newest).filter(head -> head.number() > 0);
-        while (last.isPresent()) {
-            if (last.get().isTakeOver()) {
-                needed = Math.min(needed, last.get().full());
-                last = before(last.get());
-                continue;
-            }
-            Optional<RestorePoint> full = intact(last.get().full());
-            if (full.isEmpty() || !full.get().head().isFull()) {
-                break;
-            }
-            PointHead head = full.get().head();
-            kept.add(new Full(head, keysOf(full.get())));
-            if (head.isComplete() && head.number() <= needed && nowMs - head.timeMs() >= historyMs) {
-                return Optional.of(head);
-            }
-            last = before(head);
-        }
-        return Optional.empty();
-    }
-
-    private Optional<PointHead> before(PointHead head) {
-        return intact(head.number() - 1)
-                .map(RestorePoint::head)
-                .filter(previous -> previous.id().tag() == head.previousTag());
-    }
-
-    private Optional<RestorePoint> intact(long number) {
+    /** Returns false if the store has no room for the notice. It then has none for the restore point of a take-over either. */
+    private boolean announce(long firstKept) {
         try {
-            return number < 1 ? Optional.empty() : bucket.findPoint(number);
+            bucket.announceSweep(firstKept);
+            return true;
         } catch (BrokerException e) {
-            if (Failures.isDamage(e)) {
-                return Optional.empty();
+            if (Failures.isFull(e)) {
+                return false;
             }
             throw e;
         }
     }
 
+    /** Lists the rounds since the last boundary. Once in the length of the history it lists all, because an upload may land late. */
+    private void sweepTails(PointId firstKept, long newest) {
+        boolean listsAll = firstKept.number() >= listsAllTailsAt || firstKept.number() < tailsSweptBefore;
+        TailListing.between(
+                bucket,
+                listsAll ? 0 : tailsSweptBefore,
+                firstKept.number(),
+                (key, bytes) -> deleteIfBefore(key, firstKept));
+        tailsSweptBefore = firstKept.number();
+        listsAllTailsAt = listsAll ? newest : listsAllTailsAt;
+    }
+
     private void requireOwn() {
-        PointHead newest = bucket.point(bucket.newestNumber()).head();
+        PointHead newest = bucket.outline(bucket.newestNumber()).head();
         if (!owner.tags().contains(newest.id().tag())) {
             throw Failures.repeat("another driver has written restore point " + newest.number());
         }
     }
 
-    private Map<PartitionId, String> sweepSegments(Catalog catalog, List<Full> kept, PointId firstKept) {
+    private Map<PartitionId, String> sweepSegments(Catalog catalog, KeySet named, PointId firstKept) {
         return missingSegments(bucket, catalog, key -> {
-            long hash = hash(key);
-            if (kept.stream().noneMatch(full -> Arrays.binarySearch(full.keys, hash) >= 0)) {
+            if (!named.contains(key)) {
                 deleteIfBefore(key, firstKept);
             }
         });
@@ -148,14 +135,14 @@ public final class Sweeper {
     static Map<PartitionId, String> missingSegments(Bucket bucket, Catalog catalog, Consumer<String> found) {
         LongStream.Builder listed = LongStream.builder();
         bucket.list(ObjectKeys.SEGMENTS, key -> {
-            listed.add(hash(key));
+            listed.add(Inventory.hash(key));
             found.accept(key);
         });
         long[] existing = listed.build().sorted().toArray();
         Map<PartitionId, String> missing = new HashMap<>();
         catalog.partitions()
                 .forEach((id, saved) -> keysOf(id, saved.segments(), saved.staged())
-                        .filter(key -> Arrays.binarySearch(existing, hash(key)) < 0)
+                        .filter(key -> Arrays.binarySearch(existing, Inventory.hash(key)) < 0)
                         .reduce((earlier, later) -> later)
                         .ifPresent(key -> missing.put(id, bucket.name(key))));
         return missing;
@@ -169,26 +156,8 @@ public final class Sweeper {
         }
     }
 
-    private static long[] keysOf(RestorePoint full) {
-        return full.changes().stream()
-                .flatMap(change -> keysOf(
-                        change.id(), change.segments().added(), change.staged().added()))
-                .mapToLong(Sweeper::hash)
-                .sorted()
-                .toArray();
-    }
-
     private static Stream<String> keysOf(PartitionId id, List<RemoteSegment> segments, List<RemoteSegment> staged) {
         return Stream.concat(segments.stream(), staged.stream())
                 .map(segment -> segment.object(id).key());
-    }
-
-    /** FNV-1a. A million keys take 8 MB this way, and a collision only keeps an object that could be deleted. */
-    private static long hash(String key) {
-        long hash = 0xCBF29CE484222325L;
-        for (int i = 0; i < key.length(); i++) {
-            hash = (hash ^ key.charAt(i)) * 0x100000001B3L;
-        }
-        return hash;
     }
 }

@@ -85,12 +85,7 @@ final class BucketMutantsTest {
                 mutant("the predecessor is not checked", "Driver", "!hasPredecessor(head)", "false", 60),
                 mutant("a foreign restore point is continued", "Driver", "if (!isOwn)", "if (false)", 0),
                 mutant("the sweep ignores the history", "Sweeper", " && nowMs - head.timeMs() >= historyMs", "", 2),
-                mutant(
-                        "the sweep deletes named remote segments",
-                        "Sweeper",
-                        "Arrays.binarySearch(full.keys, hash) >= 0",
-                        "false",
-                        0),
+                mutant("the sweep deletes named remote segments", "Sweeper", "named.contains(key)", "false", 0),
                 mutant("a stranger sweeps", "Sweeper", "!owner.tags().contains(newest.id().tag())", "false", 20),
                 mutant("a sweep leaves no notice", "TakeOver", "chosen.full() < firstKept", "false", 0));
     }

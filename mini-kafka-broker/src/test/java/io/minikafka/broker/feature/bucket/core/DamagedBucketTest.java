@@ -70,7 +70,9 @@ final class DamagedBucketTest {
     void aRestorePointUnderAnotherNumberIsRefused() {
         quiet.objects.put(ObjectKeys.point(4), quiet.objects.get(ObjectKeys.point(2)));
 
-        assertThatThrownBy(quiet::restore).hasMessageEndingWith("contains restore point 2");
+        assertThatThrownBy(quiet::restore)
+                .hasMessageContaining(
+                        "contains restore point 2. Put it back, or restore the state before it with --at ");
     }
 
     @Test
