@@ -42,6 +42,10 @@ export NODE_PATH
 [ -d "$NODE_PATH/@kafkajs/confluent-schema-registry" ] ||
     as_root npm install --global --no-audit --no-fund --ignore-scripts \
         @confluentinc/schemaregistry@1.10.1 @kafkajs/confluent-schema-registry@4.1.0
+# The schema of OpenRPC documents, and that of JSON Schema to which it refers.
+[ -d "$NODE_PATH/@open-rpc/meta-schema" ] ||
+    as_root npm install --global --no-audit --no-fund --ignore-scripts \
+        @open-rpc/meta-schema@1.14.9 @json-schema-tools/meta-schema@1.8.3
 python=${XDG_CACHE_HOME:-$HOME/.cache}/mini-kafka/python
 export MINI_KAFKA_TEST_PYTHON=$python/bin/python
 if ! "$MINI_KAFKA_TEST_PYTHON" -c 'import confluent_kafka.schema_registry.protobuf' 2>/dev/null; then

@@ -255,6 +255,11 @@
             <version>${snakeyaml.version}</version>
             <scope>test</scope>
         </dependency>
+        <dependency>
+            <groupId>com.networknt</groupId>
+            <artifactId>json-schema-validator</artifactId>
+            <scope>test</scope>
+        </dependency>
         <!-- Kafka's table of broker configs loads these. -->
         <dependency>
             <groupId>org.apache.kafka</groupId>

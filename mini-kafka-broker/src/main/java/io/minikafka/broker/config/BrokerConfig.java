@@ -130,8 +130,8 @@ public record BrokerConfig(
             "produce.batching.pause.ms",
             "50",
             Parser.int32(0, 1000),
-            "Throttle time that asks a Kafka producer to fill its batches when its other unanswered requests to this broker have"
-                    + " more than 1,024 small ones. The broker does not enforce it. With 0, only quotas cause a throttle time");
+            "Pause that the broker asks of a Kafka producer with more than 1,024 small batches in flight, so that its next"
+                    + " batches fill, in ms. The broker does not enforce it. With 0, only quotas cause a throttle time");
     static final Key<Integer> MAX_CONNECTIONS = new Key<>(
             "max.connections",
             "10000",

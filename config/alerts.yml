@@ -1,0 +1,138 @@
+# Alerting rules for Prometheus: see docs/operate/monitoring.md.
+# They assume one job for each cluster, with a name that begins with mini-kafka.
+groups:
+  - name: mini-kafka-broker
+    rules:
+      - alert: MiniKafkaDown
+        expr: up{job=~"mini-kafka.*"} == 0
+        for: 2m
+        labels: { severity: critical }
+        annotations:
+          summary: Prometheus cannot scrape the broker.
+      - alert: MiniKafkaPartitionOutOfService
+        expr: minikafka_topic_partitions_out_of_service > 0
+        for: 1m
+        labels: { severity: critical }
+        annotations:
+          summary: A partition of {{ $labels.topic }} is unavailable, for example after a disk failure. The broker logs the reason.
+      - alert: MiniKafkaDiskLow
+        expr: minikafka_disk_free_bytes / minikafka_disk_total_bytes < 0.1
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: Less than a tenth of the disk is free.
+      - alert: MiniKafkaDiskAlmostFull
+        expr: minikafka_disk_free_bytes < 256 * 1024 * 1024
+        for: 1m
+        labels: { severity: critical }
+        annotations:
+          summary: Less than 256 MiB are free, so the broker will soon reject writes.
+      - alert: MiniKafkaCompactionFailing
+        expr: minikafka_cleaner_uncleanable_partitions > 0
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: A log cannot be compacted. The broker logs the reason.
+      - alert: MiniKafkaConnectionsRefused
+        expr: rate(minikafka_connections_refused_total[5m]) > 0
+        labels: { severity: warning }
+        annotations:
+          summary: The broker has reached a connection limit.
+      - alert: MiniKafkaCertificateExpiring
+        expr: minikafka_certificate_remaining_seconds < 14 * 24 * 3600
+        labels: { severity: warning }
+        annotations:
+          summary: A TLS certificate expires in less than two weeks.
+  - name: mini-kafka-consumers
+    rules:
+      - alert: MiniKafkaGroupLagging
+        expr: minikafka_group_lag_seconds > 300
+        for: 10m
+        labels: { severity: warning }
+        annotations:
+          summary: The group {{ $labels.group }} is more than 5 minutes behind in {{ $labels.topic }}.
+      - alert: MiniKafkaTransactionOpen
+        expr: minikafka_transaction_oldest_open_seconds > 300
+        for: 1m
+        labels: { severity: warning }
+        annotations:
+          summary: An open transaction has blocked read_committed consumers for more than 5 minutes.
+  - name: mini-kafka-cluster
+    rules:
+      - alert: MiniKafkaPartitionsOffline
+        expr: max by (job) (minikafka_cluster_offline_partitions) > 0
+        for: 1m
+        labels: { severity: critical }
+        annotations:
+          summary: Some partitions have no leader.
+      - alert: MiniKafkaUnderMinIsr
+        expr: sum by (job) (minikafka_cluster_under_min_isr_partitions) > 0
+        for: 1m
+        labels: { severity: critical }
+        annotations:
+          summary: Some partitions have too few in-sync replicas, and reject writes with acks=all.
+      - alert: MiniKafkaUnderReplicated
+        expr: sum by (job) (minikafka_cluster_under_replicated_partitions) > 0
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: Some replicas are down or out of sync.
+      - alert: MiniKafkaNoController
+        expr: sum by (job) (minikafka_cluster_active_controller) != 1
+        for: 1m
+        labels: { severity: critical }
+        annotations:
+          summary: The cluster does not have exactly one controller.
+  - name: mini-kafka-queues
+    rules:
+      - alert: MiniKafkaQueueSlow
+        expr: minikafka_queue_oldest_unfinished_seconds > 900
+        for: 10m
+        labels: { severity: warning }
+        annotations:
+          summary: A record of {{ $labels.group }} is unfinished after 15 minutes. The workers are too slow, or the record is delayed or keeps failing.
+      - alert: MiniKafkaQueueAtLimit
+        expr: minikafka_queue_partitions_at_limit > 0
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: The queue {{ $labels.group }} is blocked by {{ $labels.setting }}. mini-kafka doctor names the record that causes it.
+      - alert: MiniKafkaDeadLettersFailing
+        expr: minikafka_queue_dead_letters_failing_partitions > 0
+        for: 1m
+        labels: { severity: warning }
+        annotations:
+          summary: The dead-letter topic of {{ $labels.group }} is missing or rejects records.
+      - alert: MiniKafkaQueueRecordsFailed
+        expr: increase(minikafka_queue_failed_records_total[5m]) > 0
+        labels: { severity: warning }
+        annotations:
+          summary: Records of {{ $labels.group }} were dead-lettered, were dropped or have expired.
+  - name: mini-kafka-mirrors
+    rules:
+      - alert: MiniKafkaMirrorFailing
+        expr: minikafka_mirror_failing_partitions > 0
+        for: 5m
+        labels: { severity: critical }
+        annotations:
+          summary: The mirror {{ $labels.mirror }} cannot copy some partitions of {{ $labels.topic }}. mini-kafka mirror describe shows the reason.
+      - alert: MiniKafkaMirrorLagging
+        expr: minikafka_mirror_lag_seconds > 300
+        for: 10m
+        labels: { severity: warning }
+        annotations:
+          summary: The copy of {{ $labels.topic }} is more than 5 minutes behind its source.
+      - alert: MiniKafkaMirrorWithoutContact
+        expr: minikafka_mirror_last_contact_seconds > 60
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: The mirror {{ $labels.mirror }} gets no response from its source.
+  - name: mini-kafka-bucket
+    rules:
+      - alert: MiniKafkaBackupLate
+        expr: minikafka_bucket_unsaved_seconds > 60
+        for: 1m
+        labels: { severity: critical }
+        annotations:
+          summary: The backup is late or has stopped. mini-kafka bucket describe shows the reason.
