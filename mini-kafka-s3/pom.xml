@@ -71,6 +71,48 @@
             </exclusions>
         </dependency>
         <dependency>
+            <!-- For profiles of IAM Identity Center. -->
+            <groupId>software.amazon.awssdk</groupId>
+            <artifactId>sso</artifactId>
+            <version>${aws.version}</version>
+            <scope>runtime</scope>
+            <exclusions>
+                <exclusion>
+                    <groupId>software.amazon.awssdk</groupId>
+                    <artifactId>apache-client</artifactId>
+                </exclusion>
+                <exclusion>
+                    <groupId>software.amazon.awssdk</groupId>
+                    <artifactId>apache5-client</artifactId>
+                </exclusion>
+                <exclusion>
+                    <groupId>software.amazon.awssdk</groupId>
+                    <artifactId>netty-nio-client</artifactId>
+                </exclusion>
+            </exclusions>
+        </dependency>
+        <dependency>
+            <!-- It renews the tokens of such profiles. -->
+            <groupId>software.amazon.awssdk</groupId>
+            <artifactId>ssooidc</artifactId>
+            <version>${aws.version}</version>
+            <scope>runtime</scope>
+            <exclusions>
+                <exclusion>
+                    <groupId>software.amazon.awssdk</groupId>
+                    <artifactId>apache-client</artifactId>
+                </exclusion>
+                <exclusion>
+                    <groupId>software.amazon.awssdk</groupId>
+                    <artifactId>apache5-client</artifactId>
+                </exclusion>
+                <exclusion>
+                    <groupId>software.amazon.awssdk</groupId>
+                    <artifactId>netty-nio-client</artifactId>
+                </exclusion>
+            </exclusions>
+        </dependency>
+        <dependency>
             <groupId>software.amazon.awssdk</groupId>
             <artifactId>url-connection-client</artifactId>
             <version>${aws.version}</version>
@@ -145,6 +187,8 @@
                         <AWS_REGION>us-east-1</AWS_REGION>
                         <AWS_EC2_METADATA_DISABLED>true</AWS_EC2_METADATA_DISABLED>
                     </environmentVariables>
+                    <!-- Without these, the SDK looks for SSO sessions in user.home, which tests can set. -->
+                    <excludedEnvironmentVariables>HOME,USERPROFILE,HOMEDRIVE,HOMEPATH</excludedEnvironmentVariables>
                 </configuration>
             </plugin>
             <plugin>
@@ -155,8 +199,10 @@
                         <id>analyze</id>
                         <configuration>
                             <ignoredUnusedDeclaredDependencies combine.children="append">
-                                <!-- The SDK loads it by name. -->
+                                <!-- The SDK loads them by name. -->
                                 <dependency>software.amazon.awssdk:sts</dependency>
+                                <dependency>software.amazon.awssdk:sso</dependency>
+                                <dependency>software.amazon.awssdk:ssooidc</dependency>
                             </ignoredUnusedDeclaredDependencies>
                         </configuration>
                     </execution>
@@ -198,6 +244,13 @@
                                 <transformer implementation="org.apache.maven.plugins.shade.resource.ServicesResourceTransformer"/>
                             </transformers>
                             <filters>
+                                <filter>
+                                    <!-- The SDK would prefer this service to TransportService. -->
+                                    <artifact>software.amazon.awssdk:url-connection-client</artifact>
+                                    <excludes>
+                                        <exclude>META-INF/services/**</exclude>
+                                    </excludes>
+                                </filter>
                                 <filter>
                                     <artifact>*:*</artifact>
                                     <excludes>

@@ -55,7 +55,7 @@ final class Credentials implements AwsCredentialsProvider, AutoCloseable {
             wereFound = true;
             return found;
         } catch (RuntimeException e) {
-            throw new MissingException(wereFound ? notRenewed() : notFound());
+            throw new MissingException(CredentialFailure.of(e).orElseGet(() -> wereFound ? notRenewed() : notFound()));
         }
     }
 

@@ -11,6 +11,9 @@ import java.net.UnknownHostException;
 import java.security.cert.CertificateException;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLException;
 import javax.xml.stream.XMLStreamException;
@@ -20,17 +23,23 @@ import software.amazon.awssdk.services.s3.model.S3Exception;
 
 /**
  * Turns a failure of the SDK into a message with the cause and the remedy. Stores repeat access keys and tokens in their responses, so
- * it takes only the status, the error code and the region from a response, and never keeps the SDK's exception as a cause.
+ * it takes only the status, the error code, the region and known words from a response, and
+ * never keeps the SDK's exception as a cause.
  */
 final class Diagnosis {
     private static final int MAX_CAUSES = 20;
+    private static final Pattern KMS_ACTION = Pattern.compile("kms:(GenerateDataKey|Decrypt)");
+    private static final Pattern PROXY_STATUS =
+            Pattern.compile("Unable to tunnel through proxy.*HTTP/1\\.\\d (\\d{3})");
     private static final String CREDENTIALS =
             "check AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, or the broker's profile or role";
 
     private final Location location;
+    private final HttpsProxy proxy;
     private final Duration patience;
 
-    Diagnosis(Location location, Duration patience) {
+    Diagnosis(Location location, HttpsProxy proxy, Duration patience) {
+        this.proxy = proxy;
         this.location = location;
         this.patience = patience;
     }
@@ -69,8 +78,13 @@ final class Diagnosis {
             case "RequestTimeTooSkewed" ->
                 new IOException("the clock of this machine differs from that of " + location.server() + " (" + answer
                         + "); synchronize it");
-            case "ConditionalRequestConflict", "OperationAborted", "RequestTimeout", "IncompleteBody", "BadDigest" ->
-                unavailable(answer);
+            case "KMS.ThrottlingException",
+                    "ThrottlingException",
+                    "ConditionalRequestConflict",
+                    "OperationAborted",
+                    "RequestTimeout",
+                    "IncompleteBody",
+                    "BadDigest" -> unavailable(answer);
             default -> ofStatus(e, answer, permission);
         };
     }
@@ -90,16 +104,42 @@ final class Diagnosis {
         if (otherRegion(e).isPresent()) {
             return wrongRegion(e, answer);
         }
-        if (status == 401 || status == 403) {
+        Matcher kms = KMS_ACTION.matcher(messages(e));
+        if (kms.find()) {
             return refused(
-                    location.server() + " denies access",
+                    "KMS denies " + kms.group(),
                     answer,
-                    "allow " + permission + " on the bucket " + location.bucket() + ", and " + CREDENTIALS);
+                    "allow kms:GenerateDataKey and kms:Decrypt on the bucket's key, also in the key's policy");
+        }
+        if (code(e).startsWith("KMS.")) {
+            return refused(
+                    "the KMS key cannot be used",
+                    answer,
+                    "check that bucket.kms.key.id, or else the bucket's default key, is an enabled key in the bucket's region");
+        }
+        if (status == 401 || status == 403) {
+            return denied(e, answer, permission);
         }
         return refused(
                 location.server() + " has refused the request for " + permission,
                 answer,
-                "check bucket.url, bucket.region, and that bucket.endpoint is the address of an S3 API");
+                "check bucket.url, bucket.region, " + (location.encryption().isPresent() ? "bucket.encryption, " : "")
+                        + "and that bucket.endpoint is the address of an S3 API");
+    }
+
+    private IOException denied(S3Exception e, String answer, String permission) {
+        boolean isUpload = permission.equals("s3:PutObject");
+        String header = isUpload
+                ? ". If a policy demands an encryption header, set bucket.encryption and bucket.kms.key.id to its values"
+                : "";
+        if (messages(e).contains("explicit deny")) {
+            return refused("a policy denies " + permission + " explicitly", answer, "check its conditions" + header);
+        }
+        return refused(
+                location.server() + " denies access",
+                answer,
+                "allow " + permission + " on the bucket " + location.bucket() + ", and " + CREDENTIALS + header
+                        + (isUpload ? ". A bucket with a KMS key also needs kms:GenerateDataKey" : ""));
     }
 
     private IOException wrongRegion(S3Exception e, String answer) {
@@ -125,8 +165,31 @@ final class Diagnosis {
         if (missing.isPresent()) {
             return missing.get().failure();
         }
-        String server = location.server();
-        String check = location.endpoint().isPresent() ? "check bucket.endpoint" : "check bucket.region";
+        return ofProxy(e).orElseGet(() -> ofConnection(e));
+    }
+
+    private Optional<IOException> ofProxy(Exception e) {
+        Matcher status = PROXY_STATUS.matcher(messages(e));
+        if (!status.find()) {
+            return cause(e, StoreRefusedException.class)
+                    .map(invalid -> new StoreRefusedException(invalid.getMessage()));
+        }
+        String answer = "HTTP " + status.group(1);
+        return Optional.of(
+                status.group(1).equals("407")
+                        ? refused(
+                                "the proxy demands a login",
+                                answer,
+                                "set HTTPS_PROXY=http://USER:PASSWORD@HOST:PORT, and let Java send it with -Djdk.http.auth.tunneling.disabledSchemes=")
+                        : new IOException("the proxy does not connect to " + location.server() + " (" + answer
+                                + "); check its rules, HTTPS_PROXY and NO_PROXY"));
+    }
+
+    private IOException ofConnection(Exception e) {
+        boolean hasProxy = proxy.appliesTo(location.address());
+        String server = location.server() + (hasProxy ? " or its proxy" : "");
+        String check = "check " + (hasProxy ? "HTTPS_PROXY, NO_PROXY, " : "")
+                + (location.endpoint().isPresent() ? "bucket.endpoint" : "bucket.region");
         if (has(e, AbortedException.class)) {
             return new InterruptedIOException("the request was interrupted");
         }
@@ -171,6 +234,11 @@ final class Diagnosis {
 
     private static IOException refused(String cause, String answer, String remedy) {
         return new StoreRefusedException(cause + " (" + answer + "); " + remedy);
+    }
+
+    /** Returns the messages of all causes. They may contain credentials, so they are only for searching. */
+    static String messages(Throwable e) {
+        return causes(e).map(Throwable::getMessage).collect(Collectors.joining("\n"));
     }
 
     private static boolean has(Throwable e, Class<? extends Throwable> type) {

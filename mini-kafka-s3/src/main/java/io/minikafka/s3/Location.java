@@ -1,5 +1,6 @@
 package io.minikafka.s3;
 
+import io.minikafka.broker.config.BucketConfig;
 import java.net.URI;
 import java.util.Optional;
 import software.amazon.awssdk.regions.Region;
@@ -10,7 +11,16 @@ import software.amazon.awssdk.regions.Region;
  * @param prefix empty, or a path that ends with a slash
  * @param endpoint empty for Amazon's
  */
-record Location(String bucket, String prefix, Optional<URI> endpoint, Region region) {
+record Location(
+        String bucket,
+        String prefix,
+        Optional<URI> endpoint,
+        Region region,
+        Optional<BucketConfig.Encryption> encryption) {
+    /** The address for messages about a proxy. That of Amazon is only the usual one. */
+    URI address() {
+        return endpoint.orElseGet(() -> URI.create("https://s3." + region.id().replace('_', '-') + ".amazonaws.com"));
+    }
 
     /** Names the server, for messages. */
     String server() {

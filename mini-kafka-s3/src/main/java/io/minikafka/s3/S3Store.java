@@ -1,7 +1,9 @@
 package io.minikafka.s3;
 
+import io.minikafka.broker.config.BucketConfig;
 import io.minikafka.broker.feature.bucket.store.Listing;
 import io.minikafka.broker.feature.bucket.store.ObjectStore;
+import io.minikafka.broker.feature.queue.core.Page;
 import java.io.ByteArrayInputStream;
 import java.io.EOFException;
 import java.io.IOException;
@@ -55,8 +57,8 @@ final class S3Store implements ObjectStore {
      *
      * @param patience how long a request may make no progress
      */
-    static S3Store open(Location location, AwsCredentialsProvider provider, Duration patience) {
-        Transport transport = new Transport(patience);
+    static S3Store open(Location location, AwsCredentialsProvider provider, HttpsProxy proxy, Duration patience) {
+        Transport transport = new Transport(patience, proxy);
         Credentials credentials = new Credentials(provider);
         S3ClientBuilder builder = S3Client.builder()
                 .httpClient(transport)
@@ -70,7 +72,7 @@ final class S3Store implements ObjectStore {
                         settings.chunkedEncodingEnabled(false).expectContinueThresholdInBytes(EXPECT_CONTINUE_BYTES));
         location.endpoint()
                 .ifPresent(endpoint -> builder.endpointOverride(endpoint).forcePathStyle(true));
-        return new S3Store(location, builder.build(), transport, credentials, new Diagnosis(location, patience));
+        return new S3Store(location, builder.build(), transport, credentials, new Diagnosis(location, proxy, patience));
     }
 
     @Override
@@ -84,6 +86,12 @@ final class S3Store implements ObjectStore {
                         put -> put.bucket(location.bucket())
                                 .key(location.prefix() + key)
                                 .ifNoneMatch("*")
+                                .serverSideEncryption(location.encryption()
+                                        .map(BucketConfig.Encryption::algorithm)
+                                        .orElse(null))
+                                .ssekmsKeyId(location.encryption()
+                                        .flatMap(BucketConfig.Encryption::kmsKeyId)
+                                        .orElse(null))
                                 .contentMD5(Md5Utils.md5AsBase64(content)),
                         body);
                 return true;

@@ -1,12 +1,11 @@
 package io.minikafka.s3;
 
+import io.minikafka.broker.config.BucketConfig;
 import io.minikafka.broker.feature.bucket.store.ObjectStore;
 import io.minikafka.broker.feature.bucket.store.S3Opener;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
-import java.net.URI;
 import java.time.Duration;
-import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import software.amazon.awssdk.auth.credentials.DefaultCredentialsProvider;
@@ -16,17 +15,22 @@ import software.amazon.awssdk.regions.providers.DefaultAwsRegionProviderChain;
 
 /** Opens a store with the SDK's default chains of credentials and regions. */
 public final class SdkOpener implements S3Opener {
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    static final Duration PATIENCE = Duration.ofSeconds(30);
     private static final Pattern LINE = Pattern.compile("on line \\d+");
 
     @Override
-    public ObjectStore open(String bucket, String prefix, Optional<URI> endpoint, Optional<String> region) {
+    public ObjectStore open(String bucket, String prefix, BucketConfig config) {
         ContextLoader loader = ContextLoader.enter();
         try (loader) {
             return S3Store.open(
                     new Location(
-                            bucket, prefix, endpoint, region.map(Region::of).orElseGet(SdkOpener::defaultRegion)),
+                            bucket,
+                            prefix,
+                            config.endpoint(),
+                            config.region().map(Region::of).orElseGet(SdkOpener::defaultRegion),
+                            config.encryption()),
                     DefaultCredentialsProvider.builder().build(),
+                    HttpsProxy.ofProcess(),
                     PATIENCE);
         } catch (RuntimeException e) {
             // The SDK's message may quote a file that contains credentials.

@@ -20,6 +20,7 @@ import software.amazon.awssdk.http.urlconnection.UrlConnectionHttpClient;
  */
 final class Transport implements SdkHttpClient {
     private final Duration patience;
+    private final HttpsProxy proxy;
     private final SSLSocketFactory tlsSockets = new AbortableTlsSockets(); // one, or Java would not reuse connections
     private final SdkHttpClient http = UrlConnectionHttpClient.create(this::connection);
     private final ScheduledThreadPoolExecutor watchdog = new ScheduledThreadPoolExecutor(1, task -> {
@@ -28,14 +29,15 @@ final class Transport implements SdkHttpClient {
         return thread;
     });
 
-    Transport(Duration patience) {
+    Transport(Duration patience, HttpsProxy proxy) {
+        this.proxy = proxy;
         this.patience = patience;
         watchdog.setRemoveOnCancelPolicy(true);
     }
 
     private HttpURLConnection connection(URI uri) {
         try {
-            HttpURLConnection connection = (HttpURLConnection) uri.toURL().openConnection();
+            HttpURLConnection connection = proxy.open(uri);
             connection.setConnectTimeout(Math.toIntExact(patience.toMillis()));
             connection.setReadTimeout(Math.toIntExact(patience.toMillis()));
             if (connection instanceof HttpsURLConnection https) {

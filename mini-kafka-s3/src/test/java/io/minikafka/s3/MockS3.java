@@ -116,7 +116,14 @@ final class MockS3 implements AutoCloseable {
         URI endpoint = URI.create(
                 (server instanceof SSLServerSocket ? "https" : "http") + "://127.0.0.1:" + server.getLocalPort());
         return S3Store.open(
-                new Location("acme", "kafka/", Optional.of(endpoint), Region.US_EAST_1), credentials, patience);
+                new Location("acme", "kafka/", Optional.of(endpoint), Region.US_EAST_1, Optional.empty()),
+                credentials,
+                new HttpsProxy(Map.of()),
+                patience);
+    }
+
+    String address() {
+        return "127.0.0.1:" + server.getLocalPort();
     }
 
     @Override

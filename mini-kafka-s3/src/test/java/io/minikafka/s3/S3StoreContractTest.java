@@ -8,6 +8,7 @@ import io.minikafka.doubles.SeaweedFs;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterAll;
@@ -48,8 +49,10 @@ final class S3StoreContractTest extends ObjectStoreContract {
 
     private static ObjectStore open(String bucket, String prefix) {
         return S3Store.open(
-                new Location(bucket, prefix, Optional.of(server.endpoint()), Region.of(SeaweedFs.REGION)),
+                new Location(
+                        bucket, prefix, Optional.of(server.endpoint()), Region.of(SeaweedFs.REGION), Optional.empty()),
                 () -> AwsBasicCredentials.create(SeaweedFs.ACCESS_KEY, SeaweedFs.SECRET_KEY),
+                new HttpsProxy(Map.of()),
                 Duration.ofSeconds(30));
     }
 

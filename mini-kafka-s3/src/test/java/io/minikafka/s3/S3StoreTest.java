@@ -211,7 +211,7 @@ final class S3StoreTest {
                 () -> target.delete("k"));
     }
 
-    private static void assertFails(ThrowingCallable request, boolean isLasting, String pattern) {
+    static void assertFails(ThrowingCallable request, boolean isLasting, String pattern) {
         Throwable failure = catchThrowable(request);
 
         assertThat(failure)

@@ -16,6 +16,10 @@ public record BucketConfig(
         Optional<Path> directory,
         Optional<URI> endpoint,
         Optional<String> region,
+        Optional<Encryption> encryption,
         Duration interval,
         Duration history,
-        long cacheBytes) {}
+        long cacheBytes) {
+    /** What each upload asks of S3. */
+    public record Encryption(String algorithm, Optional<String> kmsKeyId) {}
+}

@@ -7,6 +7,7 @@ import io.minikafka.common.config.Parser;
 import io.minikafka.common.config.Settings;
 import java.net.URI;
 import java.net.URISyntaxException;
+import java.net.URL;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -31,6 +32,17 @@ final class BucketKeys {
             "",
             Parser.text(),
             "Region of the S3 bucket. If unset, the AWS SDK's configuration applies, or else us-east-1");
+    private static final Key<String> ENCRYPTION = new Key<>(
+            "bucket.encryption",
+            "",
+            Parser.text(),
+            "Server-side encryption that each upload to S3 requests: AES256, aws:kms or aws:kms:dsse. If unset, the"
+                    + " bucket's default applies");
+    private static final Key<String> KMS_KEY_ID = new Key<>(
+            "bucket.kms.key.id",
+            "",
+            Parser.text(),
+            "Id or ARN of the key for bucket.encryption=aws:kms or aws:kms:dsse. If unset, S3 chooses the key");
     private static final Key<Long> INTERVAL_MS = new Key<>(
             "bucket.interval.ms",
             "10000",
@@ -42,7 +54,8 @@ final class BucketKeys {
             Parser.int64(64L << 20, Long.MAX_VALUE),
             "Disk space for the old records of tiered topics that are being read, in bytes");
 
-    static final List<Key<?>> KEYS = List.of(URL, ENDPOINT, REGION, INTERVAL_MS, DeletionKeys.HISTORY_MS, CACHE_BYTES);
+    static final List<Key<?>> KEYS =
+            List.of(URL, ENDPOINT, REGION, ENCRYPTION, KMS_KEY_ID, INTERVAL_MS, DeletionKeys.HISTORY_MS, CACHE_BYTES);
 
     private BucketKeys() {}
 
@@ -69,9 +82,24 @@ final class BucketKeys {
                 directory,
                 endpoint,
                 region,
+                encryption(s, isS3),
                 Duration.ofMillis(s.get(INTERVAL_MS)),
                 Duration.ofMillis(s.get(DeletionKeys.HISTORY_MS)),
                 s.get(CACHE_BYTES)));
+    }
+
+    private static Optional<BucketConfig.Encryption> encryption(Settings s, boolean isS3) {
+        Optional<String> algorithm = ofS3(s, ENCRYPTION, isS3);
+        Optional<String> key = ofS3(s, KMS_KEY_ID, isS3);
+        if (algorithm.isPresent() && !algorithm.get().matches("AES256|aws:kms(:dsse)?")) {
+            throw refused(ENCRYPTION, algorithm.get(), "AES256, aws:kms or aws:kms:dsse");
+        }
+        if (key.isPresent()
+                && !(algorithm.orElse("").startsWith("aws:kms") && key.get().matches("[\\w:/.-]{1,2048}"))) {
+            throw refused(
+                    KMS_KEY_ID, key.get(), "the id or ARN of a key, with bucket.encryption=aws:kms or aws:kms:dsse");
+        }
+        return algorithm.map(name -> new BucketConfig.Encryption(name, key));
     }
 
     private static Optional<String> ofS3(Settings s, Key<String> key, boolean isS3) {

@@ -32,6 +32,7 @@ final class BucketKeysTest {
                         Optional.empty(),
                         Optional.empty(),
                         Optional.empty(),
+                        Optional.empty(),
                         Duration.ofSeconds(10),
                         Duration.ofDays(1),
                         1L << 30));
@@ -56,6 +57,8 @@ final class BucketKeysTest {
             bucket.url=s3://acme;bucket.region=eu central | such as eu-central-1
             bucket.url=file:///mnt/backup;bucket.region=eu-central-1 | only if bucket.url begins with s3://
             bucket.url=s3://acme;bucket.interval.ms=99 | 100
+            bucket.url=s3://acme;bucket.encryption=kms | AES256, aws:kms
+            bucket.url=s3://acme;bucket.kms.key.id=alias/backup | with bucket.encryption=aws:kms
             bucket.history.ms=5000 | no effect without bucket.url
             """)
     void aWrongValueIsRefusedWithWhatIsAllowed(String settings, String hint) {

@@ -44,11 +44,7 @@ public final class MeteredStore implements ObjectStore {
         try {
             return SiblingJar.services(S3Opener.class, "mini-kafka-s3.jar", "a bucket.url with s3://")
                     .get(0)
-                    .open(
-                            bucketAndPrefix[0],
-                            bucketAndPrefix.length == 1 ? "" : bucketAndPrefix[1] + "/",
-                            config.endpoint(),
-                            config.region());
+                    .open(bucketAndPrefix[0], bucketAndPrefix.length == 1 ? "" : bucketAndPrefix[1] + "/", config);
         } catch (BrokerException e) {
             throw Failures.lasting(e.getMessage());
         }

@@ -20,7 +20,14 @@ import org.junit.jupiter.api.io.TempDir;
 /** Two directories stand in for two S3 endpoints that have a bucket of the same name. */
 final class SharedDirectoryTest {
     private static final BucketConfig CONFIG = new BucketConfig(
-            "s3://acme", Optional.empty(), Optional.empty(), Optional.empty(), Duration.ZERO, Duration.ZERO, 0);
+            "s3://acme",
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            Duration.ZERO,
+            Duration.ZERO,
+            0);
 
     @TempDir
     private Path folder;

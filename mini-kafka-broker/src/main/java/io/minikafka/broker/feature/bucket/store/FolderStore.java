@@ -6,6 +6,7 @@ import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
@@ -15,6 +16,7 @@ import java.nio.file.attribute.BasicFileAttributes;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.regex.Pattern;
 
 /**
  * A bucket in a directory. An object is written to a temporary file, synced, and then gets its name by a hard link, which fails if the
@@ -28,11 +30,25 @@ public final class FolderStore implements ObjectStore {
     /** Java copies each write and read into a buffer of its size outside the heap, and keeps that for the thread. */
     private static final int CHUNK_BYTES = 256 << 10;
 
+    /** How Unix and Windows say that a file system has no hard links. Java has no exception for that. */
+    private static final Pattern NO_LINKS = Pattern.compile("not (supported|permitted|implemented)|Incorrect function");
+
     private final Path root;
+    private final Links links;
     private final FileSystem files = FileSystem.local();
     private volatile boolean isPrepared;
 
+    /** Creates a hard link, as {@link Files#createLink} does. */
+    interface Links {
+        void create(Path link, Path existing) throws IOException;
+    }
+
     public FolderStore(Path root) {
+        this(root, Files::createLink);
+    }
+
+    FolderStore(Path root, Links links) {
+        this.links = links;
         this.root = root;
     }
 
@@ -129,15 +145,22 @@ public final class FolderStore implements ObjectStore {
         }
     }
 
-    private static boolean link(Path target, Path file) throws IOException {
+    private boolean link(Path target, Path file) throws IOException {
         try {
-            Files.createLink(target, file);
+            links.create(target, file);
             return true;
         } catch (FileAlreadyExistsException e) {
             return false;
         } catch (UnsupportedOperationException e) {
-            throw new StoreRefusedException("the file system of " + target + " has no hard links");
+            throw noLinks();
+        } catch (FileSystemException e) {
+            throw NO_LINKS.matcher(String.valueOf(e.getReason())).find() ? noLinks() : e;
         }
+    }
+
+    private StoreRefusedException noLinks() {
+        return new StoreRefusedException("the file system of " + root + " has no hard links, which keep brokers from"
+                + " overwriting each other's backup; use one that has them, or an S3 store");
     }
 
     @Override
