@@ -14,8 +14,10 @@ import io.minikafka.consumer.ConsumerConfig;
 import io.minikafka.consumer.ShareConsumerConfig;
 import io.minikafka.producer.ProducerConfig;
 import java.io.IOException;
-import java.nio.file.Files;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
 final class ConfigDocTest {
@@ -24,13 +26,13 @@ final class ConfigDocTest {
     private static final String HEAD = """
             # Settings
 
-            <!-- Generated from BrokerConfig.KEYS, TopicConfig.KEYS, GroupConfigKeys.ALL, ClientConfig.KEYS, ProducerConfig.KEYS,
-            ConsumerConfig.KEYS, ShareConsumerConfig.KEYS, AdminConfig.KEYS and SchemaSettings.KEYS. Do not edit. To regenerate:
-            mvn -B -pl mini-kafka-integration-tests -am test -Dtest=ConfigDocTest -Dsurefire.failIfNoSpecifiedTests=false -Dminikafka.writeDocs=true
-            -->
+            <!-- Generated from the keys; do not edit. See docs/internals/building.md. -->
 
             A *setting* belongs to a [broker](#broker) or to one of Mini Kafka's own [clients](#all-clients). A *config* belongs to a [topic](#topic) or a
             [group](#group). Names that also exist in Apache Kafka have the same meaning here. A default of "none" means that the value is unset.
+
+            An `int` has 32 bits and a `long` 64, and "unlimited" is the largest value of the type. Lists are comma-separated. Names that end in
+            `.ms` are in milliseconds, and those in `.bytes` in bytes.
 
             The value of a setting can contain `${file:PATH}`, which is replaced by the content of that file, and `${env:NAME}`, which is replaced by that
             environment variable. The values of `fetch.search` and `fetch.where` are always taken literally.
@@ -45,10 +47,10 @@ final class ConfigDocTest {
                         and does not start. It also accepts the names in [Kafka's settings](kafka-settings.md).""", BrokerConfig.KEYS)
                 + chapter("Topic", """
                         Set topic configs when you create the topic (`configs` of `createTopics`), or change them later with `mini-kafka configs set` or
-                        `alterConfigs`. Most of them override a [broker setting](#broker), whose row describes the meaning and the default.""", TopicConfig.KEYS)
+                        `alterConfigs`. Most of them override a [broker setting](#broker), whose row gives the meaning, the default and the range.""", TopicConfig.KEYS)
                 + chapter("Group", """
                         Change group configs with `mini-kafka queues set`, `kafka-configs --entity-type groups` or `alterConfigs`. You can set them before
-                        the group exists, and they remain after it is deleted. The table lists all group configs of Apache Kafka 4.3.1 and those that
+                        the group exists, and they remain after it is deleted. The tables list all group configs of Apache Kafka 4.3.1 and those that
                         Mini Kafka adds. If a config that overrides a broker setting is unset, the broker setting applies.
 
                         A session timeout must be between `group.min.session.timeout.ms` and `group.max.session.timeout.ms`, and longer than the heartbeat
@@ -60,22 +62,47 @@ final class ConfigDocTest {
                         and logs a warning that suggests the closest known name.""", ClientConfig.KEYS)
                 + chapter("Producer", "", without(ClientConfig.KEYS, ProducerConfig.KEYS))
                 + chapter("Consumer", "", without(ClientConfig.KEYS, ConsumerConfig.KEYS))
-                + chapter("Share consumer", "", without(ClientConfig.KEYS, ShareConsumerConfig.KEYS))
+                + chapter(
+                        "Share consumer",
+                        sharedWithTheConsumer(),
+                        ShareConsumerConfig.KEYS.stream()
+                                .filter(key -> !ConsumerConfig.KEYS.contains(key))
+                                .toList())
                 + chapter("Admin client", "", without(ClientConfig.KEYS, AdminConfig.KEYS))
                 + chapter("Serializers for schemas", """
                         Add these settings to a producer or consumer that uses the Avro, Protobuf or JSON Schema classes of `mini-kafka-serializers`.
                         See [Java clients](../guides/java-clients.md#use-avro-protobuf-or-json-schema).""", SchemaSettings.KEYS);
 
-        if (Boolean.getBoolean("minikafka.writeDocs")) {
-            Files.createDirectories(Papers.file("docs"));
-            Files.writeString(Papers.file(FILE), expected);
-        }
+        Papers.assertGenerated(FILE, expected);
+    }
 
-        assertThat(Papers.read(FILE)).isEqualTo(expected);
+    private static String sharedWithTheConsumer() {
+        return without(ClientConfig.KEYS, ShareConsumerConfig.KEYS).stream()
+                .filter(ConsumerConfig.KEYS::contains)
+                .map(key -> "`" + key + "`")
+                .collect(Collectors.joining(", ", "These settings of the [consumer](#consumer) also apply: ", "."));
     }
 
     private static String chapter(String title, String text, List<Key<?>> keys) {
-        return "\n## " + title + "\n\n" + (text.isEmpty() ? "" : text + "\n\n") + ConfigTable.markdown(keys);
+        StringBuilder overrides = new StringBuilder();
+        List<Key<?>> others = new ArrayList<>();
+        for (Key<?> key : keys) {
+            overridden(key)
+                    .ifPresentOrElse(
+                            setting -> overrides.append("| `" + key + "` | `" + setting + "` |\n"),
+                            () -> others.add(key));
+        }
+        return "\n## " + title + "\n\n" + (text.isEmpty() ? "" : text + "\n\n") + ConfigTable.markdown(others)
+                + (overrides.isEmpty() ? "" : "\n| key | overrides the broker setting |\n|---|---|\n" + overrides);
+    }
+
+    /** The broker setting whose row says everything about this config. */
+    private static Optional<Key<?>> overridden(Key<?> config) {
+        String name = config.meaning().replaceFirst("^Overrides the broker setting (\\S+) for this \\w+$", "$1");
+        return BrokerConfig.KEYS.stream()
+                .filter(setting ->
+                        setting.name().equals(name) && setting.allowed().equals(config.allowed()))
+                .findFirst();
     }
 
     private static List<Key<?>> without(List<Key<?>> common, List<Key<?>> all) {

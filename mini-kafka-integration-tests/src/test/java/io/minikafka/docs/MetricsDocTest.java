@@ -36,12 +36,12 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Compares docs/reference/metrics.md and the dashboard with the metrics of a running broker. */
+/** Compares docs/reference/metrics.md, the dashboard and the alerts with the metrics of a running broker. */
 @Timeout(60)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class MetricsDocTest {
     private static final String FILE = "docs/reference/metrics.md";
-    private static final String BEGIN = "<!-- the table that a test compares with a broker's metrics -->\n";
+    private static final String ALERTS = "config/alerts.yml";
     private static final Pattern METRIC = Pattern.compile("\\b(?:minikafka|jvm|process|system)_[a-z_]+");
     private static final Pattern LABEL = Pattern.compile("([a-z_]+)=\"");
 
@@ -109,15 +109,7 @@ final class MetricsDocTest {
 
     @Test
     void theTableIsOfTheMetricsThatThereAre() throws Exception {
-        String paper = Files.exists(Papers.file(FILE)) ? Papers.read(FILE) : BEGIN;
-        String head = paper.substring(0, paper.indexOf(BEGIN) + BEGIN.length());
-
-        String expected = head + table(scrape());
-
-        if (Boolean.getBoolean("minikafka.writeDocs")) {
-            Files.writeString(Papers.file(FILE), expected);
-        }
-        assertThat(Papers.read(FILE)).isEqualTo(expected);
+        Papers.assertGeneratedPart(FILE, table(scrape()));
     }
 
     private static String table(String scrape) {
@@ -139,12 +131,13 @@ final class MetricsDocTest {
                 }
             }
         });
-        StringBuilder table = new StringBuilder("\n| metric | type | labels | description |\n|---|---|---|---|\n");
+        StringBuilder table = new StringBuilder();
         types.forEach((name, type) -> {
             Set<String> of = new TreeSet<>(labels.getOrDefault(name, Set.of()));
             of.remove("le");
-            table.append(
-                    "| `" + name + "` | " + type + " | " + String.join(", ", of) + " | " + helps.get(name) + " |\n");
+            assertThat(type.equals("counter")).as("%s is a counter", name).isEqualTo(name.endsWith("_total"));
+            table.append("- `" + name + (of.isEmpty() ? "" : "{" + String.join(",", of) + "}") + "`"
+                    + (type.matches("counter|gauge") ? "" : " (" + type + ")") + ": " + helps.get(name) + "\n");
         });
         return table.toString();
     }
@@ -190,6 +183,40 @@ final class MetricsDocTest {
                 .forEach(line -> families.add(line.split(" ", -1)[2]));
         families.removeIf(family -> shown.stream().anyMatch(name -> name.startsWith(family)));
         assertThat(families).as("not on the dashboard").containsExactly("minikafka_metrics_left_out");
+    }
+
+    @Test
+    void theAlertsUseMetricsThatExist() throws Exception {
+        Set<String> used = new TreeSet<>();
+        addMetrics(Papers.read(ALERTS), used);
+        String scrape = scrape();
+
+        used.removeIf(name -> scrape.contains("# TYPE " + name + " "));
+
+        assertThat(used)
+                .as("absent from a broker without TLS")
+                .containsExactly("minikafka_certificate_remaining_seconds");
+    }
+
+    @Test
+    @Tag("foreign")
+    @Tag("representative")
+    void eachAlertFiresOnlyBeyondItsThreshold() throws Exception {
+        Prerequisite.require(isThere("promtool"), "promtool is not installed");
+        Path cases = Papers.file("mini-kafka-integration-tests/src/test/resources/alerts-test.yml");
+
+        Process promtool = new ProcessBuilder("promtool", "test", "rules", cases.toString())
+                .redirectErrorStream(true)
+                .start();
+
+        String said = new String(promtool.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        assertThat(promtool.waitFor()).as(said).isZero();
+        assertThat(Files.readString(cases))
+                .contains(Pattern.compile("alert: (\\w+)")
+                        .matcher(Papers.read(ALERTS))
+                        .results()
+                        .map(alert -> '"' + alert.group(1) + '"')
+                        .toList());
     }
 
     private static void addMetrics(String expression, Set<String> to) {

@@ -1,5 +1,7 @@
 package io.minikafka.docs;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -13,6 +15,8 @@ import java.util.stream.Stream;
 /** The papers of the project, as the tests find them. */
 final class Papers {
     private static final Pattern FENCED = Pattern.compile("(?ms)^```(\\w+)\n(.*?)^```$");
+    private static final String BEGIN = "<!-- generated: see docs/internals/building.md -->\n";
+    private static final String END = "<!-- end of generated -->\n";
 
     private Papers() {}
 
@@ -25,6 +29,26 @@ final class Papers {
 
     static String read(String path) throws IOException {
         return Files.readString(file(path), StandardCharsets.UTF_8);
+    }
+
+    /** Compares a file with its generated text. With {@code -Dminikafka.writeDocs=true}, it first writes that text. */
+    static void assertGenerated(String path, String text) throws IOException {
+        if (Boolean.getBoolean("minikafka.writeDocs")) {
+            Files.writeString(file(path), text);
+        }
+        assertThat(read(path))
+                .as("%s; docs/internals/building.md says how to regenerate it", path)
+                .isEqualTo(text);
+    }
+
+    /** The same for the marked part of a page that is otherwise written by hand. */
+    static void assertGeneratedPart(String path, String text) throws IOException {
+        String page = read(path);
+        assertThat(page).containsSubsequence(BEGIN, END);
+        assertGenerated(
+                path,
+                page.substring(0, page.indexOf(BEGIN)) + BEGIN + "\n" + text.strip() + "\n\n"
+                        + page.substring(page.indexOf(END)));
     }
 
     /** The README and all pages below {@code docs}, by their paths from the root. */

@@ -2,6 +2,7 @@ package io.minikafka.docs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.minikafka.broker.Broker;
 import io.minikafka.broker.BrokerState;
 import io.minikafka.broker.Features;
@@ -26,7 +27,6 @@ import java.io.DataInputStream;
 import java.io.IOException;
 import java.net.Socket;
 import java.nio.ByteBuffer;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -40,7 +40,6 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.ApiVersionsResponseData.ApiVersion;
 import org.apache.kafka.common.protocol.ApiKeys;
@@ -57,130 +56,10 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * The table of permissions, against a broker: each request is served with exactly the permissions of its row. Without one of them it
- * is refused, and changes nothing.
+ * is refused, and changes nothing. Each JSON-RPC message is also checked against the OpenRPC document.
  */
 @Timeout(60)
 final class PermissionTableTest {
-    private static final String FILE = "docs/reference/permissions.md";
-
-    private static final String HEAD = """
-            # Permissions
-
-            <!-- Generated from PermissionRows and PermissionTableTest. Do not edit. To regenerate:
-            mvn -B -pl mini-kafka-integration-tests -am test -Dtest=PermissionTableTest -Dsurefire.failIfNoSpecifiedTests=false -Dminikafka.writeDocs=true
-            -->
-
-            This page lists the permissions needed for [queues](#queues), [schemas](#schemas), [JSON-RPC methods](#json-rpc),
-            [Kafka's APIs](#kafkas-protocol), [HTTP routes](#http) and the [REST Proxy API](#the-rest-proxy-api). The operations and resources
-            are those of Apache Kafka's ACLs. READ, WRITE, DELETE and ALTER imply DESCRIBE.
-            [Securing a broker](../operate/security.md#grant-permissions) shows how to grant them.
-
-            The broker authorizes each element of a request separately, so one topic can be denied while the others succeed. The error for a
-            denied topic is the same whether or not the topic exists.
-
-            In the tables of requests, "A, B or C" means that the client needs both A and B, or else C. "Of each" marks a listing, whose
-            response omits the elements for which the client lacks the permission.
-
-            ## Queues
-
-            A worker needs READ on the share group and on the topic. It needs no permission on the dead-letter topic, because the broker
-            writes the dead letters.
-
-            As in Kafka, READ also allows a user to skip the backlog with `queues reset --to latest` or a purge. If the topic has the config
-            `retention.consumed.by`, which `queues create` sets, the skipped records are then deleted permanently.
-
-            ### Queue commands
-
-            For a queue named `mailers`, the commands that handle dead letters need these permissions:
-
-            | Resource | `queues redrive mailers` | `queues discard` | `queues dead-letters` |
-            |---|---|---|---|
-            | The group `mailers` | DESCRIBE, DESCRIBE_CONFIGS | DESCRIBE, DESCRIBE_CONFIGS | DESCRIBE, DESCRIBE_CONFIGS |
-            | The dead-letter topic | READ | READ | READ |
-            | The queue's topics | WRITE, and DESCRIBE_CONFIGS unless you pass `--force` | none | none |
-            | The group `mailers.redrive` | READ | READ | DESCRIBE |
-            | The transactional id `mailers.redrive` | WRITE | WRITE | none |
-
-            With `--where`, all three commands also need permission to read the schemas of the records.
-
-            When a redrive checks whether other groups read a topic, it finds only the groups that the user can describe or that
-            `retention.consumed.by` lists. The other commands see only the topics that the user can describe. `queues delete` therefore does
-            not remove the group from the `retention.consumed.by` of any other topic.
-
-            ### Dead-letter topics
-
-            A user who sets a group's dead-letter topic needs WRITE on that topic. If the user can also read the dead-letter topic, they need
-            READ on every source topic: each topic that the group has begun to read, or whose `retention.consumed.by` lists the group.
-
-            Workers can subscribe to more topics later. The broker therefore stores which user last set the dead-letter topic or changed what
-            is copied to it, and repeats the check for that user before it copies a record. If the check fails, the record waits, and `doctor`
-            reports the reason as long as the group has workers. Any of these actions ends the wait:
-
-            - Grant that user READ on the source topic.
-            - Choose a dead-letter topic that the user cannot read.
-            - Set the same dead-letter topic again as an administrator.
-
-            A [mirror](mirrors.md#group-configs) copies the stored user like a config, and the destination checks that user against its own ACLs.
-            DescribeConfigs returns the user's host and principal only if the request names `errors.deadletterqueue.user`.
-
-            The check covers only that one user. Setting a dead-letter topic shares the group's dead letters with all readers of that topic.
-
-            ## Schemas
-
-            A subject inherits the permissions of its topic. A user who can read a topic can therefore decode its records, and a user who can
-            write to it can register new versions. Each HTTP route of the schema registry needs the same permissions as its JSON-RPC method.
-
-            | Task | Permissions, as arguments of `acls add USER` |
-            |---|---|
-            | Read a schema, or register one that the subject already has | `describe TOPIC`, also for the subjects that the schema references |
-            | Add a version | `write TOPIC` |
-            | Delete a version | `delete TOPIC` |
-            | Set the compatibility level or mode of a subject | `alter-configs TOPIC` |
-            | Set the global compatibility level or mode | `alter-configs --cluster` |
-            | Import schemas | `write TOPIC`, `alter-configs TOPIC` and `alter --cluster` |
-
-            `read '*'` includes the topic `__schemas`, which contains all schemas.
-
-            ### The topic of a subject
-
-            The subjects `X-key`, `X-value` and `X-RECORD` belong to the topic X. RECORD is the full name of the schema's Avro type or of one
-            of its Protobuf messages, or its JSON Schema `title`. All other subjects are [shared](#shared-subjects).
-
-            | Subject | Topic |
-            |---|---|
-            | `pay-key`, `pay-value` | `pay` |
-            | `pay-eu-com.acme.Salary`, from `TopicRecordNameStrategy` | `pay-eu`, if the record is named `com.acme.Salary` |
-            | `pay-eu-bonus`, for a JSON Schema with the title `eu-bonus` | `pay`. Until the subject has a version, the user also needs the permissions on `pay-eu`. |
-            | `com.acme.Salary`, from `RecordNameStrategy` | none (shared) |
-            | A Protobuf import such as `my-common.proto` | none (shared) |
-            | `common-address`, if its record is not named `address` | none (shared) |
-
-            The broker derives the topic from all versions of a subject, including soft-deleted ones. A version whose record was renamed thus
-            belongs to the same topic as the other versions. After decoding records with a schema, a broker caches the topics of that schema's
-            subjects for up to a minute.
-
-            A topic ACL can also match the full name of a subject, whether literally, by prefix or with `'*'`. For changes to the subject,
-            such an ACL overrides the ACLs of the subject's topic. It also allows reads, unless an ACL denies `describe` on the topic.
-            These two rules do not apply to `X-key` and `X-value`.
-
-            ### Shared subjects
-
-            Every user can read a shared subject, because the schemas of any topic can reference it. Serializers register shared subjects
-            automatically, so any user who can write to at least one topic can create one. Such a user can also add a version that cannot break
-            the subject's other users. Regardless of the compatibility level, that version must meet three conditions:
-
-            - It is backward and forward compatible with all versions, as with `FULL_TRANSITIVE`.
-            - It keeps the names and types of all fields and enum values of the latest Avro or Protobuf version.
-            - Any references that it adds are to shared subjects.
-
-            Write access to some topic is not enough to create or extend a shared subject with a name such as `common-address`. The topic
-            `common` may later need that subject for a record named `address`.
-
-            Every other change needs the permissions listed under [Schemas](#schemas), with the subject's name as TOPIC, for example
-            `./mini-kafka acls add ann write acme/common.proto`. To prevent producers from adding versions, set the subject's mode to
-            `READONLY`, or deny `write` on its name.
-            """;
-
     /** In an answer of either protocol. */
     private static final Pattern REFUSED =
             Pattern.compile("(\"code\":|errorCode=)(29|30|31|53)\\b", Pattern.CASE_INSENSITIVE);
@@ -317,8 +196,13 @@ final class PermissionTableTest {
 
     private boolean isJsonRefused(Row row) throws IOException {
         try (RawClient client = new RawClient(broker.address())) {
-            String answer =
-                    client.call(row.entry(), filled(row.request())).envelope().toString();
+            JsonNode envelope = client.call(row.entry(), filled(row.request())).envelope();
+            OpenRpcSchemas.assertParams(row.entry(), filled(row.request()));
+            if (envelope.has("result")) {
+                OpenRpcSchemas.assertResult(row.entry(), envelope.get("result"));
+            }
+            // The result of rpc.discover lists all error codes.
+            String answer = (row.entry().equals("rpc.discover") ? envelope.path("error") : envelope).toString();
             return row.isList()
                     ? !answer.contains(row.shown(name))
                     : REFUSED.matcher(answer).find();
@@ -416,27 +300,5 @@ final class PermissionTableTest {
                         Optional.empty(),
                         null)
                 .routes();
-    }
-
-    @Test
-    void thePaperSaysWhatTheRowsSay() throws IOException {
-        String expected = HEAD
-                + chapter("JSON-RPC", "method", Kind.JSON)
-                + chapter("Kafka's protocol", "API", Kind.KAFKA)
-                + chapter("HTTP", "route", Kind.HTTP)
-                + chapter("The REST Proxy API", "route", Kind.REST_PROXY);
-
-        if (Boolean.getBoolean("minikafka.writeDocs")) {
-            Files.writeString(Papers.file(FILE), expected);
-        }
-        assertThat(Papers.read(FILE)).isEqualTo(expected);
-    }
-
-    private static String chapter(String title, String entry, Kind kind) {
-        Stream<String> lines = PermissionRows.ALL.stream()
-                .filter(row -> row.kind() == kind)
-                .map(row -> "| `" + row.entry() + "`" + (row.use().isEmpty() ? "" : ", " + row.use()) + " | "
-                        + (row.needs().isEmpty() ? "nothing" : row.needs()) + " |\n");
-        return "\n## " + title + "\n\n| " + entry + " | needs |\n|---|---|\n" + String.join("", lines.toList());
     }
 }

@@ -1,12 +1,10 @@
 package io.minikafka.docs;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.minikafka.broker.Broker;
-import io.minikafka.common.api.ApiMethod;
-import io.minikafka.common.error.ErrorCode;
 import io.minikafka.common.record.BatchValidator;
 import io.minikafka.common.record.KeyHash;
 import io.minikafka.common.record.RecordBatch;
@@ -24,7 +22,6 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -32,8 +29,6 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(60)
 final class ProtocolDocTest {
     private static final String FILE = "docs/reference/json-rpc.md";
-    private static final String ERRORS = "docs/reference/errors.md";
-    private static final String BETWEEN_BROKERS = "docs/internals/cluster-protocol.md";
 
     @TempDir
     Path folder;
@@ -41,7 +36,7 @@ final class ProtocolDocTest {
     @Test
     void theExchangeInHexIsWhatABrokerSays() throws IOException {
         List<byte[]> frames = new ArrayList<>();
-        for (String block : Papers.blocks(FILE, "hex")) {
+        for (String block : framesInHex()) {
             frames.add(bytes(block));
         }
 
@@ -57,7 +52,7 @@ final class ProtocolDocTest {
 
     @Test
     void theBatchInHexHasTheRecordsThatTheTextNames() throws IOException {
-        byte[] reply = bytes(Papers.blocks(FILE, "hex").get(3));
+        byte[] reply = bytes(framesInHex().get(3));
         byte[] attachment = RawClient.Answer.of(reply).attachment();
 
         RecordBatch batch = RecordBatch.at(ByteBuffer.wrap(attachment), 0);
@@ -74,74 +69,33 @@ final class ProtocolDocTest {
     }
 
     @Test
-    void theTableOfErrorsIsTheOneInTheCode() throws IOException {
-        List<String> expected = new ArrayList<>();
-        for (ErrorCode code : ErrorCode.values()) {
-            String retriable =
-                    code.retry() == ErrorCode.Retry.AFTER_METADATA ? "yes, metadata" : code.retriable() ? "yes" : "no";
-            expected.add(code.number() + " " + code + " " + retriable);
-        }
+    void aBrokerAnswersAsInTheConversation() throws IOException {
+        String conversation =
+                String.join("", Papers.blocks(FILE, "conversation")).replaceAll("\n +", "");
+        List<String> lines = conversation.lines().map(line -> line.substring(2)).toList();
 
-        assertThat(rows(ERRORS, "\\| (-?\\d+) \\| ([A-Z_]+) \\| (no|yes|yes, metadata) \\|.*"))
-                .containsExactlyElementsOf(expected);
-    }
+        assertThat(lines).isNotEmpty();
+        try (Broker broker = TestBroker.start(folder, "advertised.port=9092");
+                RawClient client = new RawClient(broker.address())) {
+            for (int i = 0; i < lines.size(); i += 2) {
+                String[] request = lines.get(i).split(" ", 2);
+                JsonNode result = await().pollInSameThread()
+                        .until(
+                                () -> client.call(request[0], request[1]),
+                                answer -> !answer.envelope()
+                                        .at("/error/data/retriable")
+                                        .asBoolean())
+                        .result();
 
-    @Test
-    void eachMethodHasAChapter() throws IOException {
-        List<String> chapters = rows(FILE, "#### ([a-zA-Z]+)");
-        chapters.addAll(rows(BETWEEN_BROKERS, "#### ([a-zA-Z]+)"));
-
-        assertThat(chapters).containsAll(ApiMethod.wireNames()).doesNotHaveDuplicates();
-    }
-
-    @Test
-    void eachFieldOfASpecificationIsNamedInTheChapterOfItsMethod() throws IOException {
-        String pages = Papers.read(FILE) + Papers.read(BETWEEN_BROKERS);
-        List<String> specified = ApiMethod.wireNames().stream()
-                .filter(method -> Files.exists(specification(method)))
-                .toList();
-
-        List<String> missing = new ArrayList<>();
-        for (String method : specified) {
-            String chapter = pages.split("\n#### " + method + "\n", 2)[1].split("\n#{1,4} ", 2)[0];
-            List<String> words = List.of(chapter.split("\\W+"));
-            fieldsOf(specification(method)).stream()
-                    .filter(field -> !words.contains(field))
-                    .forEach(field -> missing.add(method + ": " + field));
-        }
-
-        assertThat(specified).isNotEmpty();
-        assertThat(missing).isEmpty();
-    }
-
-    /** This includes the classes that methods share, which have no chapter. */
-    @Test
-    void eachFieldOfAnySpecificationIsNamedInThePages() throws IOException {
-        List<String> words = List.of((Papers.read(FILE) + Papers.read(BETWEEN_BROKERS)).split("\\W+"));
-
-        try (Stream<Path> files = Files.list(Papers.file("mini-kafka-common/src/main/messages"))) {
-            assertThat(files)
-                    .isNotEmpty()
-                    .allSatisfy(file -> assertThat(fieldsOf(file)).allMatch(words::contains));
+                assertThat(result.toString().replaceAll("(clusterId|topicId)\":\"[^\"]+", "$1\":\"…"))
+                        .isEqualTo(lines.get(i + 1));
+                OpenRpcSchemas.assertResult(request[0], result);
+            }
         }
     }
 
-    private static Path specification(String method) {
-        String name = Character.toUpperCase(method.charAt(0)) + method.substring(1);
-        return Papers.file("mini-kafka-common/src/main/messages/" + name + ".json");
-    }
-
-    /** The names that occur in JSON. Those of inline and transient fields exist only in Java. */
-    private static List<String> fieldsOf(Path specification) throws IOException {
-        return new ObjectMapper()
-                .readTree(specification.toFile()).findValues("fields").stream()
-                        .flatMap(JsonNode::valueStream)
-                        .filter(field -> !field.has("inline") && !field.has("transient"))
-                        .flatMap(field ->
-                                Arrays.stream(field.get("name").asText().split("\\.")))
-                        .filter(name -> !name.equals("error")) // described once, for the elements of all results
-                        .distinct()
-                        .toList();
+    private static List<String> framesInHex() throws IOException {
+        return List.of(Papers.read("docs/reference/exchange.hex").split("\n\n"));
     }
 
     @Test
@@ -167,7 +121,7 @@ final class ProtocolDocTest {
 
     @Test
     void theCompressedRecordsInHexAreThoseOfTheExample() throws IOException {
-        byte[] request = bytes(Papers.blocks(FILE, "hex").get(0));
+        byte[] request = bytes(framesInHex().get(0));
         byte[] batch = RawClient.Answer.of(request).attachment();
         List<String> codecs = rows(FILE, "\\| (none|gzip|snappy|lz4|zstd) \\| `([0-9a-f]+)` \\|");
 
@@ -201,7 +155,7 @@ final class ProtocolDocTest {
 
     @Test
     void aFetchMayBeAnsweredWithMoreThanARequestMayHave() throws IOException {
-        byte[] request = bytes(Papers.blocks(FILE, "hex").get(0));
+        byte[] request = bytes(framesInHex().get(0));
         byte[] batch = RawClient.Answer.of(request).attachment();
         int times = 30;
 
@@ -219,7 +173,7 @@ final class ProtocolDocTest {
 
     @Test
     void aFetchAsJsonGivesWhatIsWholeBeforeADamagedBatch() throws IOException {
-        byte[] request = bytes(Papers.blocks(FILE, "hex").get(0));
+        byte[] request = bytes(framesInHex().get(0));
         try (Broker broker = TestBroker.start(folder);
                 RawClient client = new RawClient(broker.address())) {
             client.write(request);

@@ -35,7 +35,7 @@ final class SettingsTest {
     @Test
     void theTableShowsEachKey() {
         assertThat(ConfigTable.markdown(KEYS))
-                .contains("| `port` | `9092` | integer from 0 to 65535 | TCP port |")
+                .contains("| `port` | `9092` | 0 to 65535 | TCP port |")
                 .contains("| `name` | required |");
     }
 }
