@@ -216,11 +216,15 @@ final class BrokerStart {
         }
         ReplicaRoles roles = cluster == null ? ReplicaRoles.ALONE : cluster.replicas(logs);
         TopicRegistry registry = new TopicRegistry(logs.logs(), defaults, internal, owner, roles, features.bucket);
+        if (cluster != null) {
+            cluster.retention().compare(registry, logs.storage());
+        }
         registry.open(metadata.image());
         metadata.onChange(registry::apply);
         logs.recovered();
         if (cluster != null) {
             context.teardown.onClose("replicas", cluster::closeReplicas);
+            cluster.retention().update(registry, owner);
         }
         logs.startCleaner(registry, cluster == null ? OtherReplicas.NONE : cluster.compaction(logs));
         return registry;

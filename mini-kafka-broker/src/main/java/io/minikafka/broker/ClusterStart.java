@@ -66,6 +66,7 @@ final class ClusterStart {
     private final EventExecutor metadataThread;
     private final ClusterContext context;
     private final ClusterMode mode;
+    private final RetentionStart retention;
     private InetSocketAddress address; // null before the port is open
     private ClientThread forwarder; // null before requests are forwarded
     private ReplicaManager replicas; // null before the logs are opened
@@ -91,6 +92,11 @@ final class ClusterStart {
         start.teardown.onClose("metadata log", mode);
         mode.beforeFounding(() -> start.features.bucket.checkFounder(start.config, folder.files()));
         start.gate.explainWith(mode::waitingFor);
+        retention = new RetentionStart(start, folder, mode, thread.loop());
+    }
+
+    RetentionStart retention() {
+        return retention;
     }
 
     /** What the other brokers may ask while this one starts. */
@@ -194,7 +200,7 @@ final class ClusterStart {
                 ApiMethod.CHECK_COMPACTION,
                 Handler.<CheckCompaction.Request, CheckCompaction.Result>of((access, request) ->
                         CompletableFuture.supplyAsync(() -> compaction.answer(request), logs::onCleaner)));
-        return compaction;
+        return retention.guard(compaction);
     }
 
     /** Has nothing copied to the logs any more, so that they can be closed. */

@@ -1,6 +1,7 @@
 package io.minikafka.broker;
 
 import io.minikafka.broker.clock.BrokerClock;
+import io.minikafka.broker.cluster.retention.ClusterClock;
 import io.minikafka.broker.config.BrokerConfig;
 import io.minikafka.broker.health.PeriodicTasks;
 import io.minikafka.broker.log.SteadyClock;
@@ -16,7 +17,6 @@ import io.minikafka.broker.security.LoginPolicy;
 import io.minikafka.broker.stats.RequestStats;
 import io.minikafka.broker.tls.ClusterKey;
 import io.netty.util.concurrent.EventExecutor;
-import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -31,7 +31,7 @@ final class StartContext {
     final BrokerConfig config;
     final BrokerClock clock;
     /** The time by which the age of records counts. */
-    final InstantSource ageClock;
+    final SteadyClock ageClock;
 
     /** {@link LoginPolicy#OPEN}, unless a test decides what clients may do, in place of the settings. */
     final LoginPolicy logins;
@@ -68,9 +68,13 @@ final class StartContext {
     private final List<Runnable> onWatch = new ArrayList<>();
 
     StartContext(
-            BrokerConfig config, BrokerClock clock, Optional<RequestHook> hook, LoginPolicy logins, Teardown teardown) {
+            BrokerConfig config,
+            BrokerClock machine,
+            Optional<RequestHook> hook,
+            LoginPolicy logins,
+            Teardown teardown) {
         this.config = config;
-        this.clock = clock;
+        this.clock = config.cluster().isPresent() ? new ClusterClock(machine) : machine;
         this.ageClock = new SteadyClock(clock);
         this.logins = logins;
         this.teardown = teardown;

@@ -268,6 +268,7 @@ final class PermissionRows {
             json("reassignPartitions", "", "ALTER cluster", "{partitions:[{" + PARTITION + ",replicas:[1]}]}"),
             json("removeBroker", "", "ALTER cluster", "{brokerId:9}"),
             json("describeCluster", "", "DESCRIBE cluster", "{}"),
+            json("describeRetention", "", "DESCRIBE cluster", "{}"),
             json(
                     "registerBroker",
                     "",

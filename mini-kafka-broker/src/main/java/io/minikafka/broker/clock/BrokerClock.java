@@ -18,6 +18,21 @@ public interface BrokerClock extends TimerClock {
         return timestampMs;
     }
 
+    /**
+     * The time from which the age of a segment counts, in the time of clients. A timestamp in the future must not keep it forever.
+     *
+     * @param timestampMs the latest one of its records; negative if they have none
+     * @param modifiedMs of its file
+     */
+    default long newestMs(long timestampMs, long modifiedMs) {
+        return timestampMs < 0 ? modifiedMs : Math.min(timestampMs, modifiedMs);
+    }
+
+    /** The age at which something expires, if this broker's setting is {@code ownMs}. A cluster may raise it up to Long.MAX_VALUE. */
+    default long lifetimeMs(Lifetime kind, long ownMs) {
+        return ownMs;
+    }
+
     /** The time of clients, for everything that waits for a client, for example a session. */
     default TimerClock clients() {
         return this;

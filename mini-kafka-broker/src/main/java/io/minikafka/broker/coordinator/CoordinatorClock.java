@@ -1,6 +1,7 @@
 package io.minikafka.broker.coordinator;
 
 import io.minikafka.broker.clock.BrokerClock;
+import io.minikafka.broker.clock.Lifetime;
 import io.minikafka.broker.clock.TimerClock;
 import io.minikafka.broker.health.PeriodicTasks;
 import io.netty.util.concurrent.EventExecutor;
@@ -73,6 +74,11 @@ public final class CoordinatorClock {
 
     public long ageMillis() {
         return ageClock.millis();
+    }
+
+    /** What was last used at this time or earlier has expired. See {@link BrokerClock#lifetimeMs}. */
+    public long expiredUpToMs(Lifetime kind, long ownLifetimeMs) {
+        return ageMillis() - clock.lifetimeMs(kind, ownLifetimeMs);
     }
 
     /** Runs {@code task} on the coordinator's thread after {@code delayNanos}, and again if it throws. */

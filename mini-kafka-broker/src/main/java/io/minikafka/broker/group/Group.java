@@ -1,5 +1,6 @@
 package io.minikafka.broker.group;
 
+import io.minikafka.broker.clock.Lifetime;
 import io.minikafka.broker.coordinator.StateRecord;
 import io.minikafka.broker.group.classic.ClassicMembers;
 import io.minikafka.broker.group.classic.ConsumerProtocol;
@@ -459,7 +460,7 @@ public final class Group {
         if (context.config().live().isDeletionPaused()) {
             return false;
         }
-        long lastMs = context.clock().ageMillis() - context.offsetsRetentionMs();
+        long lastMs = context.clock().expiredUpToMs(Lifetime.COMMITTED_OFFSETS, context.offsetsRetentionMs());
         if (journal.metadata().emptySinceMs() > lastMs) {
             return false;
         }

@@ -197,7 +197,7 @@ public final class LogLoader {
     /** What recovery has kept stays as long as the records of the log. */
     private void deleteIfOld(Path kept) throws IOException {
         long retentionMs = config.retention().retentionMs();
-        long ageMs = context.ageClock().millis() - files.lastModifiedMs(kept);
+        long ageMs = context.ageClock().millis() - context.clock().newestMs(-1, files.lastModifiedMs(kept));
         if (retentionMs != RetentionConfig.UNLIMITED && ageMs > retentionMs) {
             LOG.info("{}: {} is deleted, because it is older than retention.ms", partition, kept.getFileName());
             files.delete(kept);

@@ -46,14 +46,15 @@ final class LogProducers {
     LogProducers(TopicPartition partition, Path folder, LogContext context) {
         this.partition = partition;
         this.context = context;
-        this.states =
-                new ProducerStates(partition, context.producerIdExpiration().toMillis(), context.producerBudget());
+        this.states = new ProducerStates(
+                partition, context.producerIdExpiration().toMillis(), context.producerBudget(), context.clock());
         this.snapshots = new ProducerSnapshots(partition, folder, context.files());
         this.abortedCounts = new AbortedCounts(partition, folder, context.files());
     }
 
     private ProducerStates noProducers() {
-        return new ProducerStates(partition, context.producerIdExpiration().toMillis());
+        return new ProducerStates(
+                partition, context.producerIdExpiration().toMillis(), ProducerStates.newBudget(), context.clock());
     }
 
     /** A snapshot with this offset exists. */

@@ -26,6 +26,7 @@ final class LogTrim {
     private final FileSystem files;
     private final LogContext context;
     private final Retention retention;
+    private volatile boolean isStartUnstored; // after a failure; written by whoever moves the start
 
     LogTrim(PartitionLog log, LogFlusher flusher, LogContext context) {
         this.log = log;
@@ -88,10 +89,12 @@ final class LogTrim {
 
     /** Moves the log's start to {@code offset}, unless it is there or later already. Deletes no segment. */
     void storeStart(long offset) {
-        if (offset > log.logStartOffset()) {
+        if (offset > log.logStartOffset() || isStartUnstored) {
             keepEpochsBefore(offset, true);
             log.publish(now -> now.withStart(offset));
+            isStartUnstored = true;
             change(offset, () -> store(log.logStartOffset()));
+            isStartUnstored = false;
         }
     }
 

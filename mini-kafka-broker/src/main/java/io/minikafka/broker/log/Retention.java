@@ -47,18 +47,13 @@ final class Retention {
         return upTo;
     }
 
-    /**
-     * Uses the time of the last write to the file if the records have a later timestamp: a timestamp in the future must
-     * not keep a segment forever.
-     */
     private boolean isTooOld(RetentionConfig config, Segment segment, long endOffset, Long activeTimestamp, long nowMs)
             throws IOException {
         if (config.retentionMs() < 0) {
             return false;
         }
         long timestamp = activeTimestamp != null ? activeTimestamp : segment.maxTimestamp(endOffset);
-        long written = files.lastModifiedMs(segment.path());
-        long newest = timestamp < 0 ? written : Math.min(timestamp, written);
+        long newest = clock.newestMs(timestamp, files.lastModifiedMs(segment.path()));
         return nowMs - clock.toBrokerTime(newest) > config.retentionMs();
     }
 }

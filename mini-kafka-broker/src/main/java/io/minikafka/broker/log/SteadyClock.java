@@ -58,6 +58,17 @@ public final class SteadyClock implements InstantSource {
         return Math.abs(aheadMs) <= EXACT_MS ? wallMs : millisAfterJump();
     }
 
+    /** Lets the present time count at once, because other machines have confirmed it. */
+    public void acceptJump() {
+        lock.lock();
+        try {
+            reference = new Reference(clock.millis(), clock.nanos());
+            waiting = false;
+        } finally {
+            lock.unlock();
+        }
+    }
+
     private long millisAfterJump() {
         lock.lock();
         try {

@@ -83,6 +83,9 @@ public final class MetadataFormat {
     /** The controller checks the configs that a command {@linkplain MetadataCommand.AlterConfigs#expected expects}. */
     static final int EXPECTED_CONFIGS = 9;
 
+    /** Nodes know the method {@code describeRetention}. */
+    public static final int COMPARED_RETENTION = 10;
+
     /** The first format that release 9a2d52a28 does not know. It belongs to format 5 of the data folder. */
     static final int TENTH = 10;
 

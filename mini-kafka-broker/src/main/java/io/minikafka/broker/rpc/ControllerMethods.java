@@ -30,8 +30,12 @@ final class ControllerMethods {
                     DELETE_ACLS,
                     REASSIGN_PARTITIONS,
                     REMOVE_BROKER -> ListenerScope.CONTROLLER;
-            case BROKER_HEARTBEAT, ALTER_PARTITIONS, CHANGE_METADATA, FOLLOW_METADATA, ELECT_LEADERS ->
-                ListenerScope.NODES;
+            case BROKER_HEARTBEAT,
+                    ALTER_PARTITIONS,
+                    CHANGE_METADATA,
+                    FOLLOW_METADATA,
+                    DESCRIBE_RETENTION,
+                    ELECT_LEADERS -> ListenerScope.NODES;
             default -> ListenerScope.ALL;
         };
     }

@@ -7,6 +7,7 @@ import io.minikafka.broker.metadata.TopicImage;
 import io.minikafka.broker.metadata.TopicNames;
 import io.minikafka.broker.security.Access;
 import io.minikafka.broker.topic.config.InternalConfigs;
+import io.minikafka.broker.topic.config.SharedRetention;
 import io.minikafka.broker.topic.config.TopicDefaults;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.acl.AclOperation;
@@ -112,6 +113,16 @@ public final class TopicRegistry {
     /** Compares no records: the first {@code equals} of a record would make the start of the broker 40 ms longer. */
     private static boolean hasOtherReplicas(TopicImage topic, MetadataImage other) {
         return !other.topic(topic.name()).map(TopicImage::replicas).equals(Optional.of(topic.replicas()));
+    }
+
+    /** In a cluster: lets the logs keep what the other brokers would keep. On the metadata thread, or before {@link #open}. */
+    public void retain(SharedRetention retention) {
+        replicas.retain(retention, topics.values());
+    }
+
+    /** Empty for a single broker. */
+    public Optional<SharedRetention> sharedRetention() {
+        return replicas.retention();
     }
 
     /** In a cluster: tries again to create the logs of replicas that have none, for example because the disk was full. */

@@ -4,16 +4,19 @@ import io.minikafka.broker.health.OncePerMinute;
 import io.minikafka.broker.log.LogManager;
 import io.minikafka.broker.log.LogSpec;
 import io.minikafka.broker.log.PartitionLog;
+import io.minikafka.broker.metadata.BrokerConfigs;
 import io.minikafka.broker.metadata.MetadataImage;
 import io.minikafka.broker.metadata.PartitionImage;
 import io.minikafka.broker.metadata.TopicImage;
 import io.minikafka.broker.stats.TopicTraffic;
 import io.minikafka.broker.topic.config.InternalConfigs;
+import io.minikafka.broker.topic.config.SharedRetention;
 import io.minikafka.broker.topic.config.TopicConfig;
 import io.minikafka.broker.topic.config.TopicDefaults;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.error.BrokerException;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -40,7 +43,10 @@ final class TopicReplicas {
     private final ReplicaRoles roles;
     private final Set<String> incomplete = new HashSet<>();
     private final OncePerMinute missingLogs = new OncePerMinute();
+    private volatile Optional<SharedRetention> retention = Optional.empty(); // any thread may read it
+    private BrokerConfigs dynamic = BrokerConfigs.EMPTY;
     private Map<String, String> currentDefaults;
+    private List<Map<String, String>> otherDefaults = List.of();
     private Map<String, String> lastConfigs = Map.of();
     private TopicConfig lastConfig; // parsed from them, for the next topic; null after new defaults
 
@@ -60,8 +66,29 @@ final class TopicReplicas {
 
     /** Takes the defaults of an image. They apply to the topics that are opened or reconfigured from now on. */
     void takeDefaults(MetadataImage image) {
-        currentDefaults = defaults.with(image.brokerConfigs());
+        dynamic = image.brokerConfigs();
+        updateDefaults();
+    }
+
+    private void updateDefaults() {
+        currentDefaults = defaults.with(dynamic);
+        if (retention.isPresent()) {
+            otherDefaults = retention.get().otherDefaults(currentDefaults, dynamic);
+        }
         lastConfig = null;
+    }
+
+    /** See {@link TopicRegistry#retain}. */
+    void retain(SharedRetention next, Collection<ServedTopic> served) {
+        if (!retention.equals(Optional.of(next))) {
+            retention = Optional.of(next);
+            updateDefaults();
+            served.forEach(topic -> configure(topic, topic.image));
+        }
+    }
+
+    Optional<SharedRetention> retention() {
+        return retention;
     }
 
     /** Applies the current defaults. The role of a leader depends on {@code min.insync.replicas}. */
@@ -217,13 +244,24 @@ final class TopicReplicas {
             configs.putAll(Map.of("retention.ms", "-1", "retention.bytes", "-1"));
         }
         if (topic.isInternal()) {
-            return TopicConfig.ofStored(configs, currentDefaults, true);
+            return parse(configs, true);
         }
         if (lastConfig == null || !configs.equals(lastConfigs)) {
-            lastConfig = TopicConfig.ofStored(configs, currentDefaults, false);
+            lastConfig = parse(configs, false);
             lastConfigs = configs;
         }
         return lastConfig;
+    }
+
+    private TopicConfig parse(Map<String, String> configs, boolean isInternal) {
+        TopicConfig own = TopicConfig.ofStored(configs, currentDefaults, isInternal);
+        if (retention.isEmpty()) {
+            return own;
+        }
+        List<TopicConfig> elsewhere = otherDefaults.stream()
+                .map(other -> TopicConfig.ofStored(configs, other, isInternal))
+                .toList();
+        return retention.get().extend(own, elsewhere);
     }
 
     /** @param opened at least the logs of the partitions that this broker has */

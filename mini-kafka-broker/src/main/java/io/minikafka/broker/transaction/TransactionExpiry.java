@@ -1,5 +1,6 @@
 package io.minikafka.broker.transaction;
 
+import io.minikafka.broker.clock.Lifetime;
 import io.minikafka.broker.coordinator.CoordinatorClock;
 import io.minikafka.broker.coordinator.DeadlineTimer;
 import io.minikafka.broker.coordinator.ShardLog;
@@ -87,7 +88,8 @@ final class TransactionExpiry {
     }
 
     private void check() {
-        long oldestMs = clock.ageMillis() - config.expiration().toMillis();
+        long oldestMs = clock.expiredUpToMs(
+                Lifetime.TRANSACTIONAL_IDS, config.expiration().toMillis());
         List<String> expired = ids.entrySet().stream()
                 .filter(id -> id.getValue().metadata().state().isIdle() && updatedMs(id.getValue()) <= oldestMs)
                 .map(Map.Entry::getKey)

@@ -50,6 +50,9 @@ final class BrokerChecks {
         if (broker.methods.contains(ApiMethod.DESCRIBE_CLUSTER.wireName())) { // not in older brokers
             findings.addAll(new ClusterChecks(session).findings(described));
         }
+        if (broker.methods.contains(ApiMethod.DESCRIBE_RETENTION.wireName())) { // not in older brokers
+            findings.addAll(RetentionCheck.findings(session));
+        }
         // Before the checks that fail as a whole if a partition is out of service, because this one names the remedy.
         if (broker.methods.contains(ApiMethod.DESCRIBE_BUCKET.wireName())) { // not in older brokers
             findings.addAll(BucketChecks.findings(session));

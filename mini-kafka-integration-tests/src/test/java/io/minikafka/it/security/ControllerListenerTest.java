@@ -45,8 +45,13 @@ final class ControllerListenerTest {
             "deleteAcls",
             "reassignPartitions",
             "removeBroker");
-    private static final List<String> OF_NODES =
-            List.of("brokerHeartbeat", "alterPartitions", "changeMetadata", "followMetadata", "electLeaders");
+    private static final List<String> OF_NODES = List.of(
+            "brokerHeartbeat",
+            "alterPartitions",
+            "changeMetadata",
+            "followMetadata",
+            "describeRetention",
+            "electLeaders");
 
     @TempDir
     private Path folder;

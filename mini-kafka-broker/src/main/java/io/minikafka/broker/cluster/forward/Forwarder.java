@@ -150,6 +150,7 @@ public final class Forwarder implements Forwarding {
                     DESCRIBE_BROKER,
                     DESCRIBE_HISTORY,
                     DESCRIBE_CLUSTER,
+                    DESCRIBE_RETENTION,
                     REGISTER_BROKER,
                     BROKER_HEARTBEAT,
                     ALTER_PARTITIONS,

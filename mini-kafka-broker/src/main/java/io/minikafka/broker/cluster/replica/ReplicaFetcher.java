@@ -1,5 +1,6 @@
 package io.minikafka.broker.cluster.replica;
 
+import io.minikafka.broker.health.OncePerMinute;
 import io.minikafka.broker.log.EpochEnd;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.api.Fetch;
@@ -57,6 +58,7 @@ final class ReplicaFetcher implements AutoCloseable {
     private final Map<TopicPartition, Copy> copies = new HashMap<>();
     private final Set<Copy> changed = new LinkedHashSet<>(); // to be named in the next request
     private final Set<TopicPartition> forgotten = new LinkedHashSet<>();
+    private final OncePerMinute failedDeletions = new OncePerMinute(); // only for the cleaner
     private Optional<Connection> connection = Optional.empty();
     private boolean connecting;
     private boolean closed;
@@ -294,7 +296,25 @@ final class ReplicaFetcher implements AutoCloseable {
         long start = Math.min(leadersStart, copy.role.highWatermark());
         if (start > copy.start) {
             copy.start = start;
-            cleaner.execute(() -> copy.role.deleteBefore(start));
+            cleaner.execute(() -> deleteBefore(copy, start));
+        }
+    }
+
+    /** On the cleaner's thread. It tries again by itself, because the leader of an idle partition names its start only once. */
+    private void deleteBefore(Copy copy, long start) {
+        try {
+            copy.role.deleteBefore(start);
+        } catch (BrokerException e) {
+            failedDeletions.say(unsaid -> LOG.warn(
+                    "A deletion is tried again: {}{}", e.getMessage(), OncePerMinute.more(unsaid, "failed attempts")));
+            loop.schedule(() -> deleteAgain(copy, start), LONG_RETRY_MS, TimeUnit.MILLISECONDS);
+        }
+    }
+
+    private void deleteAgain(Copy copy, long start) {
+        if (!closed && copies.get(copy.role.id()) == copy && copy.start == start) {
+            copy.start = 0;
+            followStart(copy, start);
         }
     }
 

@@ -1,5 +1,6 @@
 package io.minikafka.broker.feature.bucket;
 
+import io.minikafka.broker.clock.Lifetime;
 import io.minikafka.broker.config.BucketConfig;
 import io.minikafka.broker.feature.FeatureContext;
 import io.minikafka.broker.feature.bucket.core.BackupLimits;
@@ -22,6 +23,7 @@ import io.minikafka.broker.metadata.TopicImage;
 import io.minikafka.broker.overload.HeapBudgets;
 import io.minikafka.broker.security.Access;
 import io.minikafka.broker.topic.Partition;
+import io.minikafka.broker.topic.config.DeletionKeys;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
@@ -29,7 +31,6 @@ import io.minikafka.common.rpc.JsonObject;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import java.security.SecureRandom;
 import java.time.Duration;
-import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -87,17 +88,13 @@ public final class Backup implements AutoCloseable {
         this.owner = owner;
         this.store = new MeteredStore(config);
         Bucket bucket = new Bucket(config.url(), store);
-        BackupLimits limits = BackupLimits.of(
-                () -> new DeletionSettings(
-                                broker.config(), broker.metadata().image().brokerConfigs())
-                        .historyMs(),
-                HeapBudgets.BUCKET_OBJECT.bytes());
+        BackupLimits limits = BackupLimits.of(() -> historyMs(broker), HeapBudgets.BUCKET_OBJECT.bytes());
         SecureRandom random = new SecureRandom();
         Uploader.Identity self = new Uploader.Identity(
                 broker.config().brokerId(),
                 random.nextLong(),
                 () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()),
-                InstantSource.system());
+                broker.clock().clients());
         this.follower = new Follower(bucket, requests);
         this.emptyReplicas = new EmptyReplicas(broker, follower, owner);
         this.tiered = new TieredPartitions(bucket, follower, broker.folder(), config.cacheBytes(), downloads);
@@ -109,11 +106,19 @@ public final class Backup implements AutoCloseable {
         this.pendingCommits = new PendingCommits(broker, peers);
         this.directory = new SharedDirectory(config, bucket, broker.config().brokerId(), requests);
         this.brokers = new ClusterBrokers(broker, peers, directory, this::take);
-        this.status = new BackupStatus(config, owner, InstantSource.system());
-        Driver driver = new Driver(bucket, brokers, follower, limits, InstantSource.system(), random);
+        this.status = new BackupStatus(config, owner, broker.clock().clients());
+        Driver driver =
+                new Driver(bucket, brokers, follower, limits, broker.clock().clients(), random);
         Sweeps sweeps =
                 new Sweeps(historyMs -> new Sweeper(bucket, owner, historyMs), sweepThread, status, limits.history());
         this.rounds = new Rounds(driver, peers, sweeps, status, driverThread, config.interval());
+    }
+
+    private static long historyMs(FeatureContext broker) {
+        long ownMs =
+                new DeletionSettings(broker.config(), broker.metadata().image().brokerConfigs()).historyMs();
+        return Math.min(
+                broker.clock().lifetimeMs(Lifetime.RESTORE_POINTS, ownMs), DeletionKeys.LONGEST_HISTORY.toMillis());
     }
 
     private static ScheduledThreadPoolExecutor threads(String name, int count) {

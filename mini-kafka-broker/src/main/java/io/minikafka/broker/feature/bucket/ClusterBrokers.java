@@ -42,6 +42,7 @@ final class ClusterBrokers implements Brokers {
     private final Function<Step, CompletableFuture<StepResult>> local;
     private volatile CompletableFuture<Void> nextImage = new CompletableFuture<>(); // replaced by the metadata thread
     private MetadataImage viewed; // null before the first view
+    private Map<String, String> viewedSettings;
     private String viewedJson;
     private Map<PartitionId, Assignment> partitions;
 
@@ -75,13 +76,13 @@ final class ClusterBrokers implements Brokers {
             "ReferenceEquality") // images are immutable, and comparing them would take as long as writing them
     public View view(long leastVersion) {
         MetadataImage image = awaitVersion(leastVersion);
-        if (image != viewed) {
+        Map<String, String> settings = new DeletionSettings(broker.config(), image.brokerConfigs())
+                .toSave(broker.registry().sharedRetention());
+        if (image != viewed || !settings.equals(viewedSettings)) {
             partitions = new HashMap<>(); // earlier views keep theirs
             image.topics().values().forEach(this::add);
-            viewedJson = SavedMetadata.toJson(
-                    image,
-                    broker.folder().format(),
-                    new DeletionSettings(broker.config(), image.brokerConfigs()).toSave());
+            viewedJson = SavedMetadata.toJson(image, broker.folder().format(), settings);
+            viewedSettings = settings;
             viewed = image;
         }
         // Without a controller, brokers become unreachable although the image stays the same.

@@ -3,6 +3,7 @@ package io.minikafka.broker.feature.bucket;
 import io.minikafka.broker.config.BrokerConfig;
 import io.minikafka.broker.metadata.BrokerConfigs;
 import io.minikafka.broker.topic.config.DeletionKeys;
+import io.minikafka.broker.topic.config.SharedRetention;
 import io.minikafka.common.config.Key;
 import java.util.Map;
 import java.util.Optional;
@@ -22,11 +23,24 @@ public record DeletionSettings(BrokerConfig atStart, BrokerConfigs dynamic) {
         return stated(key).orElse(key.defaultText());
     }
 
-    /** Includes the defaults, because a later release may have others. */
-    Map<String, String> toSave() {
+    /**
+     * Includes the defaults, because a later release may have others. A cluster saves the values that keep the most, so that a restore
+     * does not adopt one broker's mistake.
+     */
+    Map<String, String> toSave(Optional<SharedRetention> cluster) {
         Map<String, String> values = new TreeMap<>();
         DeletionKeys.SAVED.forEach(key -> values.put(key.name(), value(key)));
+        cluster.ifPresent(shared -> shared.others().forEach((id, settings) -> extend(values, id, settings)));
         return values;
+    }
+
+    private void extend(Map<String, String> values, int otherBroker, Map<String, String> settings) {
+        values.replaceAll((name, own) -> DeletionKeys.keepingMore(
+                name,
+                own,
+                dynamic.value(otherBroker, name)
+                        .orElse(settings.getOrDefault(name, own))
+                        .trim()));
     }
 
     /** For how long restore points are kept now. */

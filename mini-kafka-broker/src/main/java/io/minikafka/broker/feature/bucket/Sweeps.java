@@ -27,6 +27,7 @@ final class Sweeps {
 
     private long historyMs; // for which dueMs holds
     private CompletableFuture<Sweeper.Result> running; // null between sweeps
+    private long roundMs; // the time of the last round
     private long dueMs = Long.MIN_VALUE;
 
     Sweeps(LongFunction<Sweeper> sweeperOfHistory, Executor thread, BackupStatus status, LongSupplier history) {
@@ -41,6 +42,7 @@ final class Sweeps {
     }
 
     void afterRound(Driver.Outcome outcome) {
+        roundMs = outcome.timeMs();
         long currentMs = history.getAsLong();
         if (currentMs != historyMs) {
             historyMs = currentMs;
@@ -72,7 +74,7 @@ final class Sweeps {
             return;
         }
         if (running.isCompletedExceptionally()) {
-            dueMs = Math.min(dueMs, System.currentTimeMillis() + Math.min(historyMs, RETRY_AFTER.toMillis()));
+            dueMs = Math.min(dueMs, roundMs + Math.min(historyMs, RETRY_AFTER.toMillis()));
         } else {
             dueMs = Math.min(dueMs, running.join().nextDueMs().orElse(Long.MAX_VALUE));
             repair.accept(running.join());

@@ -19,6 +19,8 @@ import java.io.IOException;
 public record DirtyRange(long firstOffset, long endOffset, long cleanBytes, long dirtyBytes, boolean overdue) {
 
     /**
+     * Finds the range in a log.
+     *
      * @param cleanedUpTo the offset in the checkpoint; if the log no longer has it, the whole log is dirty
      * @param safeOffset records from this offset on are not compacted
      * @param nowMs the time by which the age of records counts
@@ -40,7 +42,7 @@ public record DirtyRange(long firstOffset, long endOffset, long cleanBytes, long
                 continue;
             }
             if (config.minLagMs() > 0
-                    && clock.toBrokerTime(segment.newestMs(view.endOffsetOf(i))) > nowMs - config.minLagMs()) {
+                    && clock.toBrokerTime(segment.newestMs(view.endOffsetOf(i), clock)) > nowMs - config.minLagMs()) {
                 break;
             }
             dirtyBytes += segment.sealedBytes();

@@ -1,5 +1,7 @@
 package io.minikafka.broker.log.producer;
 
+import io.minikafka.broker.clock.BrokerClock;
+import io.minikafka.broker.clock.Lifetime;
 import io.minikafka.broker.log.segment.AbortedEntry;
 import io.minikafka.broker.log.segment.OpenTransaction;
 import io.minikafka.broker.log.segment.OpenTransactions;
@@ -49,6 +51,7 @@ public final class ProducerStates {
 
     private final TopicPartition partition;
     private final long expirationMs;
+    private final BrokerClock clock;
     private final Budget budget;
     private final ProducerRules rules;
     private Map<Long, ProducerState> states = new LinkedHashMap<>(); // ordered by last write
@@ -67,6 +70,12 @@ public final class ProducerStates {
 
     /** @param budget limits the producers of all logs; {@link #close} gives back what these take */
     public ProducerStates(TopicPartition partition, long expirationMs, Budget budget) {
+        this(partition, expirationMs, budget, BrokerClock.system());
+    }
+
+    /** @param clock may extend the expiration */
+    public ProducerStates(TopicPartition partition, long expirationMs, Budget budget, BrokerClock clock) {
+        this.clock = clock;
         this.budget = budget;
         this.partition = partition;
         this.expirationMs = expirationMs;
@@ -136,7 +145,7 @@ public final class ProducerStates {
     private Optional<ProducerState> known(long producerId, long nowMs) {
         requireComplete(producerId);
         ProducerState state = states.get(producerId);
-        if (state != null && state.isIdleFor(expirationMs, nowMs)) {
+        if (state != null && state.isIdleFor(clock.lifetimeMs(Lifetime.PRODUCER_IDS, expirationMs), nowMs)) {
             states.remove(producerId);
             forgotten(state);
             return Optional.empty();
@@ -331,7 +340,7 @@ public final class ProducerStates {
 
     /** Removes expired producers from the front of the table. Others are removed when they write again. */
     public void forgetExpired(long nowMs) {
-        forgetSilent(expirationMs, nowMs, () -> true);
+        forgetSilent(clock.lifetimeMs(Lifetime.PRODUCER_IDS, expirationMs), nowMs, () -> true);
     }
 
     /** While {@link ProducerSweep} needs room, removes producers that have been silent for so long, down to {@code kept}. */

@@ -1,5 +1,6 @@
 package io.minikafka.broker.log.segment;
 
+import io.minikafka.broker.clock.BrokerClock;
 import io.minikafka.broker.storage.FileSystem;
 import io.minikafka.common.record.RecordBatch;
 import java.io.IOException;
@@ -352,14 +353,9 @@ public final class Segment {
         return known;
     }
 
-    /**
-     * The time of the newest record of a closed segment. It is not later than the last write to the file, whatever
-     * timestamp the producer has set.
-     */
-    public long newestMs(long endOffset) throws IOException {
-        long timestamp = maxTimestamp(endOffset);
-        long written = files.lastModifiedMs(path());
-        return timestamp < 0 ? written : Math.min(timestamp, written);
+    /** The time of the newest record of a closed segment; see {@link BrokerClock#newestMs}. */
+    public long newestMs(long endOffset, BrokerClock clock) throws IOException {
+        return clock.newestMs(maxTimestamp(endOffset), files.lastModifiedMs(path()));
     }
 
     /** The time of the first batch of a closed segment. */

@@ -5,6 +5,8 @@ import io.minikafka.common.config.Key;
 import io.minikafka.common.config.Parser;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The broker settings that decide what is deleted without a request. All can be changed while the brokers run. */
 public final class DeletionKeys {
@@ -45,4 +47,17 @@ public final class DeletionKeys {
             HISTORY_MS);
 
     private DeletionKeys() {}
+
+    /** Returns a value for one of the {@link #SAVED} settings that keeps whatever one of the two keeps. */
+    public static String keepingMore(String name, String one, String other) {
+        if (name.equals(TopicSettings.CLEANUP_POLICY.brokerKey().name())) {
+            return Stream.of(one.split(",", -1))
+                    .filter(policy -> other.contains(policy.trim()))
+                    .collect(Collectors.joining(","));
+        }
+        long first = Long.parseLong(one);
+        long second = Long.parseLong(other);
+        boolean hasNoLimit = first < 0 || second < 0; // for a local retention, -2 fits each total retention
+        return Long.toString(hasNoLimit ? Math.min(first, second) : Math.max(first, second));
+    }
 }

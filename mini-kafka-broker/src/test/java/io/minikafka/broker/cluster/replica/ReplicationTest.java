@@ -28,6 +28,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -380,6 +381,24 @@ final class ReplicationTest {
             cluster.broker(1).replica(PARTITION).log().deleteRecordsBefore(2);
 
             await().until(() -> cluster.broker(2).replica(PARTITION).logStartOffset() == 2);
+        }
+    }
+
+    @Test
+    void aFollowerRepeatsADeletionThatItsDiskHasRefused() throws Exception {
+        try (ReplicaCluster cluster = new ReplicaCluster(path, LAG, Map.of(), 1, 2)) {
+            append(cluster, 1, "a", "b", "c");
+            awaitCommitted(cluster, 3, 1, 2);
+            Path start = cluster.broker(2).replica(PARTITION).log().folder().resolve("log-start-offset-checkpoint");
+            AtomicBoolean isFirst = new AtomicBoolean(true);
+            cluster.broker(2)
+                    .disk
+                    .failWrite(file -> file.toString().startsWith(start.toString()) && isFirst.getAndSet(false));
+
+            cluster.broker(1).replica(PARTITION).log().deleteRecordsBefore(2);
+
+            await().atMost(LIMIT).until(() -> Files.exists(start));
+            assertThat(isFirst).isFalse();
         }
     }
 
