@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.minikafka.cli.terminal.Interrupts;
 import io.minikafka.cli.terminal.Terminals;
+import io.minikafka.common.api.ApiMethod;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,8 +30,8 @@ final class ToolsCommandsTest extends CliTestBase {
     }
 
     @Test
-    void theHelpOfAMethodNeedsNoBroker() {
-        Ran help = ok(run("rpc", "produce", "--help", "--bootstrap-server", "127.0.0.1:1"));
+    void theHelpOfAMethodShowsItsFieldsErrorsAndPermissions() {
+        Ran help = ok(run("rpc", "produce", "-h"));
 
         assertThat(help.out())
                 .containsSubsequence(
@@ -47,7 +48,7 @@ final class ToolsCommandsTest extends CliTestBase {
 
     @Test
     void eachMethodHasAHelp() {
-        assertThat(ok(run("rpc")).out().lines())
+        assertThat(ApiMethod.wireNames())
                 .isNotEmpty()
                 .allSatisfy(
                         method -> assertThat(ok(run("rpc", method, "-h")).out()).contains("\nPermissions:\n"));
