@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -61,6 +62,32 @@ final class OffsetsExpiryTest {
         }
 
         assertThat(isThere(0, 1)).isTrue();
+    }
+
+    @Test
+    void offsetsFollowTheDynamicRetentionAndStayWhileDeletionIsPaused() {
+        AtomicBoolean isPaused = new AtomicBoolean();
+        harness = new GroupHarness(harness.config.with(new LiveSettings() {
+            @Override
+            public Optional<Duration> offsetsRetention() {
+                return Optional.of(Duration.ofMillis(3 * RETENTION_MS));
+            }
+
+            @Override
+            public boolean isDeletionPaused() {
+                return isPaused.get();
+            }
+        }));
+        harness.commit("", -1, 5, order(0));
+
+        harness.clock.advanceMs(2 * RETENTION_MS);
+        isPaused.set(true);
+        harness.clock.advanceMs(2 * RETENTION_MS);
+        assertThat(isThere(0)).isTrue();
+
+        isPaused.set(false);
+        harness.clock.advanceMs(RETENTION_MS);
+        assertThat(isGone(0)).isTrue();
     }
 
     @Test

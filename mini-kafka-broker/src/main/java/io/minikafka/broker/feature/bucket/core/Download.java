@@ -1,5 +1,7 @@
 package io.minikafka.broker.feature.bucket.core;
 
+import io.minikafka.broker.feature.bucket.core.NeededObjects.Needed;
+import io.minikafka.broker.feature.bucket.core.NeededObjects.Piece;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.record.Compression;
 import io.minikafka.common.record.RecordBatch;
@@ -7,33 +9,29 @@ import io.minikafka.common.record.RecordBatchBuilder;
 import io.minikafka.common.record.RecordBatches;
 import io.minikafka.common.record.TimestampType;
 import java.nio.ByteBuffer;
-import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.Iterator;
-import java.util.List;
 import java.util.Map;
-import java.util.Queue;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.Executor;
 
 /**
  * Copies the records of a restore point into logs: first the remote segments, and then the tail ranges in the order of their restore
- * points. A missing or damaged object ends it with an error.
+ * points. The target decides whether a missing or damaged object ends it.
  *
  * <p>Threads: one; the executor downloads a few objects ahead.
  */
 public final class Download {
     private final Bucket bucket;
-    private final Catalog catalog;
+    private final Chain chain;
     private final Executor requests;
     private final Target target;
 
     /** For each wanted partition, the offset up to which the target has all records. */
     private final Map<PartitionId, Long> positions = new TreeMap<>();
 
-    /** For each partition that has got a batch, the offset after it. */
+    /** For each partition whose log has begun, its end offset. */
     private final Map<PartitionId, Long> ends = new HashMap<>();
 
     /** The logs that a restore fills. */
@@ -43,84 +41,71 @@ public final class Download {
 
         void append(PartitionId partition, ByteBuffer batches);
 
+        /** Lets the log continue after these offsets, or throws. */
+        default void skip(LostRange lost) {
+            throw Failures.damaged(lost.cause());
+        }
+
         /** Moves the log start offset, after the last append. */
         void finish(PartitionId partition, long startOffset);
     }
 
-    private record Segment(PartitionId partition, RemoteSegment remote) {}
-
-    private record Tail(PartitionId partition, TailRange range) {}
-
-    private record TailObject(StoredObject object, List<Tail> tails) {}
+    private record Fetched(Needed needed, ByteBuffer content, Optional<String> damage) {}
 
     /** The restore point of {@code catalog} must not be that of a take-over. */
     public Download(Bucket bucket, Catalog catalog, Executor requests, Target target) {
+        this(bucket, Chain.of(catalog), requests, target);
+    }
+
+    public Download(Bucket bucket, Chain chain, Executor requests, Target target) {
         this.bucket = bucket;
-        this.catalog = catalog;
+        this.chain = chain;
         this.requests = requests;
         this.target = target;
     }
 
+    /** Before {@link #run}: an earlier download of this restore point has begun that log, and has filled it up to {@code endOffset}. */
+    public void resume(PartitionId partition, long endOffset) {
+        ends.put(partition, endOffset);
+    }
+
     public void run(Set<PartitionId> partitions) {
-        partitions.forEach(id -> positions.put(id, rangeOf(id).startOffset()));
-        Iterator<Segment> segments = positions.keySet().stream()
-                .flatMap(id -> catalog.partition(id).segments().stream().map(remote -> new Segment(id, remote)))
-                .toList()
-                .iterator();
-        new Prefetch<>(segments, one -> Map.entry(one, bucket.download(one.remote.object(one.partition))), requests)
-                .forEachRemaining(got -> append(
-                        got.getKey().partition,
-                        ByteBuffer.wrap(got.getValue(), 0, got.getKey().remote.batchBytes()),
-                        got.getKey().remote.endOffset()));
+        partitions.forEach(
+                id -> positions.put(id, ends.getOrDefault(id, rangeOf(id).startOffset())));
+        NeededObjects needed = new NeededObjects(chain.catalog(), positions);
+        new Prefetch<>(needed.segments(), this::fetch, requests)
+                .forEachRemaining(segment -> take(segment.needed.pieces().get(0), segment));
         positions.replaceAll((id, position) -> Math.max(position, rangeOf(id).segmentEnd()));
-        new Prefetch<>(tailObjects(), one -> Map.entry(one, bucket.download(one.object)), requests)
-                .forEachRemaining(got -> got.getKey().tails.forEach(tail -> append(tail, got.getValue())));
+        new Prefetch<>(needed.tails(chain.points(bucket, requests)), this::fetch, requests)
+                .forEachRemaining(this::takeTails);
         positions.keySet().forEach(this::finish);
     }
 
-    /** Reads the restore points only as far as needed, so that their tail ranges are never all in memory. */
-    private Iterator<TailObject> tailObjects() {
-        Iterator<RestorePoint> chain = Catalog.chain(bucket, catalog.head(), requests);
-        Queue<TailObject> ready = new ArrayDeque<>();
-        return new Iterator<>() {
-            @Override
-            public boolean hasNext() {
-                while (ready.isEmpty() && chain.hasNext()) {
-                    ready.addAll(neededOf(chain.next()));
-                }
-                return !ready.isEmpty();
+    private Fetched fetch(Needed needed) {
+        try {
+            return new Fetched(needed, ByteBuffer.wrap(bucket.download(needed.object())), Optional.empty());
+        } catch (BrokerException e) {
+            if (!Failures.isDamage(e)) {
+                throw e;
             }
-
-            @Override
-            public TailObject next() {
-                return ready.remove();
-            }
-        };
+            return new Fetched(needed, ByteBuffer.allocate(0), Optional.of(e.getMessage()));
+        }
     }
 
-    private List<TailObject> neededOf(RestorePoint point) {
-        Map<String, List<Tail>> byObject = new HashMap<>();
-        for (PartitionChange change : point.changes()) {
-            SavedRange wanted = rangeOf(change.id());
-            if (positions.containsKey(change.id())
-                    && point.head().number() >= wanted.tailsSince()
-                    && change.range().endOffset() > wanted.segmentEnd()) {
-                change.tails()
-                        .forEach(range -> byObject.computeIfAbsent(range.key(), key -> new ArrayList<>())
-                                .add(new Tail(change.id(), range)));
-            }
+    private void takeTails(Fetched object) {
+        for (Piece piece : object.needed.pieces()) {
+            skipUnnamed(piece.partition(), piece.fromOffset());
+            take(piece, object);
         }
-        return point.tailObjects().stream()
-                .filter(object -> byObject.containsKey(object.key()))
-                .map(object -> new TailObject(object, byObject.get(object.key())))
-                .toList();
     }
 
-    private void append(Tail tail, byte[] object) {
-        if (tail.range.fromOffset() > positions.get(tail.partition)) {
-            throw incomplete(tail.partition, positions.get(tail.partition));
+    private void take(Piece piece, Fetched object) {
+        if (object.damage.isPresent()) {
+            piece.lostFrom(positions.get(piece.partition()), object.damage.get())
+                    .ifPresent(this::skip);
+        } else {
+            append(piece.partition(), object.content.slice(piece.position(), piece.bytes()), piece.endOffset());
         }
-        append(tail.partition, ByteBuffer.wrap(object, tail.range.position(), tail.range.bytes()), Long.MAX_VALUE);
     }
 
     /** Passes over the batches that the target has already, those before the log start offset, and those after {@code upTo}. */
@@ -136,43 +121,55 @@ public final class Download {
                 end = batch.nextOffset();
             }
         }
-        if (first == null) {
-            return;
+        if (first != null) {
+            advance(id, first.baseOffset(), end);
+            target.append(id, batches.duplicate().position(first.position()).limit(limit));
         }
+    }
+
+    private void skipUnnamed(PartitionId id, long upTo) {
+        chain.unnamed(bucket, id, positions.get(id), upTo).ifPresent(this::skip);
+    }
+
+    private void skip(LostRange lost) {
+        advance(lost.partition(), lost.firstOffset(), lost.endOffset());
+        target.skip(lost);
+    }
+
+    private void advance(PartitionId id, long from, long end) {
         if (ends.put(id, end) == null) {
-            target.begin(id, Math.min(first.baseOffset(), rangeOf(id).startOffset()));
+            target.begin(id, Math.min(from, rangeOf(id).startOffset()));
         }
-        target.append(id, batches.duplicate().position(first.position()).limit(limit));
         positions.put(id, end);
     }
 
     private void finish(PartitionId id) {
         SavedRange range = rangeOf(id);
+        skipUnnamed(id, range.endOffset());
         if (!ends.containsKey(id)) {
             target.begin(id, range.startOffset());
         }
         long end = ends.getOrDefault(id, range.startOffset());
-        if (end < range.endOffset() && range.endOffset() == range.segmentEnd()) {
-            target.append(id, emptyBatch(range));
-        } else if (end != range.endOffset()) {
-            throw incomplete(id, end);
+        if (end > range.endOffset()) {
+            throw Failures.damaged(
+                    bucket.url() + " has records of partition " + id + " beyond its end offset " + range.endOffset());
+        }
+        if (end < range.endOffset()) {
+            // Compaction has removed the last records. The log has to end after them, as groups may have read them.
+            target.append(id, emptyBatch(range.endOffset() - 1, range.endOffset(), Math.max(0, range.lastEpoch())));
         }
         target.finish(id, range.startOffset());
     }
 
-    /** Compaction has removed the last records. The log still has to end after them, because groups may have read them. */
-    private static ByteBuffer emptyBatch(SavedRange range) {
+    /** Returns a batch without records that has these offsets, or as many of the last ones as a batch can. */
+    public static ByteBuffer emptyBatch(long firstOffset, long endOffset, int leaderEpoch) {
+        int count = (int) Math.min(endOffset - firstOffset, Integer.MAX_VALUE);
         RecordBatchBuilder builder = new RecordBatchBuilder(new byte[RecordBatch.HEADER_BYTES], Compression.NONE);
-        builder.skipOffsets(1);
-        return builder.build(range.endOffset() - 1, Math.max(0, range.lastEpoch()), TimestampType.CREATE_TIME);
-    }
-
-    private BrokerException incomplete(PartitionId id, long offset) {
-        return Failures.damaged(bucket.name(ObjectKeys.point(catalog.head().number())) + " names no object for offset "
-                + offset + " of partition " + id);
+        builder.skipOffsets(count);
+        return builder.build(endOffset - count, leaderEpoch, TimestampType.CREATE_TIME);
     }
 
     private SavedRange rangeOf(PartitionId id) {
-        return catalog.partition(id).range();
+        return chain.catalog().partition(id).range();
     }
 }

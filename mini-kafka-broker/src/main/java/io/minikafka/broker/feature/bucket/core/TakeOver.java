@@ -1,5 +1,6 @@
 package io.minikafka.broker.feature.bucket.core;
 
+import io.minikafka.common.error.BrokerException;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
@@ -13,7 +14,27 @@ public final class TakeOver {
 
     private TakeOver() {}
 
-    /** Returns the restore point that the directory has to restore. The caller reads its chain only afterwards. */
+    /** Throws what {@link #run} would throw because of the store or a sweep, and fences nobody. */
+    public static void check(Bucket bucket, PointHead chosen, long newestNumber) {
+        bucket.prepareForWrites();
+        requireNotSwept(bucket, chosen, newestNumber);
+    }
+
+    /** Keeps a slow restore from fencing the brokers of one that has finished meanwhile. A full restore point follows each take-over. */
+    public static void requireNoneAfter(Bucket bucket, long seenNumber) {
+        long number = bucket.newestNumber();
+        while (number > seenNumber) {
+            Optional<PointHead> head = intact(bucket, number);
+            if (head.filter(PointHead::isTakeOver).isPresent()) {
+                throw Failures.lasting(
+                        "another restore has taken " + bucket.url() + " over meanwhile, with restore point " + number
+                                + ". Repeat this command only if you want to fence its brokers");
+            }
+            number = head.map(PointHead::full).orElse(number) - 1;
+        }
+    }
+
+    /** Returns the restore point that the directory has to restore. No sweep has begun to delete it. */
     public static PointHead run(
             Bucket bucket, PointChoice choice, OwnerFile owner, InstantSource clock, RandomGenerator random) {
         bucket.prepareForWrites();
@@ -21,7 +42,7 @@ public final class TakeOver {
             long number = bucket.newestNumber();
             PointHead chosen = choice.in(bucket, number);
             requireNotSwept(bucket, chosen, number);
-            PointId previous = previous(bucket, number);
+            PointId previous = intact(bucket, number).map(PointHead::id).orElse(PointId.NONE);
             PointId id = new PointId(number + 1, random.nextLong());
             owner.claim(id.tag(), id.tag());
             owner.storeTieredSince(id.number());
@@ -44,7 +65,14 @@ public final class TakeOver {
         }
     }
 
-    private static PointId previous(Bucket bucket, long number) {
-        return bucket.point(number).head().id();
+    private static Optional<PointHead> intact(Bucket bucket, long number) {
+        try {
+            return bucket.findHead(number);
+        } catch (BrokerException e) {
+            if (Failures.isDamage(e)) {
+                return Optional.empty();
+            }
+            throw e;
+        }
     }
 }

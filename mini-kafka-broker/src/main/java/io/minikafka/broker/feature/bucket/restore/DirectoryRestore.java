@@ -3,13 +3,15 @@ package io.minikafka.broker.feature.bucket.restore;
 import io.minikafka.broker.config.BrokerConfig;
 import io.minikafka.broker.feature.bucket.BucketFeature;
 import io.minikafka.broker.feature.bucket.BucketFile;
-import io.minikafka.broker.feature.bucket.SavedMetadata;
 import io.minikafka.broker.feature.bucket.core.Bucket;
-import io.minikafka.broker.feature.bucket.core.Catalog;
+import io.minikafka.broker.feature.bucket.core.Failures;
 import io.minikafka.broker.feature.bucket.core.PointHead;
 import io.minikafka.broker.feature.bucket.core.TakeOver;
 import io.minikafka.broker.feature.bucket.restore.RestoreOptions.Flag;
+import io.minikafka.broker.metadata.BrokerConfigs;
 import io.minikafka.broker.metadata.LocalMetadata;
+import io.minikafka.broker.metadata.MetadataCommand.AlterBrokerConfigs;
+import io.minikafka.broker.metadata.MetadataFeatures;
 import io.minikafka.broker.metadata.MetadataImage;
 import io.minikafka.broker.metadata.StandaloneImage;
 import io.minikafka.broker.metadata.TopicImage;
@@ -18,6 +20,7 @@ import io.minikafka.broker.storage.FileSystem;
 import io.minikafka.broker.storage.FolderFeature;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.config.ConfigException;
+import io.minikafka.common.error.BrokerException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -25,9 +28,14 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Fills an empty data directory with a restore point. The result is the directory of a single broker. */
+/**
+ * Fills an empty data directory with a restore point. The result is the directory of a single broker. A take-over fences the earlier
+ * brokers only when all records are on the disk, so one that fails leaves their backup running.
+ */
 final class DirectoryRestore {
     private static final String TOPICS_FILE = "topics.json";
 
@@ -69,13 +77,12 @@ final class DirectoryRestore {
             skip(bucket.url() + " has no restore point", "; check bucket.url");
             return;
         }
-        // Whatever is wrong with the options or the restore points shows here, before the earlier brokers are fenced.
-        Catalog catalog = toDownload(source.load(options.choice().in(bucket, newest)));
-        List<TopicImage> topics = topicsOf(SavedMetadata.read(catalog.metadata()));
-        long bytes = RestoredLogs.bytesOf(topics, catalog);
+        RestorePlan plan = interruptedCopy()
+                .orElseGet(() ->
+                        RestorePlan.of(source, options.choice().in(bucket, newest, terminal.out()::println), options));
         if (options.has(Flag.DRY_RUN)) {
-            terminal.out().println("Would restore " + summary(catalog, topics) + ". Nothing was changed.");
-            reportUnsaved(catalog.head());
+            terminal.out().println("Would restore " + plan.summary() + ". Nothing was changed.");
+            reportDifferences(plan);
             return;
         }
         try (DataFolder folder = DataFolder.open(config.dataDir(), config.brokerId(), files)) {
@@ -83,21 +90,35 @@ final class DirectoryRestore {
                 throw new IOException("a broker has started on " + config.dataDir() + " meanwhile");
             }
             folder.require(FolderFeature.BUCKET);
-            marker.set(RestoreMarker.EVERYTHING);
-            clear(folder);
-            requireRoom(bytes);
-            fill(folder, options.has(Flag.TAKE_OVER) ? takeOver(catalog) : catalog);
+            if (options.has(Flag.TAKE_OVER)) {
+                takeOver(folder, plan, newest);
+            } else {
+                finish(folder, plan, fill(folder, plan));
+            }
         }
     }
 
-    private Catalog toDownload(Catalog saved) throws IOException {
-        if (options.has(Flag.COPY)) {
-            return saved;
+    /** The bucket of running brokers has a newer restore point at each attempt, so a copy stays with the one that it has begun. */
+    private Optional<RestorePlan> interruptedCopy() throws IOException {
+        try {
+            return marker.state()
+                    .filter(state -> options.has(Flag.COPY))
+                    .map(Pattern.compile(Pattern.quote(request()) + " point (\\d{1,18})-")::matcher)
+                    .filter(Matcher::lookingAt)
+                    .flatMap(state -> source.bucket().findHead(Long.parseLong(state.group(1))))
+                    .filter(point -> point.isComplete() || options.has(Flag.ACCEPT_INCOMPLETE))
+                    .map(point -> RestorePlan.of(source, point, options));
+        } catch (BrokerException e) {
+            if (Failures.isDamage(e) || Failures.isLasting(e)) {
+                return Optional.empty(); // it may have left the history
+            }
+            throw e;
         }
-        if (!options.choice().acceptsIncomplete()) {
-            source.requireTieredRecords(saved);
-        }
-        return Source.withoutTieredRecords(saved);
+    }
+
+    private String request() {
+        return (options.has(Flag.COPY) ? Flag.COPY : Flag.TAKE_OVER) + " at "
+                + options.choice().atMs() + " topics " + options.topics();
     }
 
     private boolean hasData() throws IOException {
@@ -118,83 +139,73 @@ final class DirectoryRestore {
         terminal.out().println("Nothing was restored, because " + why + ".");
     }
 
-    private List<TopicImage> topicsOf(MetadataImage image) throws IOException {
-        for (Pattern pattern : options.topics()) {
-            if (image.topics().keySet().stream().noneMatch(pattern.asMatchPredicate())) {
-                throw new IOException("no topic of that restore point matches --topics "
-                        + pattern.pattern().replace(".*", "*").replace("\\.", ".")
-                        + "; a deleted topic needs an earlier --at");
-            }
-        }
-        return image.topics().values().stream().filter(options::wants).toList();
-    }
-
-    /** Deletes what an interrupted restore has left. */
-    private void clear(DataFolder folder) throws IOException {
-        for (Path file : dataFiles()) {
-            folder.delete(file);
-        }
-        files.syncFolder(folder.path());
-    }
-
-    private void requireRoom(long bytes) throws IOException {
-        long usable = files.diskSpace(config.dataDir()).usableBytes();
-        if (usable < bytes) {
-            throw new IOException("the records take " + RestoreProgress.size(bytes) + ", but the disk of "
-                    + config.dataDir() + " has only " + RestoreProgress.size(usable) + " free");
-        }
-    }
-
-    /** Reads the chain again, because a sweep of the earlier brokers may have deleted it just before they were fenced. */
-    private Catalog takeOver(Catalog checked) {
+    private void takeOver(DataFolder folder, RestorePlan plan, long newest) throws IOException {
+        Bucket bucket = source.bucket();
+        TakeOver.check(bucket, plan.point(), newest);
+        Map<TopicPartition, Integer> lastEpochs = fill(folder, plan);
+        TakeOver.requireNoneAfter(bucket, newest);
         PointHead chosen = TakeOver.run(
-                source.bucket(),
+                bucket,
                 options.choice(),
                 new BucketFile(files, config.dataDir()),
                 InstantSource.system(),
                 new SecureRandom());
-        if (!chosen.id().equals(checked.head().id())) {
-            terminal.err().println("An earlier broker was still writing to the bucket. It is fenced now; stop it.");
+        if (chosen.id().equals(plan.point().id())) {
+            finish(folder, plan, lastEpochs);
+            return;
         }
-        return Source.withoutTieredRecords(source.load(chosen));
+        terminal.err().println("An earlier broker was still writing to the bucket. It is fenced now; stop it.");
+        RestorePlan later = RestorePlan.of(source, chosen, options);
+        finish(folder, later, fill(folder, later));
     }
 
-    private void fill(DataFolder folder, Catalog catalog) throws IOException {
-        MetadataImage saved = SavedMetadata.read(catalog.metadata());
-        List<TopicImage> topics = topicsOf(saved);
-        terminal.err().println("Restoring " + summary(catalog, topics));
-        Map<TopicPartition, Integer> lastEpochs;
-        try (RestoredLogs logs = new RestoredLogs(folder, config, saved, terminal)) {
-            lastEpochs = logs.fill(
-                    source,
-                    catalog,
-                    topics.stream()
-                            .flatMap(topic -> topic.partitions().stream())
-                            .toList());
+    /** Returns the last leader epoch of each log. */
+    private Map<TopicPartition, Integer> fill(DataFolder folder, RestorePlan plan) throws IOException {
+        terminal.err().println("Restoring " + plan.summary());
+        String state = request() + " point " + plan.point().id() + " of "
+                + plan.chain().numbers().size();
+        marker.begin(RestoreMarker.EVERYTHING, state, () -> clear(folder));
+        BrokerConfigs dynamic = RestoredSettings.of(plan, config, options).dynamic();
+        try (RestoredLogs logs = new RestoredLogs(folder, config, plan, dynamic, terminal)) {
+            return logs.fill(source);
         }
+    }
+
+    /** Deletes what an earlier attempt has left, except for the proof that a take-over owns the bucket. */
+    private void clear(DataFolder folder) throws IOException {
+        for (Path file : dataFiles()) {
+            if (options.has(Flag.COPY) || !file.endsWith(BucketFile.NAME)) {
+                folder.delete(file);
+            }
+        }
+    }
+
+    private void finish(DataFolder folder, RestorePlan plan, Map<TopicPartition, Integer> lastEpochs)
+            throws IOException {
+        Map<String, String> ofAll =
+                RestoredSettings.of(plan, config, options).dynamic().of(BrokerConfigs.ALL);
+        MetadataImage saved = new AlterBrokerConfigs(BrokerConfigs.ALL, ofAll, Set.of()).applyTo(plan.image());
         MetadataImage image = StandaloneImage.restored(
                 options.has(Flag.COPY) ? StandaloneImage.withoutTiering(saved) : saved,
                 config.brokerId(),
                 lastEpochs,
                 System.currentTimeMillis());
+        MetadataFeatures.of(image).forEach(folder::require);
         LocalMetadata.write(files, folder.path().resolve(TOPICS_FILE), image);
         folder.markAsAfterPowerCut();
         marker.remove();
-        terminal.out().println("Restored " + summary(catalog, topics) + " into " + config.dataDir() + ".");
-        reportUnsaved(catalog.head());
+        terminal.out().println("Restored " + plan.summary() + " into " + config.dataDir() + ".");
+        reportDifferences(plan);
         reportNextSteps(image);
     }
 
-    private static String summary(Catalog catalog, List<TopicImage> topics) {
-        long count = topics.stream().filter(topic -> !topic.isInternal()).count();
-        return Source.describe(catalog.head()) + ": " + count + (count == 1 ? " topic, " : " topics, ")
-                + RestoreProgress.size(RestoredLogs.bytesOf(topics, catalog));
-    }
-
-    private void reportUnsaved(PointHead point) {
-        point.unsaved()
+    private void reportDifferences(RestorePlan plan) {
+        plan.point()
+                .unsaved()
                 .forEach((partition, why) -> terminal.out()
                         .println(partition + " has an earlier state than the other partitions, because " + why + "."));
+        plan.losses().lines().forEach(terminal.out()::println);
+        RestoredSettings.of(plan, config, options).lines().forEach(terminal.out()::println);
     }
 
     private void reportNextSteps(MetadataImage image) {

@@ -2,9 +2,7 @@ package io.minikafka.broker.feature.bucket.restore;
 
 import io.minikafka.broker.config.BrokerConfig;
 import io.minikafka.broker.feature.bucket.BucketFile;
-import io.minikafka.broker.feature.bucket.SavedMetadata;
 import io.minikafka.broker.feature.bucket.core.Bucket;
-import io.minikafka.broker.feature.bucket.core.Catalog;
 import io.minikafka.broker.feature.bucket.core.PartitionId;
 import io.minikafka.broker.feature.bucket.core.SavedRange;
 import io.minikafka.broker.feature.bucket.restore.RestoreOptions.Flag;
@@ -19,7 +17,6 @@ import io.minikafka.common.TopicPartition;
 import io.minikafka.common.text.StandardStreams;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.util.List;
 import java.util.Optional;
 
 /** Brings back the saved records of a partition whose only replica is empty, or gives them up. */
@@ -55,10 +52,10 @@ final class PartitionRestore {
                 if (options.has(Flag.ACCEPT_LOSS)) {
                     acceptLoss(folder, unfinished.isPresent());
                 } else {
-                    Catalog catalog = newestCatalog();
-                    MetadataImage saved = savedWithPartition(folder, catalog);
+                    RestorePlan plan = newestPlan();
+                    requireOwnPartition(folder, plan.image());
                     isUnchanged = options.has(Flag.DRY_RUN);
-                    restore(folder, catalog, saved);
+                    restore(folder, plan);
                 }
             } finally {
                 if (isUnchanged && folder.stoppedCleanly()) {
@@ -76,14 +73,14 @@ final class PartitionRestore {
         }
     }
 
-    private Catalog newestCatalog() {
+    private RestorePlan newestPlan() {
         Bucket bucket = source.bucket();
         bucket.requireKnownFormat();
-        return source.load(options.choice().in(bucket, bucket.newestNumber()));
+        return RestorePlan.of(
+                source, options.choice().in(bucket, bucket.newestNumber(), terminal.out()::println), options);
     }
 
-    private MetadataImage savedWithPartition(DataFolder folder, Catalog catalog) throws IOException {
-        MetadataImage saved = SavedMetadata.read(catalog.metadata());
+    private void requireOwnPartition(DataFolder folder, MetadataImage saved) throws IOException {
         TopicImage topic = saved.topic(partition.topic())
                 .filter(found -> partition.partition() < found.partitionCount())
                 .orElseThrow(() -> new IOException(source.bucket().url() + " has no partition " + partition));
@@ -97,27 +94,32 @@ final class PartitionRestore {
                                 + " deleted topic, use --copy with --at and --topics");
             }
         }
-        return saved;
     }
 
-    private void restore(DataFolder folder, Catalog catalog, MetadataImage saved) throws IOException {
-        SavedRange range = catalog.partition(
-                        new PartitionId(saved.existing(partition.topic()).topicId(), partition.partition()))
-                .range();
+    private void restore(DataFolder folder, RestorePlan plan) throws IOException {
+        PartitionId id = plan.partitions().keySet().iterator().next();
+        SavedRange range = plan.chain().catalog().partition(id).range();
         String what = partition + " from offset " + range.startOffset() + " up to its end offset " + range.endOffset();
         if (options.has(Flag.DRY_RUN)) {
             terminal.out().println("Would restore " + what + ". Nothing was changed.");
+            plan.losses().lines().forEach(terminal.out()::println);
             return;
         }
-        marker.set(partition.toString());
-        folder.delete(folder.path().resolve(partition.toString()));
-        try (RestoredLogs logs = new RestoredLogs(folder, config, saved, terminal)) {
-            logs.fill(source, Source.withoutTieredRecords(catalog), List.of(partition));
+        // The other brokers of a cluster write further restore points meanwhile, in which this partition stays the
+        // same.
+        marker.begin(
+                partition.toString(),
+                id + " " + range,
+                () -> folder.delete(folder.path().resolve(partition.toString())));
+        try (RestoredLogs logs =
+                new RestoredLogs(folder, config, plan, plan.image().brokerConfigs(), terminal)) {
+            logs.fill(source);
         }
         // The partition lacks what was written after its last upload, so groups and transactions have to be checked.
         folder.markAsAfterPowerCut();
         marker.remove();
         terminal.out().println("Restored " + what + ". Later records are lost. Start the broker again.");
+        plan.losses().lines().forEach(terminal.out()::println);
     }
 
     private void acceptLoss(DataFolder folder, boolean isInterrupted) throws IOException {

@@ -6,6 +6,7 @@ import io.minikafka.broker.config.CommandLineOptions;
 import io.minikafka.broker.feature.bucket.MeteredStore;
 import io.minikafka.broker.feature.bucket.core.BackupLimits;
 import io.minikafka.broker.feature.bucket.core.Bucket;
+import io.minikafka.broker.feature.bucket.core.Patience;
 import io.minikafka.broker.tool.ExitStatus;
 import io.minikafka.common.config.ConfigException;
 import io.minikafka.common.error.BrokerException;
@@ -28,7 +29,8 @@ public final class RestoreCommand {
                    mini-kafka broker restore --copy [--at TIME] [--topics PATTERN] [--if-empty] OPTION...
                    mini-kafka broker restore --partition TOPIC-NUMBER [--accept-loss] OPTION...
             Restores a stopped broker from its bucket. Give the options with which the broker starts, such as --broker-id 1
-            and --set bucket.url=URL. After an interruption, repeat the command.
+            and --set bucket.url=URL. After an interruption, repeat the command; it continues where it stopped.
+            The saved settings that govern deletion apply again. After --copy or --at, nothing expires until you allow it.
 
               --take-over          Fills an empty data directory, which then owns the bucket. Earlier brokers can no longer
                                    write to it. To restore a cluster, run this for one broker, and start the others empty.
@@ -37,10 +39,11 @@ public final class RestoreCommand {
               --topics PATTERN     Copies only these topics and the internal ones, as in 'orders*,payments'.
               --if-empty           Does nothing, and succeeds, if the directory has data or the bucket has no restore point.
               --accept-incomplete  Also accepts a restore point in which some partitions have an earlier state, and
-                                   with --take-over one that lacks old records of a tiered topic.
+                                   one that has lost objects. It restores all the rest, and lists the lost offsets.
               --partition NAME     Restores one partition whose log has lost all its records.
               --accept-loss        Gives up the records of that partition instead. On a terminal it asks, unless --yes is given.
-              --dry-run            Shows what would be restored, and changes nothing.""";
+              --max-wait SECONDS   How long a failing request to the store is repeated. Default: 600.
+              --dry-run            Shows what would be restored, checks that its objects exist, and changes nothing.""";
 
     private RestoreCommand() {}
 
@@ -83,7 +86,8 @@ public final class RestoreCommand {
         ExecutorService requests = Executors.newFixedThreadPool(
                 BackupLimits.PARALLEL_REQUESTS, new DefaultThreadFactory("mini-kafka-bucket-request", true));
         try (MeteredStore store = new MeteredStore(settings)) {
-            Source source = new Source(new Bucket(settings.url(), store), requests);
+            Patience patience = Patience.upTo(options.maxWait(), terminal.err()::println);
+            Source source = new Source(new Bucket(settings.url(), store).with(patience), requests);
             if (options.partition().isPresent()) {
                 new PartitionRestore(options, config, source, terminal).run();
             } else {

@@ -1,9 +1,11 @@
 package io.minikafka.broker.feature.bucket.restore;
 
+import io.minikafka.broker.feature.bucket.core.Patience;
 import io.minikafka.broker.feature.bucket.core.PointChoice;
 import io.minikafka.broker.metadata.TopicImage;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.config.ConfigException;
+import java.time.Duration;
 import java.time.OffsetDateTime;
 import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
@@ -24,6 +26,7 @@ import java.util.stream.Stream;
  *
  * @param topics patterns of the topics to copy; empty for all
  * @param partition the only partition to restore
+ * @param maxWait for how long a failing request to the store is repeated
  * @param brokerOptions all options that are not those of the command
  */
 record RestoreOptions(
@@ -31,11 +34,13 @@ record RestoreOptions(
         PointChoice choice,
         List<Pattern> topics,
         Optional<TopicPartition> partition,
+        Duration maxWait,
         List<String> brokerOptions) {
 
     private static final String AT = "--at";
     private static final String TOPICS = "--topics";
     private static final String PARTITION = "--partition";
+    private static final String MAX_WAIT = "--max-wait";
 
     /** The options without a value. */
     enum Flag {
@@ -66,7 +71,7 @@ record RestoreOptions(
                     .findAny();
             if (flag.isPresent()) {
                 flags.add(flag.get());
-            } else if (!List.of(AT, TOPICS, PARTITION).contains(nameAndValue[0])) {
+            } else if (!List.of(AT, TOPICS, PARTITION, MAX_WAIT).contains(nameAndValue[0])) {
                 rest.add(word);
             } else if (nameAndValue.length == 1 && !words.hasNext()) {
                 throw new ConfigException(word + " needs a value");
@@ -85,6 +90,7 @@ record RestoreOptions(
                         .map(RestoreOptions::pattern)
                         .toList(),
                 single(values, PARTITION).map(RestoreOptions::partition),
+                single(values, MAX_WAIT).map(RestoreOptions::seconds).orElse(Patience.DEFAULT_LIMIT),
                 rest);
         options.check(values.containsKey(AT));
         return options;
@@ -110,7 +116,9 @@ record RestoreOptions(
         require(
                 topics.isEmpty() || has(Flag.COPY),
                 "--topics needs --copy, because a take-over would delete the other topics from the bucket");
-        require(!has(Flag.ACCEPT_LOSS) || partition.isPresent(), "--accept-loss needs --partition");
+        require(
+                !has(Flag.ACCEPT_LOSS) || partition.isPresent(),
+                "--accept-loss needs --partition; --accept-incomplete restores a backup that has lost objects");
         require(
                 partition.isEmpty() || (!hasTime && !has(Flag.IF_EMPTY)),
                 "--partition restores the newest records, and takes neither --at nor --if-empty");
@@ -143,6 +151,11 @@ record RestoreOptions(
                             + " 2026-03-01T12:58:00+01:00",
                     e);
         }
+    }
+
+    private static Duration seconds(String text) {
+        require(text.matches("\\d{1,6}"), MAX_WAIT + " is \"" + text + "\"; allowed: seconds, from 0 to 999999");
+        return Duration.ofSeconds(Long.parseLong(text));
     }
 
     private static Pattern pattern(String glob) {

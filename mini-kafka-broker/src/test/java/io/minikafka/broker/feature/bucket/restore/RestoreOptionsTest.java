@@ -52,6 +52,7 @@ final class RestoreOptionsTest {
             --copy --at 2026-03-01T11:58Z --at 2026-03-01T11:59Z | allowed: once
             --take-over --topics orders | needs --copy
             --copy --topics (a)+ | names of topics
+            --copy --max-wait 5m | allowed: seconds
             --copy --accept-loss | needs --partition
             --partition orders | TOPIC-NUMBER
             --partition ../other-0 | TOPIC-NUMBER
