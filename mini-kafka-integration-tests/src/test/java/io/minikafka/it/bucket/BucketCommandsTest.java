@@ -50,6 +50,21 @@ final class BucketCommandsTest extends CliTestBase {
     }
 
     @Test
+    void theDoctorWarnsUntilDeletionIsResumed() throws IOException {
+        try (Broker broker = start()) {
+            ok(ask(broker, "configs", "set", "--broker", "deletion.paused=true", "bucket.history.ms=30d"));
+            assertThat(ask(broker, "doctor", "--json").out()).contains("configs unset --broker deletion.paused");
+            assertThat(ask(broker, "configs", "set", "--broker-id", "1", "deletion.paused=false")
+                            .err())
+                    .contains("only be set for all brokers");
+
+            ok(ask(broker, "configs", "unset", "--broker", "deletion.paused"));
+
+            assertThat(ask(broker, "doctor", "--json").out()).doesNotContain("deletion.paused");
+        }
+    }
+
+    @Test
     void withoutABucketTheCommandsSaySoAndTheDoctorIsSilent() {
         assertThat(ok(run("bucket", "describe")).out()).startsWith("no bucket").contains("bucket.url");
         assertFails(run("bucket", "save"), ExitCode.FAILED, "bucket save: broker 1 has no bucket");
