@@ -10,9 +10,11 @@ import io.minikafka.cli.terminal.Interrupts;
 import io.minikafka.cli.terminal.Terminals;
 import io.minikafka.doubles.BrokerProcess;
 import io.minikafka.doubles.RawHttp;
+import java.io.File;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -80,10 +82,13 @@ final class WrongRetentionTest extends CliTestBase {
         brokers.put(id, BrokerProcess.launch(List.of(), program, folder, words));
     }
 
-    private void restartSecond(int daysAhead) throws IOException {
+    private void restartSecond(int daysAhead) throws Exception {
         brokers.get(2).terminate();
         brokers.get(2).close();
         List<String> program = new ArrayList<>(BrokerProcess.classPathAndMain());
+        URI testClasses = ShiftedClockMain.class.getProtectionDomain().getCodeSource().getLocation().toURI();
+        int classPath = program.indexOf("-cp") + 1;
+        program.set(classPath, program.get(classPath) + File.pathSeparator + Path.of(testClasses));
         program.set(program.size() - 1, ShiftedClockMain.class.getName());
         program.add("" + daysAhead);
         launch(2, program);
