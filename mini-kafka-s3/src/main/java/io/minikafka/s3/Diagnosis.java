@@ -1,5 +1,6 @@
 package io.minikafka.s3;
 
+import io.minikafka.broker.feature.bucket.store.StoreFullException;
 import io.minikafka.broker.feature.bucket.store.StoreRefusedException;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -55,6 +56,9 @@ final class Diagnosis {
     IOException ofResponse(S3Exception e, String permission) {
         String code = code(e);
         String answer = ("HTTP " + e.statusCode() + " " + code).strip();
+        if (e.statusCode() == 507 || code.endsWith("QuotaExceeded")) {
+            return new StoreFullException(answer);
+        }
         return switch (code) {
             case "NoSuchBucket", "InvalidBucketName" ->
                 refused(

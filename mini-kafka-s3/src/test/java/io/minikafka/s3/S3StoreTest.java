@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.minikafka.broker.feature.bucket.store.ObjectStore;
+import io.minikafka.broker.feature.bucket.store.StoreFullException;
 import io.minikafka.broker.feature.bucket.store.StoreRefusedException;
 import java.io.IOException;
 import java.time.Duration;
@@ -82,6 +83,14 @@ final class S3StoreTest {
         answerWith(status, "");
 
         assertFails(() -> store.putIfAbsent("k", new byte[1 << 20]), isLasting, message);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"507, XMinioStorageFull", "403, QuotaExceeded"})
+    void aStoreWithoutRoomIsRecognized(int status, String code) {
+        answerWith(status, code);
+
+        assertThatThrownBy(() -> store.putIfAbsent("k", new byte[1])).isInstanceOf(StoreFullException.class);
     }
 
     @Test

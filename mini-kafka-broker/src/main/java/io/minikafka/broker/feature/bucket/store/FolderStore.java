@@ -26,6 +26,7 @@ public final class FolderStore implements ObjectStore {
     private static final String INCOMING = ".incoming";
     private static final Duration ABANDONED_AFTER = Duration.ofDays(1);
     private static final int MAX_LINK_ATTEMPTS = 10;
+    private static final Pattern NO_ROOM = Pattern.compile("(?i)no space left|quota exceeded|not enough space");
 
     /** Java copies each write and read into a buffer of its size outside the heap, and keeps that for the thread. */
     private static final int CHUNK_BYTES = 256 << 10;
@@ -67,9 +68,18 @@ public final class FolderStore implements ObjectStore {
         } catch (NoSuchFileException e) {
             isPrepared = false; // somebody has deleted or unmounted the directory
             throw new IOException(e.getFile() + " does not exist any more", e);
+        } catch (IOException e) {
+            throw isFull(e) ? new StoreFullException(e.getMessage()) : e;
         } finally {
             temporary.toFile().delete();
         }
+    }
+
+    /** Java has only the system's text for this error. The free space tells if that is in another language. */
+    private boolean isFull(IOException failure) {
+        return !(failure instanceof StoreRefusedException)
+                && (NO_ROOM.matcher(String.valueOf(failure.getMessage())).find()
+                        || (root.toFile().getTotalSpace() > 0 && root.toFile().getUsableSpace() == 0));
     }
 
     /** Creates only the last directory of the root's path, so that a typing error does not become a backup on the wrong disk. */
