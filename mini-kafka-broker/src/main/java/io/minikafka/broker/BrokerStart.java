@@ -63,6 +63,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -227,6 +228,10 @@ final class BrokerStart {
             cluster.retention().update(registry, owner);
         }
         logs.startCleaner(registry, cluster == null ? OtherReplicas.NONE : cluster.compaction(logs));
+        LongAdder repaired = DamageStart.start(context, logs, registry);
+        if (cluster != null) {
+            cluster.startRepairs(registry, logs.cleanerThread(), repaired::increment);
+        }
         return registry;
     }
 

@@ -1,5 +1,6 @@
 package io.minikafka.broker;
 
+import io.minikafka.broker.clock.TimerClock;
 import io.minikafka.broker.cluster.ClusterCompaction;
 import io.minikafka.broker.cluster.ClusterConfig;
 import io.minikafka.broker.cluster.ClusterContext;
@@ -10,6 +11,9 @@ import io.minikafka.broker.cluster.ClusterTransactions;
 import io.minikafka.broker.cluster.Peers;
 import io.minikafka.broker.cluster.RaftRelay;
 import io.minikafka.broker.cluster.forward.Forwarder;
+import io.minikafka.broker.cluster.repair.OtherCopies;
+import io.minikafka.broker.cluster.repair.RepairContext;
+import io.minikafka.broker.cluster.repair.Repairs;
 import io.minikafka.broker.cluster.replica.ReplicaContext;
 import io.minikafka.broker.cluster.replica.ReplicaManager;
 import io.minikafka.broker.cluster.replica.ReplicaThreads;
@@ -19,6 +23,7 @@ import io.minikafka.broker.feature.FeatureContext;
 import io.minikafka.broker.group.LeaderLag;
 import io.minikafka.broker.group.LeaderOffsets;
 import io.minikafka.broker.handler.ControllerHandlers;
+import io.minikafka.broker.health.PeriodicTasks;
 import io.minikafka.broker.log.cleaner.OtherReplicas;
 import io.minikafka.broker.metadata.MetadataStore;
 import io.minikafka.broker.metadata.PartitionLeaders;
@@ -32,11 +37,13 @@ import io.minikafka.broker.request.Forwarding;
 import io.minikafka.broker.request.Handler;
 import io.minikafka.broker.request.HandlerSet;
 import io.minikafka.broker.storage.DataFolder;
+import io.minikafka.broker.topic.Partition;
 import io.minikafka.broker.topic.Tier;
 import io.minikafka.broker.topic.TopicRegistry;
 import io.minikafka.broker.transaction.TransactionRouting;
 import io.minikafka.common.api.ApiMethod;
 import io.minikafka.common.api.CheckCompaction;
+import io.minikafka.common.api.ReadIntact;
 import io.minikafka.common.client.ClientThread;
 import io.netty.channel.EventLoopGroup;
 import io.netty.util.concurrent.EventExecutor;
@@ -58,6 +65,7 @@ import java.util.function.Supplier;
 final class ClusterStart {
     private static final Duration ISR_CHECKS = Duration.ofMillis(50);
     private static final Duration HIGH_WATERMARKS = Duration.ofSeconds(5);
+    private static final Duration REPAIRS = Duration.ofSeconds(1);
     private static final Duration MISSING_LOGS = Duration.ofSeconds(2);
 
     private final StartContext start;
@@ -69,6 +77,7 @@ final class ClusterStart {
     private final RetentionStart retention;
     private InetSocketAddress address; // null before the port is open
     private ClientThread forwarder; // null before requests are forwarded
+    private Repairs repairs; // null before the cleaner runs
     private ReplicaManager replicas; // null before the logs are opened
 
     ClusterStart(StartContext start, DataFolder folder, EventExecutor metadataThread, QuorumLog.Opener opener)
@@ -203,14 +212,35 @@ final class ClusterStart {
         return retention.guard(compaction);
     }
 
+    /** Lets damaged replicas copy their records from the others. */
+    @SuppressWarnings("FutureReturnValueIgnored") // no exception gets there
+    void startRepairs(TopicRegistry registry, EventExecutor cleaner, Runnable onRepaired) {
+        OtherCopies others = new OtherCopies(context.brokerId(), mode.metadata(), registry, mode.newPeers());
+        start.dispatcher.with(
+                ApiMethod.READ_INTACT,
+                Handler.<ReadIntact.Request, ReadIntact.Result>of(
+                        (access, request) -> CompletableFuture.supplyAsync(() -> others.answer(request), cleaner)));
+        TimerClock clock = start.clock.clients();
+        TokenBucket throttle = new TokenBucket(config.moveBytesPerSecond(), clock.nanos());
+        repairs = new Repairs(registry, new RepairContext(others, replicas, throttle, clock, cleaner), onRepaired);
+        clock.schedule(cleaner, 0, REPAIRS.toNanos(), PeriodicTasks.surviving("repairs", repairs::poll));
+    }
+
     /** Has nothing copied to the logs any more, so that they can be closed. */
     void closeReplicas() {
         metadataThread.submit(replicas::close).syncUninterruptibly();
+        if (repairs != null) {
+            repairs.close();
+        }
     }
 
     /** Lets the other brokers lead what this one cannot serve, until it can. */
     void reportOffline(TopicRegistry registry) {
         mode.reportOffline(registry::offlineReplicas);
+        mode.reportDamaged(() -> registry.partitions().stream()
+                .filter(replica -> !replica.log().damage().pending().isEmpty())
+                .map(Partition::id)
+                .toList());
         start.threads
                 .periodic()
                 .schedule(

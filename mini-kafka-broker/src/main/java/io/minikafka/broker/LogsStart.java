@@ -72,6 +72,10 @@ final class LogsStart {
         return logs;
     }
 
+    DataFolder folder() {
+        return folder;
+    }
+
     EventExecutor storage() {
         return storage;
     }

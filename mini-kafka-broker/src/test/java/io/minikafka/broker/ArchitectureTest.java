@@ -84,7 +84,7 @@ final class ArchitectureTest {
             List.of("request", "transaction", "filter"),
             List.of("records"),
             List.of("cluster", "rpc"),
-            List.of("handler", "http", "cluster.retention"),
+            List.of("handler", "http", "cluster.repair", "cluster.retention"),
             List.of("config"),
             List.of("kafka", "http.stream", "cluster.forward", "metrics", "tool"),
             List.of("kafka.api"),

@@ -80,6 +80,7 @@ import io.minikafka.cli.tools.DumpLog;
 import io.minikafka.cli.tools.Login;
 import io.minikafka.cli.tools.Rpc;
 import io.minikafka.cli.tools.RunBroker;
+import io.minikafka.cli.topics.TopicsCheck;
 import io.minikafka.cli.topics.TopicsCommand;
 import io.minikafka.cli.topics.TopicsCreate;
 import io.minikafka.cli.topics.TopicsDelete;
@@ -154,6 +155,7 @@ final class Commands {
                         .addSubcommand(new TopicsList(streams))
                         .addSubcommand(new TopicsDescribe(streams))
                         .addSubcommand(new TopicsCreate(streams))
+                        .addSubcommand(new TopicsCheck(streams))
                         .addSubcommand(new TopicsTrim(streams))
                         .addSubcommand(new TopicsDelete(streams))
                         .addSubcommand(new TopicsGrow(streams));

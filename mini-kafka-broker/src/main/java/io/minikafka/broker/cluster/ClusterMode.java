@@ -73,6 +73,7 @@ public final class ClusterMode implements AutoCloseable {
     private volatile boolean isWaitingAgain; // for the controller, after the registration; written by the same thread
     private volatile Supplier<Map<TopicPartition, EpochEnd>> logEnds = Map::of; // written by the same thread
     private volatile Supplier<List<TopicPartition>> offline = List::of; // the same
+    private volatile Supplier<List<TopicPartition>> damaged = List::of; // the same
     private volatile Set<TopicPartition> lostTails = Set.of(); // the same
     private Runnable beforeFounding = () -> {}; // only for that thread
 
@@ -159,6 +160,11 @@ public final class ClusterMode implements AutoCloseable {
     /** Sets where to find the partitions that this broker cannot serve. Others have to lead them. */
     public void reportOffline(Supplier<List<TopicPartition>> partitions) {
         offline = partitions;
+    }
+
+    /** Sets where to find the replicas that wait for a repair. Intact ones should lead their partitions. */
+    public void reportDamaged(Supplier<List<TopicPartition>> partitions) {
+        damaged = partitions;
     }
 
     /**
@@ -393,7 +399,8 @@ public final class ClusterMode implements AutoCloseable {
                                     end.getKey(),
                                     end.getValue().epoch(),
                                     end.getValue().endOffset()))
-                            .toList());
+                            .toList(),
+                    damaged.get());
         }
 
         @Override

@@ -180,7 +180,8 @@ public final class ClusterRequests {
                 request.version,
                 request.stopping,
                 Set.copyOf(request.offline),
-                logEnds);
+                logEnds,
+                Set.copyOf(request.damaged));
         return voter.service()
                 .heartbeat(heartbeat, request.canVote, connection)
                 .thenApply(shouldVote -> new BrokerHeartbeat.Result(request.stopping, shouldVote));

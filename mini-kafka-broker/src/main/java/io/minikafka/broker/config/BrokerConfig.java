@@ -5,6 +5,7 @@ import io.minikafka.broker.config.kafka.Translation;
 import io.minikafka.broker.connection.AdvertisedAddress;
 import io.minikafka.broker.group.GroupConfig;
 import io.minikafka.broker.http.HttpConfig;
+import io.minikafka.broker.log.cleaner.CheckConfig;
 import io.minikafka.broker.log.cleaner.CleanerConfig;
 import io.minikafka.broker.metadata.TopicNames;
 import io.minikafka.broker.network.NetworkConfig;
@@ -58,6 +59,7 @@ public record BrokerConfig(
         Map<String, String> topicDefaults,
         Duration retentionCheckInterval,
         CleanerConfig cleaner,
+        CheckConfig logCheck,
         Duration producerIdExpiration,
         Duration checkpointInterval,
         Duration watchdogTimeout,
@@ -262,6 +264,7 @@ public record BrokerConfig(
                     List.of(NUM_PARTITIONS, TOPIC_NAME_TEMPLATE, TOPIC_NAME_CASE),
                     List.of(CHECKPOINT_MS, WATCHDOG_TIMEOUT_MS, FLUSH_THREADS, RETENTION_CHECK_MS),
                     List.of(CLEANER_DEDUPE_BYTES, CLEANER_IO_BYTES, CLEANER_BACKOFF_MS, PRODUCER_ID_EXPIRATION_MS),
+                    LogCheckKeys.KEYS,
                     List.of(OFFSETS_PARTITIONS, OFFSETS_SEGMENT_BYTES, OFFSETS_REPLICAS),
                     GroupKeys.KEYS,
                     GroupDefaults.KEYS,
@@ -327,6 +330,7 @@ public record BrokerConfig(
                 topicDefaults,
                 Intervals.of(s.get(RETENTION_CHECK_MS)),
                 cleaner(s),
+                LogCheckKeys.config(s),
                 Duration.ofMillis(s.get(PRODUCER_ID_EXPIRATION_MS)),
                 Intervals.ofBusyTask(s.get(CHECKPOINT_MS)),
                 Duration.ofMillis(s.get(WATCHDOG_TIMEOUT_MS)),

@@ -114,6 +114,22 @@ public final class CleanerOffsets implements LogContext.ReplicaGaps {
         }
     }
 
+    /** Has the log compacted again from {@code offset} on, because it gets records from a replica that may have compacted less. */
+    void makeDirtyFrom(TopicPartition partition, long offset) throws IOException {
+        lock.lock();
+        try {
+            if (cleanedUpTo(partition) > offset) {
+                allowUpTo(partition, cleanedUpTo(partition));
+                Map<TopicPartition, Long> next = new TreeMap<>(offsets);
+                next.put(partition, offset);
+                checkpoint.store(next);
+                offsets.put(partition, offset);
+            }
+        } finally {
+            lock.unlock();
+        }
+    }
+
     /** Removes a deleted log, so that a new one with the same name is compacted from its start. */
     void remove(TopicPartition partition) {
         lock.lock();

@@ -46,7 +46,9 @@ final class LogCut {
     /** Removes all batches. The log that is opened next begins at {@code startOffset}, after a record of {@code epochBefore}, if that is known. */
     void restartAt(long startOffset, int epochBefore) throws IOException {
         try {
-            deleteAfter(-1, log.stop());
+            LogView last = log.stop();
+            StartMark.remove(files, log.folder());
+            deleteAfter(-1, last);
         } finally {
             log.close();
         }

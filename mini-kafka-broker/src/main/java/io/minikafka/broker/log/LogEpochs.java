@@ -1,5 +1,8 @@
 package io.minikafka.broker.log;
 
+import java.util.NavigableMap;
+import java.util.TreeMap;
+
 /**
  * The leader epochs of the records in a log.
  *
@@ -28,6 +31,13 @@ public final class LogEpochs {
      */
     public EpochEnd endOf(int epoch) {
         return writer.inEpochs(epochs -> epochs.endOf(epoch, writer.view().logEndOffset()));
+    }
+
+    /** A copy, for many lookups. */
+    NavigableMap<Long, Integer> byStartOffset() {
+        NavigableMap<Long, Integer> epochs = new TreeMap<>();
+        writer.inEpochs(LeaderEpochs::entries).forEach(entry -> epochs.put(entry.startOffset(), entry.epoch()));
+        return epochs;
     }
 
     /** Forgets the leader epochs that begin at the log's end and have no records. */

@@ -74,7 +74,7 @@ public final class LogLoader {
         List<Segment> segments = new ArrayList<>();
         try {
             long startOffset = LogStart.load(files, folder, partition);
-            findSegments(segments, startOffset);
+            findSegments(segments, listFiles(startOffset, checkpoints));
             removeBefore(startOffset, segments);
             if (segments.isEmpty()) {
                 segments.add(Segment.create(files, folder, startOffset, config));
@@ -147,9 +147,21 @@ public final class LogLoader {
         }
     }
 
-    private void findSegments(List<Segment> segments, long startOffset) throws IOException {
+    /** Leaves out the {@link StartMark} of a replica. That of any other log is deleted as a temporary file. */
+    private Set<Path> listFiles(long startOffset, LogCheckpoints checkpoints) throws IOException {
         Set<Path> paths = new LinkedHashSet<>(files.list(folder));
-        missing.reportFirst(paths, startOffset);
+        if (!checkpoints.replicated()) {
+            missing.reportFirst(paths, startOffset);
+            return paths;
+        }
+        if (missing.keepStart(paths, startOffset, config)) {
+            paths = new LinkedHashSet<>(files.list(folder));
+        }
+        paths.removeIf(path -> StartMark.offsetOf(path).isPresent());
+        return paths;
+    }
+
+    private void findSegments(List<Segment> segments, Set<Path> paths) throws IOException {
         List<Path> logs = new ArrayList<>();
         for (Path path : paths) {
             String name = path.getFileName().toString();

@@ -246,6 +246,17 @@ public final class LogManager {
         });
     }
 
+    /** Makes a repaired segment part of a follower's log, and returns the log to use from now on. Fails as {@link #cutTo} does. */
+    public PartitionLog install(RepairedSegment segment) {
+        PartitionLog log = segment.log();
+        return change(log, log.recoveryPoint(), cut -> {
+            log.stop(); // first, so that no compaction stores its offset any more
+            cleanerOffsets.makeDirtyFrom(log.partition(), segment.baseOffset());
+            segment.moveIn();
+            return Long.MAX_VALUE;
+        });
+    }
+
     /** Returns the offset up to which the log is as it was. */
     private interface Change {
         long run(LogCut cut) throws IOException;

@@ -26,6 +26,8 @@ final class LogTrim {
     private final FileSystem files;
     private final LogContext context;
     private final Retention retention;
+    private volatile boolean marksStart; // once the log has had other replicas
+    private volatile long markedStart = -1; // written by markStart
     private volatile boolean isStartUnstored; // after a failure; written by whoever moves the start
 
     LogTrim(PartitionLog log, LogFlusher flusher, LogContext context) {
@@ -45,7 +47,12 @@ final class LogTrim {
     void applyRetention(RetentionConfig config, long highWatermark, long limit) {
         long nowMs = log.nowMs();
         try {
-            long upTo = retention.deletableUpTo(config, log.view(), log.activeTimestamp(), nowMs, highWatermark);
+            long upTo = retention.deletableUpTo(
+                    config,
+                    log.view(),
+                    log.activeTimestamp(),
+                    nowMs,
+                    Math.min(highWatermark, log.damage().cleanupLimit()));
             files.freeRoom(() -> log.rollIf(active -> upTo >= log.logEndOffset() || active.isTooOld(nowMs), nowMs));
             if (Math.min(upTo, limit) > log.logStartOffset()) {
                 keepEpochsBefore(upTo, limit < Long.MAX_VALUE);
@@ -135,6 +142,34 @@ final class LogTrim {
         }
     }
 
+    /** Keeps a {@link StartMark} from now on. */
+    void keepStartMark() {
+        marksStart = true;
+        markStartSoon();
+    }
+
+    /** Writes the first mark once the log has a closed segment. Does not wait. */
+    void markStartSoon() {
+        if (marksStart && markedStart < 0 && log.segmentCount() > 1) {
+            context.onStorageThread(log.partition(), () -> {
+                try {
+                    log.whileOpen(this::markStart);
+                } catch (IOException e) {
+                    LOG.warn(
+                            "{}: its start offset could not be marked: {}",
+                            log.partition(),
+                            log.reportFailure(e).toString());
+                }
+            });
+        }
+    }
+
+    private void markStart() throws IOException {
+        long offset = log.logStartOffset();
+        StartMark.set(files, log.folder(), offset);
+        markedStart = offset;
+    }
+
     private void store(long startOffset) throws IOException {
         files.freeRoom(() -> LogStart.store(files, log.folder(), startOffset));
     }
@@ -162,6 +197,9 @@ final class LogTrim {
         LogView now = log.view();
         while (now.segmentCount() > 1 && now.endOffsetOf(0) <= now.logStartOffset()) {
             Segment oldest = now.segment(0);
+            if (marksStart && markedStart < now.logStartOffset()) {
+                markStart();
+            }
             oldest.delete(context.storage());
             files.syncFolder(log.folder());
             log.publish(LogView::withoutFirst);

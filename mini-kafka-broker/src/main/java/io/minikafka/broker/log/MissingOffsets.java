@@ -1,6 +1,7 @@
 package io.minikafka.broker.log;
 
 import io.minikafka.broker.log.segment.BatchWalker;
+import io.minikafka.broker.log.segment.LogConfig;
 import io.minikafka.broker.log.segment.LogView;
 import io.minikafka.broker.log.segment.OffsetIndex;
 import io.minikafka.broker.log.segment.Segment;
@@ -13,7 +14,6 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -37,21 +37,62 @@ final class MissingOffsets {
         this.files = files;
     }
 
+    /** Logs an error if an index shows that segments are missing at the start of a log. */
+    void reportFirst(Set<Path> paths, long startOffset) {
+        long from = Math.max(firstIndex(paths), startOffset);
+        firstSegment(paths)
+                .filter(first -> from < baseOffset(first))
+                .ifPresent(first -> report(from, baseOffset(first), first.getParent()));
+    }
+
     /**
-     * Logs an error if an index shows that segments are missing at the start of a log. The broker itself deletes an index before
+     * Puts an empty segment in the place of the lost first segments of a replica. Its start offset then stays where it was, so that no
+     * follower deletes these records, and the gap is repaired like any other.
+     *
+     * @return whether it has changed the folder
+     */
+    boolean keepStart(Set<Path> paths, long startOffset, LogConfig config) throws IOException {
+        Optional<Path> first = firstSegment(paths).filter(file -> startOffset < baseOffset(file));
+        if (first.isEmpty()) {
+            return false;
+        }
+        long from = Math.max(StartMark.find(paths).orElse(firstIndex(paths)), startOffset);
+        if (from >= baseOffset(first.get())) {
+            return false;
+        }
+        Path folder = first.get().getParent();
+        Segment empty = Segment.create(files, folder, from, config);
+        empty.release();
+        files.setLastModifiedMs(
+                empty.path(), files.lastModifiedMs(first.get())); // for retention, if nobody has the records
+        files.syncFolder(folder);
+        return true;
+    }
+
+    private static Optional<Path> firstSegment(Set<Path> paths) {
+        for (Path path : paths) {
+            if (SegmentFiles.baseOffset(path, SegmentFiles.LOG).isPresent()) {
+                return Optional.of(path);
+            }
+        }
+        return Optional.empty();
+    }
+
+    private static long baseOffset(Path segment) {
+        return SegmentFiles.baseOffset(segment, SegmentFiles.LOG).orElseThrow();
+    }
+
+    /**
+     * The base offset of the first index up to the first segment, or {@code Long.MAX_VALUE}. The broker itself deletes an index before
      * its segment, or renames the segment first.
      *
      * @param paths all files in the folder of the log, sorted by name
      */
-    void reportFirst(Set<Path> paths, long startOffset) {
+    private static long firstIndex(Set<Path> paths) {
         long from = Long.MAX_VALUE;
         for (Path path : paths) {
-            OptionalLong first = SegmentFiles.baseOffset(path, SegmentFiles.LOG);
-            if (first.isPresent()) {
-                if (Math.max(from, startOffset) < first.getAsLong()) {
-                    report(Math.max(from, startOffset), first.getAsLong(), path.getParent());
-                }
-                return;
+            if (SegmentFiles.baseOffset(path, SegmentFiles.LOG).isPresent()) {
+                break;
             }
             from = path.getFileName().toString().endsWith(SegmentFiles.DELETED)
                     ? Long.MAX_VALUE
@@ -59,6 +100,7 @@ final class MissingOffsets {
                             from,
                             SegmentFiles.baseOffset(path, SegmentFiles.INDEX).orElse(from));
         }
+        return from;
     }
 
     private void report(long from, long upTo, Path folder) {
@@ -77,14 +119,16 @@ final class MissingOffsets {
         return found;
     }
 
-    /** Logs an error for each gap between two segments of {@code view}. */
-    void report(LogView view) {
+    /** Logs an error for each gap between two segments of {@code view}. Those of a replica go to {@code damage}, to be repaired. */
+    void report(LogView view, LogDamage damage) {
         for (int i = 0; i < view.segmentCount() - 1; i++) {
             Segment segment = view.segment(i);
             long nextBaseOffset = view.endOffsetOf(i);
             try {
                 End end = end(segment);
-                if (end.position() < segment.sealedBytes() && !segment.isDeleted()) {
+                if (damage.isReplicated()) {
+                    damageAt(end, segment, nextBaseOffset).ifPresent(damage::suspect);
+                } else if (end.position() < segment.sealedBytes() && !segment.isDeleted()) {
                     report("offsets " + end.offset() + " to " + (nextBaseOffset - 1) + " cannot be read: "
                             + segment.path()
                             + " has no valid batch at position " + end.position()
@@ -104,6 +148,16 @@ final class MissingOffsets {
                 }
             }
         }
+    }
+
+    private static Optional<Damage> damageAt(End end, Segment segment, long nextBaseOffset) {
+        boolean isWhole = end.position() == segment.sealedBytes();
+        if (segment.isDeleted() || (isWhole && end.offset() == nextBaseOffset)) {
+            return Optional.empty();
+        }
+        long from = Math.max(segment.baseOffset(), Math.min(end.offset(), nextBaseOffset - 1));
+        return Optional.of(new Damage(
+                from, nextBaseOffset, isWhole && from == end.offset() ? Damage.Kind.MISSING : Damage.Kind.CORRUPT));
     }
 
     /** The offset and the position after the last whole batch. */

@@ -53,6 +53,7 @@ public final class PartitionLog implements AutoCloseable {
     private final LogEpochs epochs;
     private final boolean lostRecords;
     private final MissingOffsets missing;
+    private final LogDamage damage = new LogDamage(this);
     private volatile long storedRecoveryPoint; // written by whoever writes the checkpoint file
 
     private PartitionLog(
@@ -99,7 +100,7 @@ public final class PartitionLog implements AutoCloseable {
             PartitionLog log = new PartitionLog(partition, folder, config, context, opened, loader.missing());
             opened.outOfService().ifPresent(log.sync::takeOutOfService);
             try {
-                log.start();
+                log.start(checkpoints);
             } catch (IOException e) {
                 log.close();
                 throw e;
@@ -110,20 +111,24 @@ public final class PartitionLog implements AutoCloseable {
         }
     }
 
-    private void start() throws IOException {
+    private void start(LogCheckpoints checkpoints) throws IOException {
+        damage.setReplicated(checkpoints.replicated());
         writer.completeProducers();
         sync.onSync(scheduler::completeWaiting);
         sync.opened(view(), config().flush());
         if (sync.durableOffset() < logEndOffset()) {
             scheduler.appended(logEndOffset()); // the flush policy applies to what recovery found, too
         }
-        if (segmentCount() > 1) {
-            context.onStorageThread(partition, () -> missing.report(view()));
-        }
+        damage.open(missing);
     }
 
     private void flushSoon() {
         flusher.flushSoon();
+        trim.markStartSoon();
+    }
+
+    public LogDamage damage() {
+        return damage;
     }
 
     /** Whether recovery has removed records when the log was opened, because files were damaged. They may have been committed. */
@@ -294,6 +299,7 @@ public final class PartitionLog implements AutoCloseable {
      * @throws BrokerException also LEADER_NOT_AVAILABLE while the open transactions are still being read from the log
      */
     public LogRegion read(long offset, int maxBytes, long highWatermark, IsolationLevel isolation) {
+        damage.checkRead(offset, maxBytes, highWatermark);
         return inService(() -> reader.read(offset, maxBytes, highWatermark, isolation));
     }
 
@@ -301,6 +307,7 @@ public final class PartitionLog implements AutoCloseable {
      * Reads up to the high watermark. The region knows which transactions are open or aborted, for readers that show this.
      */
     public LogRegion readWithTransactions(long offset, int maxBytes, long highWatermark) {
+        damage.checkRead(offset, maxBytes, highWatermark);
         return inService(() -> reader.readWithTransactions(offset, maxBytes, highWatermark));
     }
 
@@ -331,6 +338,7 @@ public final class PartitionLog implements AutoCloseable {
      */
     public Optional<TimestampOffset> offsetForTimestamp(long timestamp, long upToOffset, InflateBudget budget) {
         sync.requireInService();
+        damage.requireNonePendingFrom(logStartOffset());
         return reader.offsetForTimestamp(timestamp, upToOffset, budget);
     }
 
@@ -341,6 +349,7 @@ public final class PartitionLog implements AutoCloseable {
      */
     public Optional<TimestampOffset> latestRecord(long upToOffset, InflateBudget budget) {
         sync.requireInService();
+        damage.requireNonePendingFrom(logStartOffset());
         return reader.latestRecord(activeTimestamp(), upToOffset, budget);
     }
 

@@ -88,6 +88,7 @@ public final class PinnedSegments implements AutoCloseable {
 
     /** Reads whole batches of the segment with {@code from}: at most {@code maxBytes}, but at least one batch if there is any. */
     public ByteBuffer read(long from, long upTo, int maxBytes) {
+        log.damage().requireNonePendingFrom(from);
         return checked(from, () -> {
             int index = view.indexOf(from);
             Segment segment = view.segment(index);

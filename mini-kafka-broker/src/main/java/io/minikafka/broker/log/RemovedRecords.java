@@ -17,15 +17,24 @@ public final class RemovedRecords {
     private final AtomicLong expiredBefore;
 
     RemovedRecords(PartitionLog log) {
-        LogContext.ReplicaGaps gaps = log.context.gaps();
         this.log = log;
-        this.wasCompacted = gaps.cleanedUpTo(log.partition()) > 0 || gaps.isAllowedUpTo(log.partition(), 1);
+        this.wasCompacted = hasGaps(log);
         this.expiredBefore = new AtomicLong(mayBeCompacted() ? log.logEndOffset() : 0);
     }
 
     /** Also true if the topic has had another cleanup policy. */
     public boolean mayBeCompacted() {
         return wasCompacted || log.config().compaction().isPresent();
+    }
+
+    /** Also true if the gaps have come since the log was opened. May wait for the disk. */
+    public boolean mayHaveGaps() {
+        return mayBeCompacted() || hasGaps(log);
+    }
+
+    private static boolean hasGaps(PartitionLog log) {
+        LogContext.ReplicaGaps gaps = log.context.gaps();
+        return gaps.cleanedUpTo(log.partition()) > 0 || gaps.isAllowedUpTo(log.partition(), 1);
     }
 
     /** Records that tombstones and markers before {@code offset} may be gone. Call it before a follower can see their removal. */

@@ -12,7 +12,7 @@ import java.util.function.Consumer;
 
 /**
  * Reads the log of a coordinator from its start to its end, and skips nothing. If a batch is damaged or a segment is missing,
- * it takes the log out of service, so that in a cluster another replica becomes the leader. See {@link LogRepair}.
+ * the read fails. If no other replica can repair that, the log goes out of service. See {@link LogRepair}.
  *
  * <p>Threads: one. Compaction may replace segments between two calls.
  */
@@ -40,6 +40,7 @@ public final class StateLogReader {
         if (nextOffset >= view.logEndOffset()) {
             return false;
         }
+        log.damage().requireIntact(nextOffset, READ_BYTES);
         int index = view.indexOf(nextOffset);
         if (!view.segment(index).tryRetain()) {
             if (log.isClosed()) {

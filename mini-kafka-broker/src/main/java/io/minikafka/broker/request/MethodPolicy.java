@@ -126,6 +126,10 @@ public record MethodPolicy(
             case WRITE_TXN_MARKERS -> row(CLUSTER_ACTION, OTHER, UNAUDITED, LOGGED_IN, BY_TIME);
             case DESCRIBE_LAG -> row(NONE, OTHER, READ_ONLY, LOGGED_IN, BY_TIME);
             case CHECK_COMPACTION -> row(CLUSTER_ACTION, OTHER, UNAUDITED, LOGGED_IN, BY_TIME);
+            case READ_INTACT -> row(CLUSTER_ACTION, OTHER, READ_ONLY, LOGGED_IN, BY_TIME);
+            // It only reads, but can keep the disk busy.
+            case CHECK_LOG -> row(ALTER, OTHER, READ_ONLY, LOGGED_IN, BY_TIME);
+            case DESCRIBE_DAMAGE -> row(DESCRIBE, LISTING, READ_ONLY, LOGGED_IN, BY_TIME);
             case FIND_TRANSACTION -> row(CLUSTER_ACTION, OTHER, UNAUDITED, LOGGED_IN, BY_TIME);
             case DESCRIBE_BUCKET -> row(DESCRIBE, LISTING, READ_ONLY, LOGGED_IN, BY_TIME);
             case SAVE_BUCKET -> row(ALTER, WAITING, AUDITED, LOGGED_IN, BY_TIME);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.minikafka.broker.connection.AdvertisedAddress;
+import io.minikafka.broker.log.cleaner.CheckConfig;
 import io.minikafka.broker.log.segment.RetentionConfig;
 import io.minikafka.broker.security.SecurityConfig;
 import io.minikafka.broker.topic.config.GroupDefaults;
@@ -289,6 +290,7 @@ final class BrokerConfigTest {
         properties.put("delete.topic.enable", "false");
         properties.put("group.streams.max.size", "55");
         properties.put("group.coordinator.rebalance.protocols", "classic, share");
+        properties.putAll(Map.of("log.check.bytes.per.second", "32", "log.check.interval.ms", "1033"));
         GroupDefaults.KEYS.forEach(key -> properties.put(key.name(), "540")); // see GroupSettingsTest
         assertThat(properties.keySet())
                 .containsExactlyInAnyOrderElementsOf(BrokerConfig.KEYS.stream()
@@ -344,6 +346,7 @@ final class BrokerConfigTest {
                                 + "maxMessageBytes=1000, compression=TopicCompression[type=Optional[LZ4], level=8], "
                                 + "timestamps=TimestampBounds[beforeMaxMs=17, afterMaxMs=18], validation=Optional.empty, localRetention=Optional.empty]");
         assertThat(config.retentionCheckInterval()).isEqualTo(Duration.ofMillis(27));
+        assertThat(config.logCheck()).isEqualTo(new CheckConfig(32, 1033));
         assertThat(config.cleaner().toString())
                 .isEqualTo("CleanerConfig[dedupeBufferBytes=1028, ioBytesPerSecond=29, backoffMs=30]");
         assertThat(config.producerIdExpiration()).isEqualTo(Duration.ofMillis(31));

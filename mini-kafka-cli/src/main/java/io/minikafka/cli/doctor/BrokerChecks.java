@@ -57,6 +57,9 @@ final class BrokerChecks {
         if (broker.methods.contains(ApiMethod.DESCRIBE_BUCKET.wireName())) { // not in older brokers
             findings.addAll(BucketChecks.findings(session));
         }
+        if (broker.methods.contains(ApiMethod.DESCRIBE_DAMAGE.wireName())) { // not in older brokers
+            findings.addAll(DamageChecks.findings(session, brokerId));
+        }
         LogDirDescription logs = session.get(session.admin().describeLogDirs());
         List<DescribeQueues.Group> queues = List.of();
         try {

@@ -4,7 +4,9 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /** The parent of the {@code topics} commands. */
-@Command(name = "topics", description = "Lists, describes, creates, trims and deletes topics, and adds partitions.")
+@Command(
+        name = "topics",
+        description = "Lists, describes, creates, checks, trims and deletes topics, and adds partitions.")
 public final class TopicsCommand {
     @Option(
             names = {"-h", "--help"},

@@ -7,8 +7,6 @@ import io.minikafka.broker.TestCluster;
 import io.minikafka.broker.coordinator.CoordinatorRuntime;
 import io.minikafka.broker.disk.FaultyDisk;
 import io.minikafka.broker.metadata.PartitionImage;
-import io.minikafka.broker.storage.FileSystem;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -162,7 +160,7 @@ final class ClusterDisksTest {
     }
 
     @Test
-    void anotherReplicaCoordinatesTheGroupsOfADamagedLog() throws Exception {
+    void aDamagedLogOfGroupsIsRepaired() throws Exception {
         create(Map.of());
         Map<TopicPartition, OffsetAndMetadata> offsets =
                 Map.of(new TopicPartition("orders", 0), new OffsetAndMetadata(7));
@@ -176,6 +174,7 @@ final class ClusterDisksTest {
         cluster.stop(damaged);
         Path log = folderOfLog.resolve("00000000000000000000.log");
         byte[] bytes = Files.readAllBytes(log);
+        byte[] intact = bytes.clone();
         bytes[bytes.length - 5] ^= 1;
         Files.write(log, bytes);
         cluster.start(damaged);
@@ -185,17 +184,12 @@ final class ClusterDisksTest {
                 .partitions()
                 .get();
 
-        cluster.awaitEverywhere(() -> !all.get().get(number).isr().contains(damaged));
+        await().atMost(LIMIT)
+                .untilAsserted(() -> assertThat(Files.readAllBytes(log)).startsWith(intact));
         assertThat(admin.listConsumerGroupOffsets("billing")
                         .partitionsToOffsetAndMetadata()
                         .get())
                 .isEqualTo(offsets);
-
-        cluster.stop(damaged);
-        FileSystem.local().deleteFolder(folderOfLog);
-        cluster.start(damaged);
-        cluster.awaitEverywhere(() -> all.get().get(number).isr().size() == 3);
-        assertThat(Files.readString(log, StandardCharsets.ISO_8859_1)).contains("billing");
     }
 
     @Test

@@ -17,6 +17,7 @@ public final class Controller {
 
     final BrokerTable brokers;
     final UncleanElections uncleanElections;
+    final DamagedReplicas damaged = new DamagedReplicas();
     private final Reassignments reassignments;
 
     /** Of an image whose partitions need no decision, or -1. So the heartbeats of an idle cluster look at none of them. */
@@ -25,7 +26,7 @@ public final class Controller {
     public Controller(long sessionTimeoutMs, ElectionConfig elections) {
         brokers = new BrokerTable(sessionTimeoutMs);
         uncleanElections = new UncleanElections(elections.unclean());
-        reassignments = new Reassignments(elections.preferred());
+        reassignments = new Reassignments(elections.preferred(), damaged);
     }
 
     /**
@@ -54,11 +55,13 @@ public final class Controller {
         brokers.fenceSilent(draft);
         if (image.version() != settledVersion
                 || draft.hasChanges()
+                || damaged.hasChanged()
                 || uncleanElections.isWaiting()
                 || reassignments.isWaiting()) {
             draft.electLeaders();
             uncleanElections.elect(draft);
             reassignments.advance(draft);
+            damaged.replaceLeaders(draft);
             settledVersion = draft.hasChanges() ? -1 : image.version();
         }
         return new Decision(draft.changes(), answers, Math.min(brokers.nextTimeoutMs(draft), nowMs + TICK_MS));

@@ -51,6 +51,7 @@ public sealed interface ControllerRequest {
      * @param version the metadata that it has applied
      * @param offline its replicas that it cannot serve, because their disk has failed
      * @param logEnds the last epochs and the ends of its replicas that have no leader
+     * @param damaged its replicas that wait for a repair
      */
     record Heartbeat(
             int id,
@@ -58,12 +59,25 @@ public sealed interface ControllerRequest {
             long version,
             boolean stopping,
             Set<TopicPartition> offline,
-            Map<TopicPartition, EpochEnd> logEnds)
+            Map<TopicPartition, EpochEnd> logEnds,
+            Set<TopicPartition> damaged)
             implements ControllerRequest {
+        /** From a broker without damage. */
+        public Heartbeat(
+                int id,
+                long epoch,
+                long version,
+                boolean stopping,
+                Set<TopicPartition> offline,
+                Map<TopicPartition, EpochEnd> logEnds) {
+            this(id, epoch, version, stopping, offline, logEnds, Set.of());
+        }
+
         @Override
         public void decide(Controller controller, Draft draft) {
             controller.brokers.heartbeat(this, draft);
             controller.uncleanElections.report(this);
+            controller.damaged.report(id, damaged);
         }
     }
 
@@ -123,6 +137,7 @@ public sealed interface ControllerRequest {
     record ElectPreferred(TopicPartition partition) implements ControllerRequest {
         @Override
         public void decide(Controller controller, Draft draft) {
+            controller.damaged.requireIntactFirstReplica(partition, draft);
             Reassignments.preferFirstReplica(partition, draft);
         }
     }

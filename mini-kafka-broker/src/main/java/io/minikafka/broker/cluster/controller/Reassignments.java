@@ -29,10 +29,12 @@ final class Reassignments {
     private final Map<TopicPartition, Long> preferableSinceMs = new TreeMap<>();
 
     private final boolean prefersFirst;
+    private final DamagedReplicas damaged;
 
     /** @param prefersFirst whether the first replica of a partition leads again once it is in sync */
-    Reassignments(boolean prefersFirst) {
+    Reassignments(boolean prefersFirst, DamagedReplicas damaged) {
         this.prefersFirst = prefersFirst;
+        this.damaged = damaged;
     }
 
     static void begin(TopicPartition id, List<Integer> target, Draft draft) {
@@ -91,7 +93,8 @@ final class Reassignments {
     }
 
     void advance(Draft draft) {
-        draft.partitions((id, partition) -> partition.isMoving()).forEach(id -> endIfComplete(id, draft));
+        draft.partitions((id, partition) -> partition.isMoving() && !damaged.holdsMove(id, partition))
+                .forEach(id -> endIfComplete(id, draft));
         adaptReplicas(draft);
         removeEmptyBrokers(draft);
         if (prefersFirst) {
@@ -178,7 +181,10 @@ final class Reassignments {
     private void preferFirstReplicas(Draft draft) {
         List<TopicPartition> preferable = draft.partitions((id, partition) -> {
             int preferred = partition.replicas().get(0);
-            return partition.leader() != preferred && partition.isr().contains(preferred) && draft.isActive(preferred);
+            return partition.leader() != preferred
+                    && partition.isr().contains(preferred)
+                    && draft.isActive(preferred)
+                    && !damaged.has(preferred, id);
         });
         preferableSinceMs.keySet().retainAll(new HashSet<>(preferable));
         preferable.forEach(id -> preferableSinceMs.putIfAbsent(id, draft.nowMs));

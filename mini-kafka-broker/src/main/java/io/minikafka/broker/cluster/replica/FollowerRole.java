@@ -5,12 +5,14 @@ import io.minikafka.broker.log.EpochEnd;
 import io.minikafka.broker.log.LogManager;
 import io.minikafka.broker.log.LogSpec;
 import io.minikafka.broker.log.PartitionLog;
+import io.minikafka.broker.log.RepairedSegment;
 import io.minikafka.broker.metadata.PartitionImage;
 import io.minikafka.broker.topic.Partition;
 import io.minikafka.broker.topic.PartitionRole;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.api.Fetch;
 import io.minikafka.common.error.BrokerException;
+import io.minikafka.common.error.ErrorCode;
 import io.minikafka.common.record.RecordBatch;
 import java.nio.ByteBuffer;
 import java.util.Optional;
@@ -25,8 +27,8 @@ import org.slf4j.LoggerFactory;
 /**
  * This broker follows the leader of a partition in one leader epoch.
  *
- * <p>Threads: the fetcher's event loop appends, and a thread for slow work truncates, never both at the same time: the event loop
- * leaves a partition alone that is being truncated. {@code lock} guards appends against the metadata thread, which ends this role.
+ * <p>Threads: the fetcher's event loop appends, and a thread for slow work truncates and repairs, never both at the same time: the event loop
+ * leaves a partition alone that is being changed. {@code lock} guards appends against the metadata thread, which ends this role.
  * It is not held during a truncation, because nobody should wait for the disk.
  */
 final class FollowerRole implements PartitionRole {
@@ -167,7 +169,8 @@ final class FollowerRole implements PartitionRole {
             if (!ended) {
                 PartitionLog log = partition.log();
                 if (batches.hasRemaining()
-                        && (log.isClosed()
+                        && (!truncation.isDone() // a repair
+                                || log.isClosed()
                                 || tombstones.mayMissTombstones(batches, answer)
                                 || mustRestartFor(batches)
                                 || !log.replica().tryAppend(batches))) {
@@ -265,6 +268,35 @@ final class FollowerRole implements PartitionRole {
                     log.startOffset() == start && log.endOffset() == start && log.epochBeforeStart() == epochBefore;
             use(isThere ? logs.cutTo(id(), start) : logs.restartAt(id(), start, epochBefore));
         });
+    }
+
+    /** Opens the log again with a repaired segment. On the thread for slow work, where appends queue up meanwhile. */
+    void install(RepairedSegment segment) {
+        change(() -> {
+            if (segment.log().isClosed() || isOutOfService()) {
+                throw new BrokerException(ErrorCode.KAFKA_STORAGE_ERROR, "the log has changed during the repair");
+            }
+            long end = segment.log().logEndOffset();
+            try {
+                use(logs.install(segment));
+            } finally {
+                reopenAt(end);
+            }
+            synced();
+        });
+        if (partition.log() == segment.log()) {
+            throw new BrokerException(ErrorCode.NOT_LEADER_OR_FOLLOWER, "the leader has changed during the repair");
+        }
+    }
+
+    /** The leader counts on the records up to {@code end}. If recovery has cut the log before, the replica goes offline. */
+    private void reopenAt(long end) {
+        reopen();
+        if (partition.log().logEndOffset() < end) {
+            LOG.error("{} is offline on this broker until it restarts: its newest records are damaged too", id());
+            lacksCommitted = true;
+            end().thenRun(() -> fetcher.ifPresent(now -> now.leave(this)));
+        }
     }
 
     /** The state refuses to remove committed records. Then only another leader, or an administrator, can help. */

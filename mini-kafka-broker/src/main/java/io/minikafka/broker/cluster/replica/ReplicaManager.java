@@ -3,6 +3,7 @@ package io.minikafka.broker.cluster.replica;
 import io.minikafka.broker.log.EpochEnd;
 import io.minikafka.broker.log.LogManager;
 import io.minikafka.broker.log.PartitionLog;
+import io.minikafka.broker.log.RepairedSegment;
 import io.minikafka.broker.metadata.BrokerImage;
 import io.minikafka.broker.metadata.MetadataImage;
 import io.minikafka.broker.metadata.PartitionImage;
@@ -117,6 +118,7 @@ public final class ReplicaManager implements ReplicaRoles, AutoCloseable {
         TopicImage topic = image.brokerConfigs().withSharedDefaults(own);
         PartitionImage next = topic.replicas().get(replica.id().partition());
         PartitionRole role = replica.role();
+        replica.log().damage().setReplicated(next.replicas().size() > 1);
         boolean leads = next.leader() == context.brokerId();
         if (leads && role instanceof LeaderRole leader) {
             isrChanges.count(leader.isr(), next.isr());
@@ -249,6 +251,17 @@ public final class ReplicaManager implements ReplicaRoles, AutoCloseable {
         return BrokerException.notLeader(
                 "broker " + leader.id() + " leads " + id,
                 new CurrentLeader(leader.id(), leader.host(), leader.port(), partition.leaderEpoch()));
+    }
+
+    /** Makes a repaired segment part of its log. Fails unless this broker follows the partition. On any thread. */
+    public CompletableFuture<Void> install(RepairedSegment segment) {
+        TopicPartition id = segment.log().partition();
+        return CompletableFuture.runAsync(
+                () -> Optional.ofNullable(followers.get(id))
+                        .orElseThrow(() -> new BrokerException(
+                                ErrorCode.NOT_LEADER_OR_FOLLOWER, "this broker does not follow " + id + " now"))
+                        .install(segment),
+                threads.offload());
     }
 
     /** On any thread. */

@@ -191,6 +191,7 @@ public final class LogCleaner {
         Long notBefore = failing.get(log);
         return !uncleanable.containsKey(log)
                 && log.outOfService().isEmpty()
+                && log.damage().cleanupLimit() == Long.MAX_VALUE
                 && (notBefore == null || clock.nanos() - notBefore >= 0)
                 && log.knowsAllProducers(); // because the last batch of each producer has to stay
     }

@@ -35,13 +35,18 @@ public final class BatchScanner {
      * @param gapsUpTo before this offset, offsets may be missing
      */
     public BatchScanner(FileChannel channel, int start, int end, long expectedOffset, long gapsUpTo) {
+        this(channel, start, end, expectedOffset, gapsUpTo, CHUNK_BYTES);
+    }
+
+    /** The same, reading at most {@code chunkBytes} at a time. */
+    public BatchScanner(FileChannel channel, int start, int end, long expectedOffset, long gapsUpTo, int chunkBytes) {
         this.channel = channel;
         this.end = end;
         this.gapsUpTo = gapsUpTo;
         this.position = start;
         this.readUpTo = start;
         this.expectedOffset = expectedOffset;
-        this.chunk = ByteBuffer.allocate(Math.max(0, Math.min(CHUNK_BYTES, end - start)))
+        this.chunk = ByteBuffer.allocate(Math.max(0, Math.min(chunkBytes, end - start)))
                 .limit(0);
     }
 

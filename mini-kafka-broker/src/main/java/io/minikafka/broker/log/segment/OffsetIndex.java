@@ -39,7 +39,7 @@ public final class OffsetIndex {
     }
 
     /** The last entry whose offset is at most {@code offset}. */
-    Optional<IndexEntry> floorByOffset(long offset) throws IOException {
+    public Optional<IndexEntry> floorByOffset(long offset) throws IOException {
         return entries.floor(BY_OFFSET, offset - baseOffset).map(this::entry);
     }
 

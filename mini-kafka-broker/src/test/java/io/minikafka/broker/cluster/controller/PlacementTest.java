@@ -67,7 +67,7 @@ final class PlacementTest {
         MetadataImage alone = Controller.preview(cluster(1), new CreateTopic(offsets));
         Draft draft = new Draft(new MetadataImage(1, alone.topics(), cluster(5).brokers(), 0, SecurityImage.EMPTY), 0);
 
-        new Reassignments(false).advance(draft);
+        new Reassignments(false, new DamagedReplicas()).advance(draft);
 
         assertThat(alone.existing(offsets.name()).replicas().get(0).replicas()).hasSize(1);
         assertThat(draft.partition(new TopicPartition(offsets.name(), 0)).replicas())

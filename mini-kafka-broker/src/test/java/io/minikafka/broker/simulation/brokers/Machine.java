@@ -35,6 +35,7 @@ final class Machine {
             Map.entry("offsets.topic.segment.bytes", "4096"),
             Map.entry("transaction.state.log.num.partitions", "1"),
             Map.entry("transaction.state.log.segment.bytes", "4096"),
+            Map.entry("log.check.interval.ms", "10000"),
             Map.entry("log.cleaner.backoff.ms", "500"),
             Map.entry("log.cleaner.dedupe.buffer.size", "1048576"),
             Map.entry("log.retention.check.interval.ms", "1000"),

@@ -1,0 +1,248 @@
+package io.minikafka.broker.log;
+
+import io.minikafka.broker.log.segment.LogView;
+import io.minikafka.broker.log.segment.Segment;
+import io.minikafka.common.error.BrokerException;
+import io.minikafka.common.error.ErrorCode;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.UnaryOperator;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The known damage of a log. Damage is <em>pending</em> while another replica may have the records. Nothing before its end is served then,
+ * because a reader would skip records, or miss the marker that aborts an earlier transaction.
+ *
+ * <p>Threads: any. {@code lock} guards the changes of {@code known}.
+ */
+public final class LogDamage {
+    private static final Logger LOG = LoggerFactory.getLogger(LogDamage.class);
+
+    /** Beyond this number, the ranges of a segment are merged. */
+    private static final int MAX_RANGES = 100;
+
+    private final PartitionLog log;
+    private final ReentrantLock lock = new ReentrantLock();
+    private volatile List<Damage> known = List.of(); // sorted and disjoint
+    private volatile boolean isReplicated; // written by the metadata thread
+    private volatile boolean areGapsKnown; // written once
+
+    LogDamage(PartitionLog log) {
+        this.log = log;
+    }
+
+    /** Loads the stored damage, and searches for missing segments in the background. */
+    void open(MissingOffsets missing) {
+        if (log.logEndOffset() > 0 && log.files().exists(log.folder().resolve(DamageFile.FILE))) {
+            known = without(DamageFile.load(log.files(), log.folder()), log.logEndOffset(), Long.MAX_VALUE);
+        }
+        if (log.segmentCount() == 1 || !log.context.onStorageThread(log.partition(), () -> findGaps(missing))) {
+            findGaps(missing);
+        }
+    }
+
+    private void findGaps(MissingOffsets missing) {
+        try {
+            missing.report(log.view(), this);
+        } finally {
+            areGapsKnown = true;
+        }
+    }
+
+    /** Whether other brokers have replicas. */
+    public boolean isReplicated() {
+        return isReplicated;
+    }
+
+    public void setReplicated(boolean replicated) {
+        if (replicated && !isReplicated && log.outOfService().isEmpty()) {
+            log.trim.keepStartMark();
+        }
+        isReplicated = replicated;
+    }
+
+    /** Sorted by offset. */
+    public List<Damage> all() {
+        List<Damage> now = known;
+        return now.isEmpty() ? now : now.stream().filter(this::matters).toList();
+    }
+
+    /** A replica also repairs invalid bytes before the start offset, because they can hide the batches after them. */
+    private boolean matters(Damage damage) {
+        LogView view = log.view();
+        boolean hidesOthers = isReplicated
+                && damage.kind() == Damage.Kind.CORRUPT
+                && damage.from() >= view.segment(0).baseOffset();
+        return (hidesOthers ? view.endOffsetOf(view.indexOf(damage.from())) : damage.upTo()) > view.logStartOffset();
+    }
+
+    public List<Damage> pending() {
+        return known.isEmpty() || !isReplicated
+                ? List.of()
+                : all().stream().filter(damage -> !damage.isLost()).toList();
+    }
+
+    /** Retention and compaction stay before this offset, because they cannot judge records that are yet to be repaired. */
+    public long cleanupLimit() {
+        if (isReplicated && !areGapsKnown) {
+            return 0;
+        }
+        List<Damage> pending = pending();
+        return pending.isEmpty() ? Long.MAX_VALUE : pending.get(0).from();
+    }
+
+    /**
+     * Refuses a read that another replica may serve better. It checks the batches of closed segments, and the flushed ones for a follower,
+     * which reads without a limit. So readers that keep up pay nothing.
+     */
+    void checkRead(long offset, int maxBytes, long upToOffset) {
+        if (isReplicated && offset >= log.logStartOffset()) {
+            LogView view = log.view();
+            if (offset < view.segment(view.segmentCount() - 1).baseOffset()
+                    || (upToOffset == Long.MAX_VALUE && offset < log.recoveryPoint())) {
+                requireIntact(offset, maxBytes);
+            } else {
+                requireNonePendingFrom(offset);
+            }
+        }
+    }
+
+    /** The same, but checks the batches wherever they are. */
+    void requireIntact(long offset, int maxBytes) {
+        if (isReplicated) {
+            log.requireInService();
+            requireNonePendingFrom(offset);
+            new LogCheck(log).requireIntact(offset, maxBytes);
+        }
+    }
+
+    /** @throws BrokerException KAFKA_STORAGE_ERROR if damage is pending at or after {@code offset} */
+    void requireNonePendingFrom(long offset) {
+        if (!known.isEmpty()) {
+            for (Damage damage : pending()) {
+                if (offset < damage.upTo()) {
+                    throw refusal(damage);
+                }
+            }
+        }
+    }
+
+    BrokerException refusal(Damage damage) {
+        return BrokerException.ofElement(
+                ErrorCode.KAFKA_STORAGE_ERROR,
+                log.partition() + ": " + damage
+                        + " on this broker, and another replica has to serve them; start the brokers that are down");
+    }
+
+    boolean isLostBetween(long from, long upTo) {
+        return known.stream().anyMatch(damage -> damage.isLost() && damage.overlaps(from, upTo));
+    }
+
+    /** Adds damage whose extent may not be known, unless it is known already. */
+    void suspect(Damage damage) {
+        change(before -> before.stream().anyMatch(other -> other.overlaps(damage.from(), damage.upTo()))
+                ? before
+                : with(before, damage));
+    }
+
+    /** Replaces what is known of these offsets with the result of a check. */
+    void checked(long from, long upTo, Optional<Damage> found) {
+        change(before -> {
+            List<Damage> others = without(before, from, upTo);
+            return found.map(damage -> with(others, damage)).orElse(others);
+        });
+    }
+
+    /** No replica can repair the damage between these offsets. From now on, readers meet it. */
+    public void giveUp(long from, long upTo) {
+        change(before -> before.stream()
+                .map(damage -> damage.overlaps(from, upTo) ? lose(damage) : damage)
+                .toList());
+    }
+
+    /** Takes back {@link #giveUp}, because another replica has the records now. */
+    public void expectRepair(Damage found) {
+        change(before -> before.stream()
+                .map(damage -> damage.equals(found.lost()) ? found : damage)
+                .toList());
+    }
+
+    private Damage lose(Damage damage) {
+        if (!damage.isLost()) {
+            LOG.error(
+                    "{}: {}, and no other replica can repair that; mini-kafka doctor says what to do",
+                    log.partition(),
+                    damage);
+        }
+        return damage.lost();
+    }
+
+    private List<Damage> with(List<Damage> others, Damage found) {
+        if (!matters(found)) {
+            return others;
+        }
+        LogView view = log.view();
+        Segment segment = view.segment(view.indexOf(found.from()));
+        if (others.size() < MAX_RANGES
+                && known.stream().noneMatch(other -> other.overlaps(found.from(), found.upTo()))) {
+            LOG.error(
+                    "{}: {} in {}; {}",
+                    log.partition(),
+                    found,
+                    found.kind() == Damage.Kind.CORRUPT ? segment.path() : log.folder(),
+                    isReplicated ? "they will be copied from another replica" : "mini-kafka doctor says what to do");
+        }
+        boolean merges = others.size() >= MAX_RANGES && found.kind() == Damage.Kind.CORRUPT;
+        Damage added = merges ? found.between(segment.baseOffset(), found.upTo()) : found;
+        boolean wasLost = known.stream()
+                .anyMatch(other -> other.isLost() && other.from() <= found.from() && found.upTo() <= other.upTo());
+        List<Damage> next = without(others, added.from(), added.upTo());
+        next.add(wasLost ? added.lost() : added);
+        next.sort(Comparator.comparingLong(Damage::from));
+        return next;
+    }
+
+    static List<Damage> without(List<Damage> all, long from, long upTo) {
+        List<Damage> left = new ArrayList<>();
+        for (Damage damage : all) {
+            if (damage.from() < from) {
+                left.add(damage.between(damage.from(), Math.min(from, damage.upTo())));
+            }
+            if (damage.upTo() > upTo) {
+                left.add(damage.between(Math.max(upTo, damage.from()), damage.upTo()));
+            }
+        }
+        return left;
+    }
+
+    private void change(UnaryOperator<List<Damage>> change) {
+        lock.lock();
+        try {
+            List<Damage> next = log.isClosed() ? known : change.apply(all()); // a truncation looks like damage
+            if (next.equals(known)) {
+                return;
+            }
+            known = List.copyOf(next);
+        } finally {
+            lock.unlock();
+        }
+        log.context.onStorageThread(log.partition(), this::store);
+    }
+
+    private void store() {
+        try {
+            log.whileOpen(() -> DamageFile.store(log.files(), log.folder(), known));
+        } catch (IOException e) {
+            LOG.warn(
+                    "{}: {} could not be written: {}",
+                    log.partition(),
+                    DamageFile.FILE,
+                    log.reportFailure(e).toString());
+        }
+    }
+}

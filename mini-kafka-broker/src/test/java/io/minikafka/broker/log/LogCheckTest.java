@@ -1,0 +1,180 @@
+package io.minikafka.broker.log;
+
+import static io.minikafka.broker.log.Keyed.batch;
+import static io.minikafka.broker.log.Keyed.texts;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.minikafka.broker.log.segment.LogConfig;
+import io.minikafka.broker.log.segment.RetentionConfig;
+import io.minikafka.broker.log.segment.SegmentFiles;
+import io.minikafka.common.record.RecordBatch;
+import io.minikafka.common.record.TimestampType;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A replica with three closed segments of three batches. Each batch has two offsets, and each segment its own leader epoch. */
+final class LogCheckTest {
+    @TempDir
+    private Path data;
+
+    private TestLog test;
+
+    @BeforeEach
+    void write() {
+        test = written(data);
+    }
+
+    private static TestLog written(Path folder) {
+        TestLog test = new TestLog(folder, new LogConfig(8192, 60_000, 50, 1 << 20, TimestampType.CREATE_TIME));
+        test.replicated = true;
+        test.open(LogLoader.LastStop.UNCLEAN, 0);
+        for (int i = 0; i < 9; i++) {
+            test.log.append(batch(test.clock.millis(), "a=" + i, "b=" + i), i / 3);
+            if (i % 3 == 2) {
+                test.roll();
+            }
+        }
+        return test;
+    }
+
+    @AfterEach
+    void close() {
+        test.close();
+    }
+
+    private Path segment(long baseOffset) {
+        return SegmentFiles.path(test.folder, baseOffset, SegmentFiles.LOG);
+    }
+
+    private List<Damage> checkAll() {
+        for (long offset = 0; offset < test.log.logEndOffset(); ) {
+            offset = new LogCheck(test.log).step(offset, 1).nextOffset();
+        }
+        return test.log.damage().all();
+    }
+
+    private void flip(int bit) throws IOException {
+        byte[] bytes = Files.readAllBytes(segment(6));
+        bytes[bit / 8] ^= (byte) (1 << (bit % 8));
+        Files.write(segment(6), bytes, StandardOpenOption.WRITE);
+    }
+
+    private void assertRefused(long offset) {
+        assertThatThrownBy(() -> test.log.read(offset, 1, 18).close())
+                .hasMessageContaining("another replica has to serve them");
+    }
+
+    @Test
+    void eachChangedBitIsFoundAndCostsOnlyItsBatch() throws IOException {
+        test.storage = task -> {};
+        int bitsOfBatch = (int) Files.size(segment(6)) / 3 * 8;
+        try (CapturedLog said = new CapturedLog()) {
+            for (int bit = 0; bit < 3 * bitsOfBatch; bit += bit % bitsOfBatch < 8 * RecordBatch.CRC_AT ? 1 : 8) {
+                long from = 6 + bit / bitsOfBatch * 2L;
+                flip(bit);
+
+                assertRefused(from);
+                assertThat(checkAll())
+                        .as("bit %s", bit)
+                        .containsExactly(new Damage(from, from + 2, Damage.Kind.CORRUPT));
+
+                flip(bit);
+                assertThat(checkAll()).isEmpty();
+            }
+            assertThat(said.warnings()).isNotEmpty().allMatch(line -> line.contains("corrupt"));
+        }
+    }
+
+    @Test
+    void aSegmentThatIsCutOrDeletedWhileTheLogIsOpenIsFound() throws IOException {
+        Files.delete(segment(0));
+        Files.write(segment(12), new byte[0]);
+
+        assertThat(checkAll())
+                .containsExactly(new Damage(0, 6, Damage.Kind.CORRUPT), new Damage(12, 18, Damage.Kind.CORRUPT));
+    }
+
+    @Test
+    void damageIsRememberedAfterARestart() throws IOException {
+        flip(500);
+        List<Damage> found = checkAll();
+
+        assertThat(test.reopenAfterCleanStop().damage().pending()).hasSize(1).isEqualTo(found);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void lostFirstSegmentsDoNotMoveTheStart(boolean isMarked) throws IOException {
+        if (isMarked) {
+            SegmentFiles.delete(test.files, test.folder, 0);
+        } else { // as an older release leaves it
+            StartMark.remove(test.files, test.folder);
+            Files.delete(segment(0));
+        }
+
+        test.reopenAfterCleanStop();
+
+        assertThat(test.log.logStartOffset()).isZero();
+        assertThat(test.log.damage().pending()).containsExactly(new Damage(0, 6, Damage.Kind.MISSING));
+    }
+
+    @Test
+    void whatRetentionHasDeletedIsNotMissing() throws IOException {
+        test.log.trim.applyRetention(new RetentionConfig(0, 0), 12, Long.MAX_VALUE);
+
+        assertThat(test.reopenAfterCleanStop().logStartOffset()).isEqualTo(12);
+        assertThat(checkAll()).isEmpty();
+    }
+
+    @Test
+    void aGapIsNeitherSkippedNorExpiredUntilItIsGivenUp() throws IOException {
+        Files.delete(segment(6));
+        test.reopenAfterCleanStop();
+
+        test.log.trim.applyRetention(new RetentionConfig(0, 0), 18, Long.MAX_VALUE);
+        assertRefused(6);
+
+        test.log.damage().giveUp(6, 12);
+        test.reopenAfterCleanStop();
+        assertThat(texts(test.log)).hasSize(12);
+    }
+
+    @Test
+    void aKillDuringTheInstallationLeavesTheOldSegmentOrTheNewOne() throws IOException {
+        List<String> all = texts(test.log);
+        boolean isKilled = true;
+        for (int changes = 0; isKilled; changes++) {
+            test.close();
+            test = written(data.resolve("attempt-" + changes));
+            byte[] intact = Files.readAllBytes(segment(6));
+            flip(500);
+            byte[] damaged = Files.readAllBytes(segment(6));
+            checkAll();
+            try (RepairedSegment copy = new RepairedSegment(test.log, 6)) {
+                copy.append(ByteBuffer.wrap(intact));
+                copy.finish(12);
+                test.disk.stopAfter(changes);
+                copy.moveIn();
+                isKilled = false;
+            } catch (IOException e) {
+                assertThat(e).hasMessageContaining("killed");
+            }
+            test.disk.goOn();
+
+            assertThat(test.open(LogLoader.LastStop.UNCLEAN, 18).logEndOffset()).isEqualTo(18);
+            assertThat(Files.readAllBytes(segment(6))).isEqualTo(checkAll().isEmpty() ? intact : damaged);
+        }
+        assertThat(texts(test.log)).isEqualTo(all);
+    }
+}

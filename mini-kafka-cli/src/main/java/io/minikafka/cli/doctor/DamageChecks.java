@@ -1,0 +1,65 @@
+package io.minikafka.cli.doctor;
+
+import io.minikafka.cli.cluster.ClusterView;
+import io.minikafka.cli.connection.Session;
+import io.minikafka.cli.failure.CliException;
+import io.minikafka.cli.topics.DamageText;
+import io.minikafka.common.api.DamagedOffsets;
+import io.minikafka.common.api.DescribeCluster;
+import io.minikafka.common.api.DescribeDamage;
+import io.minikafka.common.error.BrokerException;
+import io.minikafka.common.error.ErrorCode;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/** Reports the damage that the running brokers have found in their replicas. */
+final class DamageChecks {
+    private static final String CHECK = "records";
+    private static final int SHOWN_PER_BROKER = 20;
+
+    private DamageChecks() {}
+
+    /** @param asked the id of the broker to which the session is connected */
+    static List<Finding> findings(Session session, int asked) {
+        return ClusterView.find(session).map(cluster -> of(session, cluster)).orElseGet(() -> of(session, asked));
+    }
+
+    private static List<Finding> of(Session session, DescribeCluster.Result cluster) {
+        return cluster.brokers.stream()
+                .filter(broker -> broker.role.hasPartitions() && broker.state.equals("active"))
+                .flatMap(broker -> of(session, broker.id).stream())
+                .toList();
+    }
+
+    private static List<Finding> of(Session session, int broker) {
+        List<DamagedOffsets> all;
+        try {
+            all = session.callBroker(broker, new DescribeDamage.Request()).damage;
+        } catch (CliException e) {
+            return e.getCause() instanceof BrokerException cause && cause.code() == ErrorCode.METHOD_NOT_FOUND
+                    ? List.of() // an older release
+                    : List.of(Finding.warn(
+                            CHECK,
+                            "broker " + broker + " cannot be asked for damage: " + e.getMessage(),
+                            "run doctor again when it answers"));
+        }
+        List<Finding> findings = all.stream()
+                .sorted(Comparator.comparing(damage -> damage.repairing))
+                .limit(SHOWN_PER_BROKER)
+                .map(damage ->
+                        new Finding(level(damage), CHECK, DamageText.of(broker, damage), DamageText.remedy(damage)))
+                .collect(Collectors.toCollection(ArrayList::new));
+        if (all.size() > SHOWN_PER_BROKER) {
+            findings.add(Finding.warn(
+                    CHECK, "broker " + broker + " has more damage", "mini-kafka topics check lists all of it"));
+        }
+        return findings;
+    }
+
+    /** Consumers stop at corrupt records, and skip missing ones. */
+    private static Finding.Level level(DamagedOffsets damage) {
+        return !damage.repairing && damage.kind.equals("corrupt") ? Finding.Level.FAIL : Finding.Level.WARN;
+    }
+}

@@ -1,0 +1,25 @@
+package io.minikafka.cli.topics;
+
+import io.minikafka.common.api.DamagedOffsets;
+
+/** What {@code topics check} and {@code doctor} say about damaged records. */
+public final class DamageText {
+    private DamageText() {}
+
+    public static String of(int broker, DamagedOffsets damage) {
+        return damage.partition + " on broker " + broker + ": offsets " + damage.firstOffset + " to "
+                + damage.lastOffset + " are " + damage.kind + " (" + damage.file + ")";
+    }
+
+    public static String remedy(DamagedOffsets damage) {
+        if (damage.repairing) {
+            return "the broker is copying the records from another replica, and mini-kafka doctor lists them until it is done."
+                    + " Check its disk. If the repair does not end, start all brokers; the broker's log says what it waits for";
+        }
+        String givingUp = damage.partition.topic().startsWith("__")
+                ? "mini-kafka broker accept-loss gives them up"
+                : "mini-kafka topics trim deletes the partition's records up to there";
+        return "no other replica can repair these records. Stop the broker, put the file back from a backup, start it and run"
+                + " mini-kafka topics check. Without a backup, " + givingUp;
+    }
+}

@@ -1,0 +1,181 @@
+package io.minikafka.cli.topics;
+
+import io.minikafka.cli.cluster.ClusterView;
+import io.minikafka.cli.connection.CommonOptions;
+import io.minikafka.cli.connection.Session;
+import io.minikafka.cli.failure.CliException;
+import io.minikafka.cli.failure.ExitCode;
+import io.minikafka.cli.terminal.Amount;
+import io.minikafka.cli.terminal.Progress;
+import io.minikafka.cli.terminal.SafeText;
+import io.minikafka.cli.terminal.Streams;
+import io.minikafka.common.api.ApiVersions;
+import io.minikafka.common.api.CheckLog;
+import io.minikafka.common.api.DamagedOffsets;
+import io.minikafka.common.api.DescribeCluster;
+import io.minikafka.common.api.DescribeLogDirs;
+import io.minikafka.common.error.BrokerException;
+import io.minikafka.common.error.ErrorCode;
+import io.minikafka.common.rpc.Json;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
+
+/** {@code topics check}. The command asks for each step, so the work ends with it. */
+@Command(
+        name = "check",
+        description = {
+            "Checks all replicas for corrupt and missing records, one after the other and as fast as the disks allow."
+                    + " A cluster repairs what is found. Brokers also do this slowly in the background.",
+            "The exit code is 1 if a replica is damaged or could not be checked."
+        })
+public final class TopicsCheck implements Callable<Integer> {
+    private final Streams streams;
+    private final Progress progress;
+    private final List<DamagedOffsets> found = new ArrayList<>();
+    private final List<String> unchecked = new ArrayList<>();
+    private long allBytes;
+    private long checkedBytes;
+
+    @Mixin
+    private CommonOptions common;
+
+    @Parameters(paramLabel = "TOPIC", arity = "0..*", description = "Default: all topics, including the internal ones.")
+    private List<String> topics = List.of();
+
+    public TopicsCheck(Streams streams) {
+        this.streams = streams;
+        this.progress = new Progress(streams);
+    }
+
+    @Override
+    public Integer call() {
+        Map<Integer, List<DescribeLogDirs.Partition>> replicas;
+        try (Session session = new Session(common)) {
+            topics.forEach(topic -> session.getOfTopic(
+                    topic, session.admin().describeTopics(List.of(topic)).all()));
+            replicas = replicas(session);
+            allBytes = replicas.values().stream()
+                    .flatMap(List::stream)
+                    .mapToLong(log -> log.sizeBytes)
+                    .sum();
+            streams.interrupts().on(() -> {}); // each step sees it
+            replicas.forEach((broker, logs) -> logs.forEach(
+                    log -> attempt(log.partition + " on broker " + broker, () -> check(session, broker, log))));
+        } finally {
+            progress.clear();
+        }
+        conclude(replicas.values().stream().mapToInt(List::size).sum());
+        return ExitCode.OK;
+    }
+
+    private Map<Integer, List<DescribeLogDirs.Partition>> replicas(Session session) {
+        DescribeLogDirs.Request request =
+                new DescribeLogDirs.Request(topics.isEmpty() ? Optional.empty() : Optional.of(topics));
+        Optional<DescribeCluster.Result> cluster = ClusterView.find(session);
+        if (cluster.isEmpty()) {
+            ApiVersions.Result asked = session.call(new ApiVersions.Request(Optional.empty(), Optional.empty()));
+            return Map.of(asked.brokerId, session.call(request).partitions);
+        }
+        Map<Integer, List<DescribeLogDirs.Partition>> replicas = new TreeMap<>();
+        for (DescribeCluster.Broker broker : cluster.get().brokers) {
+            if (!broker.role.hasPartitions()) {
+                continue;
+            }
+            if (broker.state.equals("active")) {
+                attempt(
+                        "broker " + broker.id,
+                        () -> replicas.put(broker.id, session.callBroker(broker.id, request).partitions));
+            } else {
+                unchecked.add("broker " + broker.id + " is " + broker.state);
+            }
+        }
+        return replicas;
+    }
+
+    /** A failure of one broker or replica does not end the check of the others. */
+    private void attempt(String what, Runnable work) {
+        try {
+            work.run();
+        } catch (CliException e) {
+            if (!(e.getCause() instanceof BrokerException cause)
+                    || cause.code() == ErrorCode.CLUSTER_AUTHORIZATION_FAILED) {
+                throw e;
+            }
+            unchecked.add(what + ": "
+                    + (cause.code() == ErrorCode.METHOD_NOT_FOUND
+                            ? "the broker is too old; upgrade it"
+                            : cause.getMessage()));
+        }
+    }
+
+    private void check(Session session, int broker, DescribeLogDirs.Partition log) {
+        long offset = 0;
+        long before;
+        do {
+            if (streams.interrupts().happened()) {
+                throw new CliException(ExitCode.INTERRUPTED, "stopped before everything was checked", "");
+            }
+            progress.show(() ->
+                    Progress.bar(checkedBytes, allBytes) + "  " + SafeText.of(log.partition + " on broker " + broker));
+            CheckLog.Result step = step(session, broker, new CheckLog.Request(log.partition, offset));
+            step.damage.ifPresent(damage -> print(broker, damage));
+            checkedBytes += step.checkedBytes;
+            before = offset;
+            offset = step.nextOffset;
+        } while (offset > before && offset < log.logEndOffset);
+    }
+
+    private static CheckLog.Result step(Session session, int broker, CheckLog.Request request) {
+        try {
+            return session.callBroker(broker, request);
+        } catch (CliException e) {
+            if (e.getCause() instanceof BrokerException cause && cause.code() == ErrorCode.NOT_LEADER_OR_FOLLOWER) {
+                return session.retrying(
+                        () -> session.callBroker(broker, request)); // a repair closes the log for a moment
+            }
+            throw e;
+        }
+    }
+
+    private void print(int broker, DamagedOffsets damage) {
+        found.add(damage);
+        progress.clear();
+        if (common.json()) {
+            streams.out().json(Session.object(Json.text(damage)).with("broker", (long) broker));
+        } else {
+            streams.out().line(SafeText.of(DamageText.of(broker, damage)));
+        }
+        streams.out().flush();
+    }
+
+    private void conclude(int replicas) {
+        unchecked.forEach(reason -> streams.err().println(SafeText.of("not checked: " + reason)));
+        if (!found.isEmpty()) {
+            DamagedOffsets worst = found.stream()
+                    .filter(damage -> !damage.repairing)
+                    .findFirst()
+                    .orElse(found.get(0));
+            throw new CliException(
+                    ExitCode.FAILED,
+                    "found damage in " + Amount.count(found.size(), "place"),
+                    DamageText.remedy(worst));
+        }
+        if (!unchecked.isEmpty()) {
+            throw new CliException(
+                    ExitCode.FAILED,
+                    "found no damage, but could not check every replica",
+                    "the reasons are listed above");
+        }
+        if (!common.json()) {
+            streams.out()
+                    .line("no damage in " + Amount.count(replicas, "replica") + " with " + Amount.bytes(checkedBytes));
+        }
+    }
+}
