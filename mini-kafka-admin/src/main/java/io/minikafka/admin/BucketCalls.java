@@ -43,7 +43,7 @@ final class BucketCalls {
 
     private static RpcCall<SaveBucket.Result> saveUntil(long deadlineNanos) {
         long leftMs = TimeUnit.NANOSECONDS.toMillis(deadlineNanos - System.nanoTime());
-        SaveBucket.Request request = new SaveBucket.Request((int) Math.max(1, Math.min(leftMs, MAX_WAIT_MS)));
+        SaveBucket.Request request = new SaveBucket.Request((int) Math.max(1, Math.min(leftMs, MAX_WAIT_MS)), false);
         return new ForwardedCall<>(request.methodName(), request::writeFields, request::readResult, request.timeoutMs);
     }
 }

@@ -61,6 +61,16 @@ public final class BucketDescription {
         return result.warnings;
     }
 
+    /** When the broker last finished reading the backup back. Empty if it never has. */
+    public Optional<Instant> verifiedAt() {
+        return time(result.verifiedMs);
+    }
+
+    /** How many missing or damaged objects that verification found. {@link #faults} names those that could not be uploaded again. */
+    public long damagedObjects() {
+        return result.damagedObjects;
+    }
+
     @Override
     public String toString() {
         return url() + ": " + bytes() + " bytes, saved up to "

@@ -6,6 +6,7 @@ import io.minikafka.broker.config.CommandLineOptions;
 import io.minikafka.broker.config.LogFormat;
 import io.minikafka.broker.config.ValueOrigins;
 import io.minikafka.broker.feature.bucket.restore.RestoreCommand;
+import io.minikafka.broker.feature.bucket.restore.VerifyCommand;
 import io.minikafka.broker.log.LogRepair;
 import io.minikafka.broker.tls.TlsConfig;
 import io.minikafka.broker.tool.AcceptLoss;
@@ -72,6 +73,8 @@ public final class Main {
                 LeaveCluster.run(Arrays.copyOfRange(args, 1, args.length), System.out, System.err, QuorumJar::opener);
             case RestoreCommand.COMMAND ->
                 RestoreCommand.run(Arrays.copyOfRange(args, 1, args.length), System.out, System.err);
+            case VerifyCommand.COMMAND ->
+                VerifyCommand.run(Arrays.copyOfRange(args, 1, args.length), System.out, System.err);
             default -> run(args);
         };
         if (status >= 0) {

@@ -12,7 +12,7 @@ import { figure, panel } from './panel.js';
  * The result of `describeBucket`. The url is empty without a bucket, and a time is -1 if it is not known.
  *
  * @typedef {{url: string, savedUpToMs: number, restorableFromMs: number, unsavedMs: number, bytes: number,
- *   topics: {name: string, bytes: number}[], faults: string[], warnings: string[]}} Bucket
+ *   topics: {name: string, bytes: number}[], faults: string[], warnings: string[], verifiedMs: number, damagedObjects: number}} Bucket
  */
 
 const DESCRIBE = { method: 'describeBucket', params: {} };
@@ -49,7 +49,7 @@ export function backupTile(figures, signal, onTrouble) {
         const [text, state] = stateOf(bucket);
         setText(tile.value, text);
         tile.root.dataset.state = state;
-        setText(tile.note, `${bucket.savedUpToMs < 0 ? '' : `saved up to ${clock(bucket.savedUpToMs)}\n`}${bytes(bucket.bytes)} in the bucket`);
+        setText(tile.note, `${bucket.savedUpToMs < 0 ? '' : `saved up to ${clock(bucket.savedUpToMs)}\n`}${bytes(bucket.bytes)} in the bucket\n${verification(bucket)}`);
         setLabel(tile.root, 'title', bucket.url + (bucket.restorableFromMs < 0 ? '' : `, restorable from ${clock(bucket.restorableFromMs)}`));
         showRemarks([
             ...bucket.faults.map((fault) => remark('bad', 'fault', fault)),
@@ -77,6 +77,15 @@ export function bucketNote(topic, signal) {
         setText(root, saved ? `${bytes(saved.bytes)} in the bucket` : '');
     }, () => setText(root, ''));
     return root;
+}
+
+/**
+ * @param {Bucket} bucket
+ * @returns {string} the time and the result of the last verification
+ */
+function verification(bucket) {
+    if (!(bucket.verifiedMs >= 0)) return 'not yet verified'; // an earlier release does not send the field
+    return `verified ${clock(bucket.verifiedMs)}: ${bucket.damagedObjects === 0 ? 'no damage' : `${bucket.damagedObjects} damaged`}`;
 }
 
 /**

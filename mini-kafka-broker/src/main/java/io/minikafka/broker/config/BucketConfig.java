@@ -1,8 +1,11 @@
 package io.minikafka.broker.config;
 
+import io.minikafka.common.config.Settings;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -10,6 +13,7 @@ import java.util.Optional;
  *
  * @param url without a trailing slash. It contains no credential
  * @param directory for a {@code file:} URL
+ * @param verifyBytesPerSecond 0 if the broker does not verify the backup
  */
 public record BucketConfig(
         String url,
@@ -19,7 +23,21 @@ public record BucketConfig(
         Optional<Encryption> encryption,
         Duration interval,
         Duration history,
-        long cacheBytes) {
+        long cacheBytes,
+        Duration verifyInterval,
+        long verifyBytesPerSecond) {
     /** What each upload asks of S3. */
     public record Encryption(String algorithm, Optional<String> kmsKeyId) {}
+
+    /** Parses only the settings of the bucket, for a command without a data directory. Returns empty without {@code bucket.url}. */
+    public static Optional<BucketConfig> of(Map<String, String> properties) {
+        Map<String, String> own = new HashMap<>(properties);
+        own.keySet().removeIf(name -> !name.startsWith("bucket."));
+        return BucketKeys.of(Settings.parse(BucketKeys.KEYS, own), own.keySet(), Optional.empty());
+    }
+
+    /** The URL and the endpoint, which together identify the bucket. */
+    public String location() {
+        return url + endpoint.map(address -> " at " + address).orElse("");
+    }
 }

@@ -52,15 +52,38 @@ final class BucketKeys {
             "bucket.cache.bytes",
             "1073741824",
             Parser.int64(64L << 20, Long.MAX_VALUE),
-            "Disk space for the old records of tiered topics that are being read, in bytes");
+            "Disk space for the old records of tiered topics that are being read, in bytes. The cache takes less while the disk is nearly full");
+    private static final Key<Long> VERIFY_INTERVAL_MS = new Key<>(
+            "bucket.verify.interval.ms",
+            "604800000",
+            Parser.int64(1000, Duration.ofDays(36_500).toMillis()),
+            "Time between the end of one verification of the backup and the next, in ms. Each downloads all objects of the newest restore point");
+    private static final Key<Long> VERIFY_RATE = new Key<>(
+            "bucket.verify.bytes.per.second",
+            "1048576",
+            Parser.int64(0, Long.MAX_VALUE),
+            "Download rate of that verification. An object counts as at least 64 KiB. 0 turns the verification off");
 
-    static final List<Key<?>> KEYS =
-            List.of(URL, ENDPOINT, REGION, ENCRYPTION, KMS_KEY_ID, INTERVAL_MS, DeletionKeys.HISTORY_MS, CACHE_BYTES);
+    static final List<Key<?>> KEYS = List.of(
+            URL,
+            ENDPOINT,
+            REGION,
+            ENCRYPTION,
+            KMS_KEY_ID,
+            INTERVAL_MS,
+            DeletionKeys.HISTORY_MS,
+            CACHE_BYTES,
+            VERIFY_INTERVAL_MS,
+            VERIFY_RATE);
 
     private BucketKeys() {}
 
     /** @param given the names of the settings that the user has given */
     static Optional<BucketConfig> of(Settings s, Set<String> given, Path dataDir) {
+        return of(s, given, Optional.of(dataDir));
+    }
+
+    static Optional<BucketConfig> of(Settings s, Set<String> given, Optional<Path> dataDir) {
         String url = s.get(URL).strip();
         if (url.isEmpty()) {
             for (Key<?> key : KEYS) {
@@ -85,7 +108,9 @@ final class BucketKeys {
                 encryption(s, isS3),
                 Duration.ofMillis(s.get(INTERVAL_MS)),
                 Duration.ofMillis(s.get(DeletionKeys.HISTORY_MS)),
-                s.get(CACHE_BYTES)));
+                s.get(CACHE_BYTES),
+                Duration.ofMillis(s.get(VERIFY_INTERVAL_MS)),
+                s.get(VERIFY_RATE)));
     }
 
     private static Optional<BucketConfig.Encryption> encryption(Settings s, boolean isS3) {
@@ -110,7 +135,7 @@ final class BucketKeys {
         return value;
     }
 
-    private static Path directory(String url, Path dataDir) {
+    private static Path directory(String url, Optional<Path> dataDir) {
         Path directory;
         try {
             directory = url.startsWith("file:///")
@@ -125,7 +150,8 @@ final class BucketKeys {
                     url,
                     "s3://BUCKET, s3://BUCKET/PREFIX or file:///DIRECTORY, with three slashes and an absolute path");
         }
-        if (directory.startsWith(dataDir.toAbsolutePath().normalize())) {
+        if (dataDir.isPresent()
+                && directory.startsWith(dataDir.get().toAbsolutePath().normalize())) {
             throw refused(URL, url, "a directory outside the data directory, preferably on another disk");
         }
         return directory;

@@ -239,6 +239,7 @@ public record CommandLineOptions(
                         "  new-cluster-key     Generates the key of a secure cluster.",
                         "  rotate-cluster-key  Prepares the replacement of that key.",
                         "  restore             Fills an empty data directory from the bucket.",
+                        "  verify-bucket       The same as mini-kafka bucket verify.",
                         "  leave-cluster       Recovers a broker whose cluster has lost its quorum.");
         spec.addOption(
                 option("--broker-id", "ID", "The id of this broker. Required.").build());

@@ -35,7 +35,9 @@ final class BucketKeysTest {
                         Optional.empty(),
                         Duration.ofSeconds(10),
                         Duration.ofDays(1),
-                        1L << 30));
+                        1L << 30,
+                        Duration.ofDays(7),
+                        1 << 20));
         assertThat(bucket("bucket.url=file:///mnt/my backup").orElseThrow().directory())
                 .contains(Path.of("/mnt/my backup"));
     }

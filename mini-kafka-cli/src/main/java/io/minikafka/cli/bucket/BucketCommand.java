@@ -7,7 +7,7 @@ import picocli.CommandLine.Option;
 @Command(
         name = "bucket",
         description = {
-            "Shows the continuous backup in a bucket, and saves to it at once.",
+            "Shows the continuous backup in a bucket, saves to it at once, and verifies it.",
             "The broker setting bucket.url turns the backup on, and mini-kafka broker restore restores from it. See"
                     + " docs/operate/backup.md."
         },
@@ -16,6 +16,7 @@ import picocli.CommandLine.Option;
             "  mini-kafka broker --broker-id 1 --set bucket.url=file:///mnt/backup",
             "  mini-kafka bucket describe",
             "  mini-kafka bucket save --timeout 5m",
+            "  mini-kafka bucket verify file:///mnt/backup",
             "  mini-kafka broker restore --help"
         })
 public final class BucketCommand {

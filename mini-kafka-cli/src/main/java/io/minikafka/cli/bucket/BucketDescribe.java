@@ -18,7 +18,7 @@ import picocli.CommandLine.Mixin;
 @Command(
         name = "describe",
         description = {
-            "Shows the times that a restore can reach, the size of each topic in the newest restore point, and the"
+            "Shows the times that a restore can reach, the last verification, the size of each topic in the newest restore point, and the"
                     + " faults and warnings of the backup.",
             "A fault does not change the exit code. To check the backup in a script, use doctor or bucket save."
         })
@@ -57,6 +57,7 @@ public final class BucketDescribe implements Callable<Integer> {
     private static void print(DescribeBucket.Result bucket, Output out) {
         out.line("bucket " + SafeText.of(bucket.url) + ", " + Amount.bytes(bucket.bytes) + " of records");
         out.line(BucketText.times(bucket, Instant.now()));
+        out.line(BucketText.verification(bucket, Instant.now()));
         printFaults(bucket, out);
         bucket.warnings.forEach(warning -> out.line("warning: " + SafeText.of(warning)));
         if (!bucket.topics.isEmpty()) {

@@ -11,6 +11,7 @@ import java.time.Instant;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 
 /** {@code bucket save}. */
 @Command(
@@ -26,6 +27,13 @@ public final class BucketSave implements Callable<Integer> {
 
     @Mixin
     private CommonOptions common;
+
+    @Option(
+            names = "--begin-anew",
+            description =
+                    "Continues a backup that has stopped because its bucket is empty or has lost restore points."
+                            + " Tiered topics keep the old records whose objects are intact. Check first that the volume is mounted.")
+    private boolean beginsAnew;
 
     public BucketSave(Streams streams) {
         this.streams = streams;
@@ -44,9 +52,18 @@ public final class BucketSave implements Callable<Integer> {
         return ExitCode.OK;
     }
 
+    /** The request ends before the client gives it up, so that the user learns the cause. */
+    private Instant saveAnew(Session session) {
+        int waitMs = (int) Math.max(
+                1, Math.min(common.timeoutMs() * 9L / 10, Duration.ofHours(1).toMillis()));
+        return Instant.ofEpochMilli(session.call(new SaveBucket.Request(waitMs, true)).savedUpToMs);
+    }
+
     private Instant save(Session session) {
         try {
-            return session.get(session.admin().saveBucket(Duration.ofMillis(common.timeoutMs())));
+            return beginsAnew
+                    ? saveAnew(session)
+                    : session.get(session.admin().saveBucket(Duration.ofMillis(common.timeoutMs())));
         } catch (CliException e) {
             if (e.exitCode() != ExitCode.UNREACHABLE) {
                 throw e;

@@ -8,6 +8,19 @@ import java.time.Instant;
 public final class BucketText {
     private BucketText() {}
 
+    /** Gives the time and the result of the last verification. */
+    public static String verification(DescribeBucket.Result bucket, Instant now) {
+        if (bucket.verifiedMs < 0) {
+            return "not yet verified by the broker";
+        }
+        return "verified at " + Instant.ofEpochMilli(bucket.verifiedMs) + " ("
+                + Amount.time(Math.max(0, now.toEpochMilli() - bucket.verifiedMs)) + " ago): "
+                + (bucket.damagedObjects == 0
+                        ? "no damage"
+                        : bucket.damagedObjects + (bucket.damagedObjects == 1 ? " object was" : " objects were")
+                                + " missing or damaged");
+    }
+
     /** Says which times a restore can reach. */
     public static String times(DescribeBucket.Result bucket, Instant now) {
         String saved = bucket.savedUpToMs < 0

@@ -52,7 +52,18 @@ final class BucketChecks {
         List<Finding> findings = new ArrayList<>();
         bucket.faults.forEach(fault -> findings.add(Finding.fail(CHECK, fault, commandsFor(fault))));
         bucket.warnings.forEach(warning -> findings.add(Finding.warn(CHECK, warning, "")));
+        String verification = BucketText.verification(bucket, now);
         if (!findings.isEmpty()) {
+            if (bucket.verifiedMs >= 0) {
+                String text = "the backup was " + verification;
+                findings.add(
+                        bucket.damagedObjects > 0
+                                ? Finding.warn(
+                                        CHECK,
+                                        text,
+                                        "mini-kafka bucket verify " + bucket.url + " shows whether it is whole now")
+                                : Finding.ok(CHECK, text));
+            }
             return findings;
         }
         String times = BucketText.times(bucket, now);
@@ -62,7 +73,8 @@ final class BucketChecks {
                                 CHECK,
                                 "the backup in " + bucket.url + " is " + times,
                                 "mini-kafka bucket save waits for the next restore point")
-                        : Finding.ok(CHECK, "the backup in " + bucket.url + " is fresh: " + times));
+                        : Finding.ok(
+                                CHECK, "the backup in " + bucket.url + " is fresh: " + times + "; " + verification));
     }
 
     /** Spells out both commands for the first partition whose log came back empty, or may have. Other faults contain their remedy. */

@@ -46,7 +46,7 @@ final class BucketChecksTest {
 
     private static List<Finding> findings(String url, long savedUpToMs, List<String> faults, List<String> warnings) {
         return BucketChecks.of(
-                new DescribeBucket.Result(url, savedUpToMs, -1, 0, 0, List.of(), faults, warnings),
+                new DescribeBucket.Result(url, savedUpToMs, -1, 0, 0, List.of(), faults, warnings, -1, 0),
                 Instant.ofEpochMilli(14_000));
     }
 }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.minikafka.broker.Broker;
 import io.minikafka.broker.feature.bucket.restore.RestoreCommand;
+import io.minikafka.broker.feature.bucket.restore.VerifyCommand;
 import io.minikafka.doubles.RawClient;
 import io.minikafka.it.TestBroker;
 import java.io.ByteArrayOutputStream;
@@ -150,6 +151,16 @@ final class BackedUpBroker implements AutoCloseable {
         ByteArrayOutputStream err = new ByteArrayOutputStream();
         int status = RestoreCommand.run(
                 words.toArray(new String[0]), new PrintStream(out, true, UTF_8), new PrintStream(err, true, UTF_8));
+        return new Ran(status, out.toString(UTF_8), err.toString(UTF_8));
+    }
+
+    /** Runs {@code bucket verify}, which gets none of the broker's settings. */
+    Ran verify(String... options) {
+        String[] words = Stream.concat(Stream.of(bucket.toUri().toString(), "--ignore-environment"), Stream.of(options))
+                .toArray(String[]::new);
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        ByteArrayOutputStream err = new ByteArrayOutputStream();
+        int status = VerifyCommand.run(words, new PrintStream(out, true, UTF_8), new PrintStream(err, true, UTF_8));
         return new Ran(status, out.toString(UTF_8), err.toString(UTF_8));
     }
 

@@ -282,7 +282,7 @@ final class RunningBackupTest {
                 Files.delete(point);
             }
 
-            broker.start("data").save();
+            broker.start("data").call("saveBucket", "{beginAnew:" + losesAll + "}");
 
             assertThat(broker.describe().get("warnings").toString()).contains("has begun anew");
             broker.restored("new", "--copy");

@@ -122,7 +122,7 @@ final class TieredFaultsTest {
     }
 
     @Test
-    void aBrokenChainIsReplacedOnlyAfterTieringIsTurnedOff() throws Exception {
+    void aBrokenChainIsRebuiltWithAllOldRecords() throws Exception {
         try (TieredTopic topic = TieredTopic.start(folder)) {
             BackedUpBroker broker = topic.broker();
             topic.writeOld("a");
@@ -131,11 +131,11 @@ final class TieredFaultsTest {
             Files.delete(broker.objects("restore-points").get(0));
 
             broker.start("data");
-            assertThat(broker.ask("saveBucket", "{}").toString()).contains("missing or damaged restore points");
-
-            topic.configure("'remote.storage.enable':'false','remote.log.delete.on.disable':'true'");
             broker.save();
-            assertThat(broker.offset(NAME, "earliest")).isEqualTo(2);
+
+            assertThat(broker.describe().get("warnings").toString()).contains("01.json.gz is missing", "was rebuilt");
+            topic.awaitRecords("0:a", "1:b");
+            assertThat(broker.verify().status()).isZero();
         }
     }
 

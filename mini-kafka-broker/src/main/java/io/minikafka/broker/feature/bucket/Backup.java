@@ -39,6 +39,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiFunction;
 import java.util.stream.IntStream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -63,6 +64,8 @@ public final class Backup implements AutoCloseable {
     private final ScheduledThreadPoolExecutor driverThread = threads("mini-kafka-bucket", 1);
     private final ScheduledThreadPoolExecutor stepThread = threads("mini-kafka-bucket-step", 1);
     private final ScheduledThreadPoolExecutor sweepThread = threads("mini-kafka-bucket-sweep", 1);
+    private final ScheduledThreadPoolExecutor verifyThread = threads("mini-kafka-bucket-verify", 1);
+    private final ScheduledThreadPoolExecutor diskThread = threads("mini-kafka-bucket-disk", 1);
     private final ScheduledThreadPoolExecutor requests =
             threads("mini-kafka-bucket-request", BackupLimits.PARALLEL_REQUESTS);
     private final ScheduledThreadPoolExecutor downloads =
@@ -80,6 +83,7 @@ public final class Backup implements AutoCloseable {
     private final ClusterBrokers brokers;
     private final BackupStatus status;
     private final Rounds rounds;
+    private final Verifications verifications;
     private volatile boolean isStarted;
 
     Backup(FeatureContext broker, BucketFile owner) {
@@ -106,7 +110,9 @@ public final class Backup implements AutoCloseable {
         this.pendingCommits = new PendingCommits(broker, peers);
         this.directory = new SharedDirectory(config, bucket, broker.config().brokerId(), requests);
         this.brokers = new ClusterBrokers(broker, peers, directory, this::take);
-        this.status = new BackupStatus(config, owner, broker.clock().clients());
+        this.status = new BackupStatus(
+                config, owner, new UnsavedTime(owner, follower), broker.clock().clients());
+        this.verifications = new Verifications(bucket, follower, owner, status, config, verifyThread);
         Driver driver =
                 new Driver(bucket, brokers, follower, limits, broker.clock().clients(), random);
         Sweeps sweeps =
@@ -129,10 +135,15 @@ public final class Backup implements AutoCloseable {
         return threads;
     }
 
+    @SuppressWarnings("FutureReturnValueIgnored") // the periodic tasks throw nothing
     void start() {
         broker.metadata().onChange(this::metadataChanged);
         isStarted = true;
+        status.storeUnsavedTime(); // it reads the stored time before the first round
         rounds.start();
+        verifications.start(rounds::repair);
+        diskThread.scheduleWithFixedDelay(status::storeUnsavedTime, 1, 1, TimeUnit.SECONDS);
+        diskThread.scheduleWithFixedDelay(tiered::fitCacheToDisk, 0, 1, TimeUnit.SECONDS);
     }
 
     private void metadataChanged(MetadataImage before, MetadataImage after) {
@@ -238,9 +249,19 @@ public final class Backup implements AutoCloseable {
 
     /** Completes with the time of a restore point that has everything that was acknowledged before this call. */
     public CompletableFuture<Long> save(Duration timeout) {
+        return save(timeout, rounds::save);
+    }
+
+    /** The same, but the backup continues without what the bucket has lost. */
+    public CompletableFuture<Long> saveAnew(Duration timeout) {
+        return save(timeout, rounds::saveAnew);
+    }
+
+    private CompletableFuture<Long> save(
+            Duration timeout, BiFunction<Duration, CompletableFuture<?>, CompletableFuture<Long>> round) {
         rounds.requireRoom();
         CompletableFuture<List<String>> uncommitted = pendingCommits.await(timeout);
-        return rounds.save(timeout, uncommitted).thenApply(timeMs -> {
+        return round.apply(timeout, uncommitted).thenApply(timeMs -> {
             List<String> names = Failures.await(uncommitted); // it was done before the round began
             if (!names.isEmpty()) {
                 throw Failures.lasting(
@@ -305,9 +326,11 @@ public final class Backup implements AutoCloseable {
         } catch (BrokerException e) {
             LOG.warn("The bucket lacks the last changes, which are saved after the next start: {}", e.getMessage());
         } finally {
+            status.storeUnsavedTime();
             owner.close();
             tiered.close();
-            List.of(driverThread, stepThread, sweepThread, requests, downloads).forEach(ExecutorService::shutdown);
+            List.of(driverThread, stepThread, sweepThread, verifyThread, diskThread, requests, downloads)
+                    .forEach(ExecutorService::shutdown);
             store.close();
         }
     }

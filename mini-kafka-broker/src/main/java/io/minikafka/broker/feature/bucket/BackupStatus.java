@@ -33,6 +33,7 @@ public final class BackupStatus {
 
     private final BucketConfig config;
     private final OwnerFile owner;
+    private final UnsavedTime unsavedTime;
     private final InstantSource clock;
     private final Object lock = new Object();
     private final Deque<Event> events = new ArrayDeque<>();
@@ -46,9 +47,16 @@ public final class BackupStatus {
     private Optional<BrokerException> failure = Optional.empty();
     private Optional<String> sweepFailure = Optional.empty();
     private List<String> unreadable = List.of();
+    private Verified verified = Verified.NEVER;
+    private Optional<String> verifyFailure = Optional.empty();
 
     /** Something that an operator should know for as long as the history reaches back to it. */
     private record Event(long timeMs, String message) {}
+
+    /** The end and the result of a verification. */
+    public record Verified(long timeMs, long damagedObjects) {
+        static final Verified NEVER = new Verified(-1, 0);
+    }
 
     /** The state at one moment. A time is -1 if it is not known. */
     public record Summary(
@@ -57,9 +65,11 @@ public final class BackupStatus {
             long restorableFromMs,
             long unsavedMs,
             List<String> faults,
-            List<String> warnings) {}
+            List<String> warnings,
+            Verified verified) {}
 
-    BackupStatus(BucketConfig config, OwnerFile owner, InstantSource clock) {
+    BackupStatus(BucketConfig config, OwnerFile owner, UnsavedTime unsavedTime, InstantSource clock) {
+        this.unsavedTime = unsavedTime;
         this.owner = owner;
         this.config = config;
         this.clock = clock;
@@ -89,6 +99,7 @@ public final class BackupStatus {
         boolean wasEmptied =
                 outcome.hasWritten() && now.number() == 1 && owner.tags().size() > 2;
         synchronized (lock) {
+            outcome.notices().forEach(this::note);
             if (wasEmptied || outcome.isAfterDamage()) {
                 noteNewChain(now, wasEmptied);
             }
@@ -160,10 +171,6 @@ public final class BackupStatus {
         synchronized (lock) {
             sweepFailure = Optional.empty();
             restorableFromMs = result.restorableFromMs().orElse(restorableFromMs);
-            result.missing()
-                    .values()
-                    .forEach(object -> note(object + " is missing, so the restore points that name it cannot be"
-                            + " restored. The local records of its partition are uploaded again"));
         }
     }
 
@@ -177,6 +184,47 @@ public final class BackupStatus {
                 sweepFailure = Optional.of(message);
             }
         }
+    }
+
+    void verified(Verified result) {
+        synchronized (lock) {
+            verified = result;
+        }
+    }
+
+    /** @param interruption why the last step of the verification has failed */
+    void verifying(Optional<String> interruption) {
+        synchronized (lock) {
+            verifyFailure = interruption;
+        }
+    }
+
+    /** Whether this broker drives, and its last round has succeeded. */
+    boolean isSaving() {
+        synchronized (lock) {
+            return head.isPresent() && failure.isEmpty();
+        }
+    }
+
+    /** Stores the beginning of an outage, or its end. It waits for the disk. */
+    void storeUnsavedTime() {
+        long lateSinceMs;
+        long savedMs;
+        synchronized (lock) {
+            boolean isLate =
+                    hasOutage() || summary().unsavedMs() > config.interval().toMillis() + MIN_LATE_MS / 3;
+            lateSinceMs = isLate ? unsavedSinceMs() : -1;
+            savedMs = savedUpToMs;
+        }
+        unsavedTime.update(lateSinceMs, savedMs);
+    }
+
+    private boolean hasOutage() {
+        return failure.filter(why -> !Failures.isRepeatable(why)).isPresent();
+    }
+
+    private long unsavedSinceMs() {
+        return savedUpToMs < 0 ? unsavedTime.sinceMs(drivingSinceMs, hasOutage()) : savedUpToMs;
     }
 
     boolean isFailing() {
@@ -197,8 +245,7 @@ public final class BackupStatus {
             long nowMs = clock.millis();
             long intervalMs = config.interval().toMillis();
             boolean isSaved = isIdle && (roundSinceMs < 0 || nowMs - roundSinceMs < intervalMs);
-            long unsavedMs =
-                    isSaved || drivingSinceMs < 0 ? 0 : Math.max(0, nowMs - Math.max(savedUpToMs, drivingSinceMs));
+            long unsavedMs = isSaved || drivingSinceMs < 0 ? 0 : Math.max(0, nowMs - unsavedSinceMs());
             List<String> faults = new ArrayList<>();
             List<String> warnings = new ArrayList<>();
             if (failure.filter(Failures::isLasting).isPresent()) {
@@ -211,9 +258,19 @@ public final class BackupStatus {
             head.filter(last -> !last.unsaved().isEmpty()).ifPresent(last -> faults.add(unsaved(last)));
             faults.addAll(unreadable);
             sweepFailure.ifPresent(warnings::add);
+            verifyFailure
+                    .filter(why -> isSaving())
+                    .ifPresent(why -> warnings.add("the verification is interrupted: " + why));
             events.removeIf(event -> nowMs - event.timeMs > config.history().toMillis());
             events.forEach(event -> warnings.add(event.message));
-            return new Summary(config.url(), savedUpToMs, restorableFromMs, unsavedMs, faults, warnings);
+            return new Summary(
+                    config.url(),
+                    savedUpToMs,
+                    restorableFromMs,
+                    unsavedMs,
+                    faults,
+                    warnings,
+                    drivingSinceMs < 0 ? Verified.NEVER : verified);
         }
     }
 

@@ -42,7 +42,8 @@ public final class BucketFeature implements Feature, Tier {
         }
         hasBucket = config.bucket().isPresent();
         if (hasBucket) {
-            owner = new BucketFile(files, config.dataDir());
+            owner = new BucketFile(
+                    files, config.dataDir(), config.bucket().orElseThrow().location());
             if (config.cluster().isEmpty()) {
                 checkFounder(config, files);
             }

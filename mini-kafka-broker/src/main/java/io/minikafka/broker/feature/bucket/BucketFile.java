@@ -12,7 +12,6 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Set;
@@ -30,79 +29,143 @@ public final class BucketFile implements OwnerFile {
 
     /** A restore point whose PUT had no clear outcome may still appear after later attempts. */
     private static final int KEPT_ATTEMPTS = 16;
+    /** The tags of four chains. */
+    private static final int KEPT_EARLIER = 4 * (KEPT_ATTEMPTS + 1);
+
+    private static final String LAST = "last";
+    private static final String ATTEMPTS = "attempts";
+    private static final String EARLIER = "earlier";
+    private static final String SAVED_TO = "savedTo";
+    private static final String LOSSES = "acceptedLosses";
+    private static final String TIERED_SINCE = "tieredSince";
+    private static final String UNSAVED_SINCE = "unsavedSinceMs";
+    private static final String VERIFICATION = "verification";
+    private static final JsonObject NEW =
+            JsonObject.EMPTY.with(LAST, List.of()).with(ATTEMPTS, List.of()).with(LOSSES, List.of());
 
     private final FileSystem files;
     private final Path file;
+    private final String location;
     private final Object lock = new Object();
-    private Content content; // null until the file is read
+    private JsonObject content; // null until the file is read
     private boolean isClosed;
 
-    private record Content(List<String> last, List<String> attempts, List<String> acceptedLosses, long tieredSince) {}
-
+    /** For a command, which follows no restore points. */
     public BucketFile(FileSystem files, Path dataDir) {
-        this.files = files;
-        this.file = dataDir.resolve(NAME);
+        this(files, dataDir, "");
     }
 
+    /** @param location tells one bucket from another */
+    BucketFile(FileSystem files, Path dataDir, String location) {
+        this.files = files;
+        this.file = dataDir.resolve(NAME);
+        this.location = location;
+    }
+
+    /** An earlier chain does not know the records that tiered topics have moved to the present one, so it no longer counts then. */
     @Override
     public Set<Long> tags() {
-        Content now = content();
-        return Stream.concat(now.last.stream(), now.attempts.stream())
-                .map(HexFormat::fromHexDigitsToLong)
-                .collect(Collectors.toSet());
+        Stream<String> tags =
+                tieredSince() > 0 ? tagsIn(content(), LAST, ATTEMPTS) : tagsIn(content(), EARLIER, LAST, ATTEMPTS);
+        return tags.map(HexFormat::fromHexDigitsToLong).collect(Collectors.toSet());
+    }
+
+    private static Stream<String> tagsIn(JsonObject content, String... fields) {
+        return Stream.of(fields).flatMap(field -> content.stringsOrEmpty(field).stream());
+    }
+
+    private static List<String> latest(Stream<String> tags, int count) {
+        List<String> all = tags.toList();
+        return all.subList(Math.max(0, all.size() - count), all.size());
     }
 
     @Override
     public void claim(long previousTag, long tag) {
-        change(now -> {
-            List<String> attempts = new ArrayList<>(now.attempts);
-            attempts.add(PointId.tagText(tag));
-            return new Content(
-                    List.of(PointId.tagText(previousTag)),
-                    attempts.subList(Math.max(0, attempts.size() - KEPT_ATTEMPTS), attempts.size()),
-                    now.acceptedLosses,
-                    now.tieredSince);
-        });
+        change(now -> now.with(LAST, List.of(PointId.tagText(previousTag)))
+                .with(
+                        ATTEMPTS,
+                        latest(Stream.concat(tagsIn(now, ATTEMPTS), Stream.of(PointId.tagText(tag))), KEPT_ATTEMPTS)));
+    }
+
+    @Override
+    public void follow(long tag) {
+        String text = PointId.tagText(tag);
+        if (tagsIn(content(), LAST, ATTEMPTS).noneMatch(text::equals)) {
+            claim(tag, tag);
+        }
+        if (!hasChain()) {
+            change(now -> now.with(SAVED_TO, location));
+        }
+    }
+
+    @Override
+    public boolean hasChain() {
+        return content().string(SAVED_TO, "").equals(location);
+    }
+
+    /** A repetition adds nothing, so failed attempts at the new chain do not displace the tags. */
+    @Override
+    public void leaveChain() {
+        if (hasChain()
+                || !content().stringsOrEmpty(EARLIER).containsAll(content().strings(LAST))) {
+            change(now -> now.with(SAVED_TO, "")
+                    .with(EARLIER, latest(tagsIn(now, EARLIER, ATTEMPTS, LAST).distinct(), KEPT_EARLIER)));
+        }
     }
 
     @Override
     public boolean acceptsLoss(String partition) {
-        return content().acceptedLosses.contains(partition);
+        return acceptedLosses().contains(partition);
     }
 
     List<String> acceptedLosses() {
-        return content().acceptedLosses;
+        return content().strings(LOSSES);
     }
 
     public void acceptLoss(String partition) {
-        change(now -> new Content(
-                now.last,
-                now.attempts,
-                Stream.concat(now.acceptedLosses.stream(), Stream.of(partition))
+        change(now -> now.with(
+                LOSSES,
+                Stream.concat(now.strings(LOSSES).stream(), Stream.of(partition))
                         .distinct()
-                        .toList(),
-                now.tieredSince));
+                        .toList()));
     }
 
     @Override
     public void forgetLoss(String partition) {
-        change(now -> new Content(
-                now.last,
-                now.attempts,
-                now.acceptedLosses.stream()
+        change(now -> now.with(
+                LOSSES,
+                now.strings(LOSSES).stream()
                         .filter(name -> !name.equals(partition))
-                        .toList(),
-                now.tieredSince));
+                        .toList()));
     }
 
     @Override
     public long tieredSince() {
-        return content().tieredSince;
+        return content().int64(TIERED_SINCE, 0, Long.MAX_VALUE, 0);
     }
 
     @Override
     public void storeTieredSince(long number) {
-        change(now -> new Content(now.last, now.attempts, now.acceptedLosses, number));
+        change(now -> now.with(TIERED_SINCE, number));
+    }
+
+    /** Since when the backup is late; -1 if it is not. */
+    long unsavedSinceMs() {
+        return content().int64(UNSAVED_SINCE, -1, Long.MAX_VALUE, -1);
+    }
+
+    void storeUnsavedSince(long timeMs) {
+        change(now -> now.with(UNSAVED_SINCE, timeMs));
+    }
+
+    /** See {@link VerificationState}. */
+    JsonObject verification() {
+        JsonObject now = content();
+        return now.has(VERIFICATION) ? now.object(VERIFICATION) : JsonObject.EMPTY;
+    }
+
+    void storeVerification(JsonObject state) {
+        change(now -> now.with(VERIFICATION, state));
     }
 
     /** Refuses later changes, because another process may own the directory by then. */
@@ -112,28 +175,23 @@ public final class BucketFile implements OwnerFile {
         }
     }
 
-    private Content content() {
+    private JsonObject content() {
         synchronized (lock) {
             if (content == null) {
-                content = files.exists(file) ? read() : new Content(List.of(), List.of(), List.of(), 0);
+                content = files.exists(file) ? read() : NEW;
             }
             return content;
         }
     }
 
-    private Content read() {
+    private JsonObject read() {
         try {
             JsonObject in = Json.readObject(NAME, new ByteArrayInputStream(files.read(file)));
-            Content read = new Content(
-                    in.strings("last"),
-                    in.strings("attempts"),
-                    in.strings("acceptedLosses"),
-                    in.has("tieredSince") ? in.int64("tieredSince") : 0);
-            if (!Stream.concat(read.last.stream(), read.attempts.stream())
-                    .allMatch(tag -> tag.matches("\\p{XDigit}{16}"))) {
+            List.of(LAST, ATTEMPTS, LOSSES).forEach(in::strings); // these are required
+            if (!tagsIn(in, EARLIER, LAST, ATTEMPTS).allMatch(tag -> tag.matches("\\p{XDigit}{16}"))) {
                 throw new IOException("a tag does not have 16 hexadecimal digits");
             }
-            return read;
+            return in;
         } catch (IOException | BrokerException e) {
             throw Failures.lasting(file + " cannot be read, so this broker cannot prove that it owns the bucket: "
                     + e.getMessage() + ". Delete the file, and choose another bucket.url. That gives up the old"
@@ -141,18 +199,13 @@ public final class BucketFile implements OwnerFile {
         }
     }
 
-    private void change(UnaryOperator<Content> change) {
+    private void change(UnaryOperator<JsonObject> change) {
         synchronized (lock) {
             if (isClosed) {
                 throw new BrokerException(ErrorCode.NETWORK_EXCEPTION, "this broker stops");
             }
-            Content next = change.apply(content());
-            byte[] json = Json.text(JsonObject.EMPTY
-                            .with("last", next.last)
-                            .with("attempts", next.attempts)
-                            .with("acceptedLosses", next.acceptedLosses)
-                            .with("tieredSince", next.tieredSince))
-                    .getBytes(StandardCharsets.UTF_8);
+            JsonObject next = change.apply(content());
+            byte[] json = Json.text(next).getBytes(StandardCharsets.UTF_8);
             try {
                 files.freeRoom(() -> files.replace(file, json)); // a restore point lets tiered topics free a full disk
             } catch (IOException e) {

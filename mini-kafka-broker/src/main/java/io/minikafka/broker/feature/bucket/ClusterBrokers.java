@@ -94,7 +94,9 @@ final class ClusterBrokers implements Brokers {
             OptionalInt epoch = !metadata.isCluster()
                     ? OptionalInt.empty()
                     : OptionalInt.of(topic.replicas().get(id.partition()).leaderEpoch());
-            partitions.put(new PartitionId(topic.topicId(), id.partition()), new Assignment(id.toString(), epoch));
+            partitions.put(
+                    new PartitionId(topic.topicId(), id.partition()),
+                    new Assignment(id.toString(), epoch, topic.isTiered()));
         }
     }
 

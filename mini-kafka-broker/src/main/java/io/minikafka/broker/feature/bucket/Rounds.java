@@ -2,6 +2,7 @@ package io.minikafka.broker.feature.bucket;
 
 import io.minikafka.broker.feature.bucket.core.Driver;
 import io.minikafka.broker.feature.bucket.core.Failures;
+import io.minikafka.broker.feature.bucket.core.Losses;
 import io.minikafka.broker.feature.bucket.core.PointChoice;
 import io.minikafka.broker.feature.bucket.core.PointHead;
 import io.minikafka.common.error.BrokerException;
@@ -55,6 +56,7 @@ final class Rounds {
 
     private enum Caller {
         CLIENT,
+        CLIENT_THAT_BEGINS_ANEW,
         STOPPING_SINGLE_BROKER,
         STOPPING_CLUSTER_BROKER
     }
@@ -96,6 +98,12 @@ final class Rounds {
         }
     }
 
+    /** Has a round replace what a verification could not read. It waits for the running round. */
+    void repair(Losses losses) {
+        Failures.await(CompletableFuture.runAsync(() -> driver.repairVerified(losses), thread));
+        runSoon();
+    }
+
     /** Throws a {@link BrokerException} if too many clients wait in {@link #save}. */
     void requireRoom() {
         if (waiting.size() >= MAX_WAITING) {
@@ -111,6 +119,11 @@ final class Rounds {
      */
     CompletableFuture<Long> save(Duration timeout, CompletableFuture<?> ready) {
         return await(Caller.CLIENT, ready, timeout);
+    }
+
+    /** The same, but the backup continues without what the bucket has lost. */
+    CompletableFuture<Long> saveAnew(Duration timeout, CompletableFuture<?> ready) {
+        return await(Caller.CLIENT_THAT_BEGINS_ANEW, ready, timeout);
     }
 
     /** The same for a single broker that stops. It has no time to list the bucket. */
@@ -183,12 +196,13 @@ final class Rounds {
         if (waitsForLeaders(earlier)) {
             driver.requireLeaders();
         }
+        driver.mayBeginAnew(earlier.stream().anyMatch(waiter -> waiter.caller == Caller.CLIENT_THAT_BEGINS_ANEW));
         sweeps.collect(driver::repair);
         if (!earlier.isEmpty()) {
             driver.checkNewest();
         }
         List<Waiter> clients = earlier.stream()
-                .filter(waiter -> waiter.caller == Caller.CLIENT)
+                .filter(waiter -> waiter.caller == Caller.CLIENT || waiter.caller == Caller.CLIENT_THAT_BEGINS_ANEW)
                 .toList();
         if (!clients.isEmpty()) {
             driver.checkChain();

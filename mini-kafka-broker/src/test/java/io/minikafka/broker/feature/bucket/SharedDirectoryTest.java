@@ -27,7 +27,9 @@ final class SharedDirectoryTest {
             Optional.empty(),
             Duration.ZERO,
             Duration.ZERO,
-            0);
+            0,
+            Duration.ofDays(7),
+            1 << 20);
 
     @TempDir
     private Path folder;
@@ -37,7 +39,7 @@ final class SharedDirectoryTest {
         try (FolderStore first = new FolderStore(folder.resolve("first"));
                 FolderStore second = new FolderStore(folder.resolve("second"))) {
             new Bucket(CONFIG.url(), first).prepareForWrites();
-            Step follow = new Step(Step.Kind.FOLLOW, PointId.NONE, false, Set.of());
+            Step follow = new Step(Step.Kind.FOLLOW, PointId.NONE, false, Set.of(), Set.of());
             JsonObject request = checkOf(1, first)
                     .withProof(follow, ClusterBrokers.asObject(follow))
                     .with("from", 1L);

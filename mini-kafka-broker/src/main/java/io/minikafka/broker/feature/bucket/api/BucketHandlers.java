@@ -52,7 +52,9 @@ public final class BucketHandlers implements HandlerSet {
     /** Throws nothing, because the audit log sees only what the future reports. */
     private CompletableFuture<SaveBucket.Result> save(SaveBucket.Request request, Access access) {
         return CompletableFuture.completedFuture(Duration.ofMillis(request.timeoutMs))
-                .thenCompose(timeout -> required().save(timeout))
+                .thenCompose(timeout -> request.beginAnew
+                        ? required().saveAnew(timeout)
+                        : required().save(timeout))
                 .thenApply(SaveBucket.Result::new)
                 .exceptionally(thrown -> {
                     BrokerException failure = BrokerException.of(thrown);
@@ -70,7 +72,7 @@ public final class BucketHandlers implements HandlerSet {
     /** In a cluster, this broker may be the only one without a bucket. It then keeps the others from saving. */
     private CompletableFuture<DescribeBucket.Result> describeWithoutBucket() {
         return peers.otherUrls()
-                .thenApply(faults -> new DescribeBucket.Result("", -1, -1, 0, 0, List.of(), faults, List.of()));
+                .thenApply(faults -> new DescribeBucket.Result("", -1, -1, 0, 0, List.of(), faults, List.of(), -1, 0));
     }
 
     private DescribeBucket.Result describe(Access access) {
@@ -85,7 +87,9 @@ public final class BucketHandlers implements HandlerSet {
                         .map(topic -> new DescribeBucket.Topic(topic.getKey(), topic.getValue()))
                         .toList(),
                 status.faults().stream().map(text -> redact(text, access)).toList(),
-                status.warnings().stream().map(text -> redact(text, access)).toList());
+                status.warnings().stream().map(text -> redact(text, access)).toList(),
+                status.verified().timeMs(),
+                status.verified().damagedObjects());
     }
 
     /** Hides the names of the partitions whose topics the client may not describe. */

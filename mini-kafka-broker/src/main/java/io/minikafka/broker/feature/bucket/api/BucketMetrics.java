@@ -21,6 +21,21 @@ public final class BucketMetrics implements MetricSet {
                 "seconds",
                 "Time for which changes may have been unsaved; 0 if there are none, and on a broker that does not drive the backup",
                 () -> backup.status().summary().unsavedMs() / 1000.0);
+        meters.gauge(
+                "minikafka.bucket.faults",
+                "",
+                "Faults of the backup that need an operator, such as lost objects that no broker can upload again",
+                () -> (double) backup.status().summary().faults().size());
+        meters.gauge(
+                "minikafka.bucket.verified.timestamp",
+                "seconds",
+                "Unix time at which the last verification ended; 0 if there was none, and on a broker that does not drive the backup",
+                () -> Math.max(0, backup.status().summary().verified().timeMs()) / 1000.0);
+        meters.gauge(
+                "minikafka.bucket.damaged.objects",
+                "",
+                "Missing or damaged objects that the last verification found, including those that were uploaded again",
+                () -> (double) backup.status().summary().verified().damagedObjects());
         meters.gauge("minikafka.bucket", "bytes", "Size of the records in the newest restore point", () ->
                 (double) backup.savedBytes());
         meters.gauge(

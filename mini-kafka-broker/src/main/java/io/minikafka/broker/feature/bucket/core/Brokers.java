@@ -23,5 +23,5 @@ public interface Brokers {
     record View(Set<Integer> running, String metadata, Map<PartitionId, Assignment> partitions) {}
 
     /** A partition in the metadata. {@code leaderEpoch} is empty on a single broker, whose partitions have no other leader. */
-    record Assignment(String name, OptionalInt leaderEpoch) {}
+    record Assignment(String name, OptionalInt leaderEpoch, boolean isTiered) {}
 }

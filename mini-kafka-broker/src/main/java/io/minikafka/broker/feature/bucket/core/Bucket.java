@@ -10,10 +10,8 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.ObjLongConsumer;
@@ -147,6 +145,16 @@ public final class Bucket {
         }
     }
 
+    /** Reads a restore point without keeping it, and returns the size of its object. */
+    int checkPoint(long number) {
+        String key = ObjectKeys.point(number);
+        byte[] compressed = find(key).orElseThrow(() -> missing(key));
+        if (parse(key, compressed, Optional.empty()).head().number() != number) {
+            throw Failures.damaged(name(key) + " contains another restore point");
+        }
+        return compressed.length;
+    }
+
     public RestorePoint point(long number) {
         return findPoint(number).orElseThrow(() -> missing(ObjectKeys.point(number)));
     }
@@ -208,13 +216,6 @@ public final class Bucket {
         return content;
     }
 
-    /** Lists the remote segments of a partition. */
-    Set<String> segmentKeys(PartitionId partition) {
-        Set<String> keys = new HashSet<>();
-        list(ObjectKeys.SEGMENTS + partition + "/", keys::add);
-        return keys;
-    }
-
     void list(String directory, Consumer<String> keys) {
         listSizes(directory, (key, bytes) -> keys.accept(key));
     }
@@ -255,7 +256,7 @@ public final class Bucket {
         }
     }
 
-    private Optional<byte[]> find(String key) {
+    Optional<byte[]> find(String key) {
         return send(key, () -> store.get(key));
     }
 

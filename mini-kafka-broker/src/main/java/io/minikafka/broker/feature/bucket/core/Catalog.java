@@ -2,7 +2,6 @@ package io.minikafka.broker.feature.bucket.core;
 
 import java.util.Collections;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
@@ -19,7 +18,7 @@ import java.util.stream.Stream;
  * @param head of the last restore point
  * @param metadata as JSON; empty before the first restore point
  * @param partitions those that have ever had records
- * @param tailKeys the keys of the tail objects of the chain
+ * @param tailObjects those of the chain
  * @param firstSinceFullMs the time of the first restore point after the last full one; empty if there is none
  * @param mustBeFull whether the next restore point cannot build on this state
  */
@@ -27,7 +26,7 @@ public record Catalog(
         PointHead head,
         String metadata,
         Map<PartitionId, SavedPartition> partitions,
-        List<String> tailKeys,
+        List<StoredObject> tailObjects,
         OptionalLong firstSinceFullMs,
         boolean mustBeFull) {
 
@@ -44,7 +43,7 @@ public record Catalog(
         if (last.isTakeOver()) {
             Catalog restored = load(bucket, bucket.outline(last.restores()).head(), downloads);
             return new Catalog(
-                    last, restored.metadata, restored.partitions, restored.tailKeys, OptionalLong.empty(), true);
+                    last, restored.metadata, restored.partitions, restored.tailObjects, OptionalLong.empty(), true);
         }
         Catalog catalog = EMPTY;
         for (Iterator<RestorePoint> chain = new Prefetch<>(numbersOfChain(last), bucket::point, downloads);
@@ -89,25 +88,12 @@ public record Catalog(
         }
         return new Catalog(
                 next,
-                point.metadata().orElse(metadata),
+                point.isRebuilt() ? "" : point.metadata().orElse(metadata),
                 Collections.unmodifiableMap(changed),
-                Stream.concat(
-                                next.isFull() ? Stream.empty() : tailKeys.stream(),
-                                point.tailObjects().stream().map(StoredObject::key))
+                Stream.concat(next.isFull() ? Stream.empty() : tailObjects.stream(), point.tailObjects().stream())
                         .toList(),
                 next.isFull() ? OptionalLong.empty() : OptionalLong.of(firstSinceFullMs.orElse(next.timeMs())),
-                false);
-    }
-
-    /** Lists the bucket, and returns whether it has the restore points and the tail objects of the chain. */
-    boolean isWholeIn(Bucket bucket) {
-        Set<String> missing = new HashSet<>(tailKeys);
-        LongStream.rangeClosed(head.full(), head.number()).forEach(number -> missing.add(ObjectKeys.point(number)));
-        bucket.numbers()
-                .between(head.full(), head.number())
-                .forEach(number -> missing.remove(ObjectKeys.point(number)));
-        TailListing.between(bucket, head.full(), head.number(), (key, bytes) -> missing.remove(key));
-        return missing.isEmpty();
+                point.isRebuilt());
     }
 
     public SavedPartition partition(PartitionId id) {
@@ -130,11 +116,6 @@ public record Catalog(
     public Catalog withoutOldRecordsOf(Set<String> topicIds) {
         Map<PartitionId, SavedPartition> local = new HashMap<>(partitions);
         local.replaceAll((id, saved) -> topicIds.contains(id.topicId()) ? saved.localPart() : saved);
-        return new Catalog(head, metadata, local, tailKeys, firstSinceFullMs, mustBeFull);
-    }
-
-    /** Lists the bucket, and returns what {@link Sweeper.Result#missing} describes. */
-    public Map<PartitionId, String> missingSegments(Bucket bucket) {
-        return Sweeper.missingSegments(bucket, this, key -> {});
+        return new Catalog(head, metadata, local, tailObjects, firstSinceFullMs, mustBeFull);
     }
 }

@@ -2,8 +2,9 @@ package io.minikafka.broker.feature.bucket.core;
 
 import io.minikafka.broker.feature.bucket.core.Step.Kind;
 import io.minikafka.common.error.BrokerException;
-import java.time.Instant;
 import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -27,16 +28,18 @@ public final class Driver {
     private final InstantSource clock;
     private final RandomGenerator random;
     private final LostSegments lost;
+    private final Opener opener;
     private Catalog catalog; // null until the newest restore point is known to be this cluster's
-    private boolean beginsNewChain;
     private boolean lacksObjects;
-    private boolean wasRefused; // whether a broker has found damage in the last attempt to follow
+    private boolean mustList; // a listing finds one loss in each partition, so the end of that loss may uncover another
+    private boolean
+            mustCheckNewest; // losses may mean that the volume is not mounted, and then nothing is uploaded again
     private RestorePoint unconfirmed; // null unless the outcome of its PUT is not known
-    private PointId withoutPredecessor = PointId.NONE;
     private Set<String> unnoted = Set.of();
 
     // What the next outcome reports. A restore point may reach the bucket although its round fails.
     private final Map<String, Long> cutBack = new TreeMap<>();
+    private final List<String> notices = new ArrayList<>();
     private boolean isAfterDamage;
 
     /**
@@ -48,6 +51,7 @@ public final class Driver {
      *     each with the time of the round
      * @param isAfterDamage whether one of those rounds has begun a new chain, because objects are missing or damaged
      * @param unreadable describes the remote segments of tiered topics that cannot be read
+     * @param notices describes the losses that were found since the last outcome
      */
     public record Outcome(
             long timeMs,
@@ -55,7 +59,8 @@ public final class Driver {
             boolean hasWritten,
             Map<String, Long> cutBack,
             boolean isAfterDamage,
-            Set<String> unreadable) {}
+            Set<String> unreadable,
+            List<String> notices) {}
 
     public Driver(
             Bucket bucket,
@@ -70,7 +75,9 @@ public final class Driver {
         this.limits = limits;
         this.clock = clock;
         this.random = random;
-        this.lost = new LostSegments(bucket);
+        this.lost = new LostSegments(bucket, notices::add);
+        this.opener =
+                new Opener(bucket, brokers, follower, new ChainRepair(bucket, brokers, clock, random), notices::add);
     }
 
     /** Makes the next round read the bucket first. It is for a broker that stops being the driver. */
@@ -84,16 +91,43 @@ public final class Driver {
         unnoted = Set.of();
     }
 
+    /** Sets whether the next rounds may continue without what the bucket has lost. Only an operator can allow that. */
+    public void mayBeginAnew(boolean isAllowed) {
+        opener.mayBeginAnew(isAllowed);
+        if (isAllowed && catalog != null && !catalog.head().unsaved().isEmpty()) {
+            resign();
+        }
+    }
+
     /** Has the next rounds replace the objects that a sweep has not found. */
     public void repair(Sweeper.Result sweep) {
-        lost.update(sweep.missing());
-        lacksObjects |= sweep.lacksChain();
+        lost.update(sweep.losses().segments());
+        repairChain(sweep.losses());
+    }
+
+    /** The same for those that a verification could not read. */
+    public void repairVerified(Losses losses) {
+        losses.segments().forEach(lost::addVerified);
+        repairChain(losses);
+    }
+
+    private void repairChain(Losses losses) {
+        if (!lacksObjects) {
+            losses.chain().ifPresent(cause -> notices.add(cause + ", so a full restore point replaces its chain"));
+        }
+        lacksObjects |= losses.chain().isPresent();
+        mustCheckNewest |= !losses.isEmpty();
     }
 
     /** Makes the next round notice a change of the bucket even if it has nothing to write, which otherwise takes no request. */
     public void checkNewest() {
         if (catalog != null && unconfirmed == null && catalog.head().number() > 0) {
-            if (!bucket.isNewest(catalog.head().id())) {
+            try {
+                bucket.requireNewest(catalog.head().id());
+            } catch (BrokerException e) {
+                if (!Failures.isDamage(e)) {
+                    throw e;
+                }
                 resign();
             }
         }
@@ -112,7 +146,10 @@ public final class Driver {
 
     private void listChain() {
         if (!catalog.mustBeFull()) {
-            lacksObjects |= lost.update(catalog.missingSegments(bucket)) || !catalog.isWholeIn(bucket);
+            Losses losses = Losses.listed(bucket, catalog);
+            repairChain(losses);
+            lacksObjects |= lost.update(losses.segments());
+            mustList = false;
         }
     }
 
@@ -125,6 +162,10 @@ public final class Driver {
     public Outcome round() {
         if (unconfirmed != null) {
             write(unconfirmed);
+        }
+        if (mustCheckNewest) {
+            checkNewest();
+            mustCheckNewest = false;
         }
         Set<Integer> running = brokers.view(0).running();
         if (catalog == null) {
@@ -140,15 +181,21 @@ public final class Driver {
         Optional<RestorePoint> point = prepare(round, timeMs);
         if (point.isPresent()) {
             round.cutBack().forEach(partition -> cutBack.putIfAbsent(partition, timeMs));
-            isAfterDamage |=
-                    beginsNewChain || (lacksObjects && point.get().head().isFull());
+            isAfterDamage |= lacksObjects && point.get().head().isFull();
             write(point.get());
             tellFollowers(view.running());
         }
         Set<String> unreadable = new TreeSet<>(round.unreadable());
-        unreadable.addAll(lost.faults(catalog, round::describe));
-        Outcome outcome =
-                new Outcome(timeMs, catalog, point.isPresent(), new TreeMap<>(cutBack), isAfterDamage, unreadable);
+        unreadable.addAll(lost.faults(round::describe));
+        Outcome outcome = new Outcome(
+                timeMs,
+                catalog,
+                point.isPresent(),
+                new TreeMap<>(cutBack),
+                isAfterDamage,
+                unreadable,
+                List.copyOf(notices));
+        notices.clear();
         cutBack.clear();
         isAfterDamage = false;
         return outcome;
@@ -162,7 +209,7 @@ public final class Driver {
             if (!before.containsAll(unnoted)) { // most elections end within a moment
                 throw Failures.repeat("partitions have no leader: " + new TreeSet<>(unnoted).first() + " is one");
             }
-            Optional<RestorePoint> point = round.upload(isFullDue(timeMs), lost.beginUpload());
+            Optional<RestorePoint> point = round.upload(isFullDue(timeMs), lost.beginUpload(), lost.damagedKeys());
             if (point.isPresent()) {
                 round.claim();
                 isClaimed = true;
@@ -184,66 +231,18 @@ public final class Driver {
     }
 
     private void open(Set<Integer> running) {
-        bucket.prepareForWrites();
-        long number = bucket.newestNumber();
-        beginsNewChain = false;
-        if (number == 0) {
-            catalog = Catalog.EMPTY;
-            return;
-        }
-        PointHead newest = newest(number);
-        requireOwn(newest, running);
-        beginsNewChain = newest.id().equals(withoutPredecessor);
-        try {
-            catalog = beginsNewChain ? Catalog.emptyAfter(newest.id()) : follower.load(newest);
-        } catch (BrokerException e) {
-            if (!Failures.isDamage(e)) {
-                throw e;
-            }
-            beginsNewChain = true;
-            catalog = Catalog.emptyAfter(newest.id());
-        }
-    }
-
-    private PointHead newest(long number) {
-        try {
-            return bucket.point(number).head();
-        } catch (BrokerException e) {
-            throw Failures.isDamage(e)
-                    ? Failures.lasting(e.getMessage() + ". It is the newest restore point, so the broker cannot tell"
-                            + " who owns the bucket. The backup continues if you delete that object")
-                    : e;
-        }
-    }
-
-    private void requireOwn(PointHead newest, Set<Integer> running) {
-        boolean isOwn = Round.askAll(brokers, running, Step.of(Kind.TAGS, newest.id())).stream()
-                .anyMatch(result -> result.tags().contains(newest.id().tag()));
-        if (!isOwn) {
-            throw Failures.lasting(bucket.name(ObjectKeys.point(newest.number())) + " of "
-                    + Instant.ofEpochMilli(newest.timeMs()) + " was written by "
-                    + (newest.isTakeOver() ? "restore --take-over" : "a broker with another data directory")
-                    + ", so nothing is uploaded or deleted. Give these brokers another bucket.url, or stop them if"
-                    + " they were replaced. Tiered topics cannot take their old records to another bucket");
-        }
+        catalog = opener.open(running);
+        lacksObjects |= catalog.isUnreadable();
+        mustList |= catalog.isUnreadable();
     }
 
     private void follow(Set<Integer> running) {
-        try {
-            Round.askAll(brokers, running, new Step(Kind.FOLLOW, catalog.head().id(), beginsNewChain, Set.of()));
-        } catch (BrokerException e) {
-            if (!Failures.isDamage(e)) {
-                throw e;
-            }
-            resign(); // this broker has to find the damage too
-            withoutPredecessor = PointId.NONE; // an operator may put the objects back
-            boolean isRepeated = wasRefused;
-            wasRefused = true;
-            throw isRepeated ? Failures.lasting(e.getMessage()) : Failures.repeat(e.getMessage());
-        }
-        if (wasRefused || lost.isAnyBack()) {
+        mustList |= opener.wasRefused();
+        opener.follow(running, catalog, this::resign); // this broker has to find the damage too
+        mustList |= lost.forgetReplaced(catalog);
+        mustList |= lost.forgetReturned(clock.millis());
+        if (mustList) {
             listChain();
-            wasRefused = false;
         }
     }
 
@@ -265,15 +264,15 @@ public final class Driver {
             throw Failures.repeat("another driver has written restore point " + head.number());
         }
         if (!hasPredecessor(head)) {
-            withoutPredecessor = head.id();
+            opener.lacksPredecessor(head.id());
             resign();
             throw Failures.repeat("the predecessor of restore point " + head.number() + " was deleted");
         }
         catalog = follower.set(catalog.with(point));
         unconfirmed = null;
-        beginsNewChain = false;
         lacksObjects &= !head.isFull();
         lost.written(point, catalog);
+        mustList |= lost.forgetReplaced(catalog);
     }
 
     /** A sweep deletes the oldest restore points first. So a driver that has slept can write a number again, but finds no predecessor. */

@@ -49,6 +49,14 @@ public final class Failures {
         return failure.code() == ErrorCode.CORRUPT_MESSAGE;
     }
 
+    /** Returns the message of damage, and throws any other failure. */
+    public static String damageOf(BrokerException failure) {
+        if (!isDamage(failure)) {
+            throw failure;
+        }
+        return failure.getMessage();
+    }
+
     public static boolean isRepeatable(BrokerException failure) {
         return failure.code() == ErrorCode.NOT_LEADER_OR_FOLLOWER;
     }

@@ -1,8 +1,9 @@
 package io.minikafka.broker.feature.bucket.core;
 
 import java.util.Arrays;
-import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.ObjLongConsumer;
 import java.util.stream.LongStream;
 
 /** The keys and sizes of objects, as a listing has found them. It keeps a hash of each key, and needs 12 bytes for an object. Immutable. */
@@ -17,16 +18,30 @@ public final class Inventory {
         this.sizes = sizes;
     }
 
-    /** Lists the remote segments and the tail objects. */
-    public static Inventory of(Bucket bucket) {
-        return of(bucket, List.of(ObjectKeys.SEGMENTS, ObjectKeys.TAILS));
+    /** Lists the remote segments, and the tail objects of the chain that ends with {@code last}. */
+    public static Inventory of(Bucket bucket, PointHead last) {
+        return of(bucket, last, key -> {});
     }
 
-    static Inventory of(Bucket bucket, List<String> directories) {
+    /** @param segments gets the key of each remote segment, and may delete it */
+    static Inventory of(Bucket bucket, PointHead last, Consumer<String> segments) {
+        return listed(bucket, objects -> {
+            bucket.listSizes(ObjectKeys.SEGMENTS, (key, bytes) -> {
+                objects.accept(key, bytes);
+                segments.accept(key);
+            });
+            TailListing.between(bucket, last.full(), last.number(), objects);
+        });
+    }
+
+    /** Lists the remote segments of one partition. */
+    static Inventory of(Bucket bucket, PartitionId partition) {
+        return listed(bucket, objects -> bucket.listSizes(ObjectKeys.SEGMENTS + partition + "/", objects));
+    }
+
+    private static Inventory listed(Bucket bucket, Consumer<ObjLongConsumer<String>> listing) {
         LongStream.Builder listed = LongStream.builder();
-        for (String directory : directories) {
-            bucket.listSizes(directory, (key, bytes) -> listed.add(hash(key)).add(bytes));
-        }
+        listing.accept((key, bytes) -> listed.add(hash(key)).add(bytes));
         long[] pairs = listed.build().toArray();
         long[] hashes = new long[pairs.length / 2];
         Arrays.setAll(hashes, i -> pairs[2 * i]);
@@ -44,7 +59,7 @@ public final class Inventory {
         if (index < 0) {
             return Optional.of(bucket.name(object.key()) + " is missing");
         }
-        return sizes[index] == object.bytes()
+        return sizes[index] < 0 || sizes[index] == object.bytes()
                 ? Optional.empty()
                 : Optional.of(bucket.name(object.key()) + " is damaged: it has " + sizes[index] + " bytes instead of "
                         + object.bytes());

@@ -1,29 +1,41 @@
 package io.minikafka.broker.feature.bucket.core;
 
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /**
- * The remote segments that a listing has not found. Their partitions are uploaded again once. If the catalog names such a segment after
+ * The remote segments that a listing or a download has found to be lost. Their partitions are uploaded again once. If the catalog names such a segment after
  * that, no disk has its records, and it remains a fault until the object is back or the records are deleted.
  *
  * <p>Threads: that of the driver.
  */
 public final class LostSegments {
     private static final int MAX_RECHECKED = 10;
+    private static final int MAX_READ = 1_000;
+    /** A damaged object is asked for less often than a missing one, because the store sends all of it. */
+    private static final long RECHECK_DAMAGED_MS = 600_000;
 
     private final Bucket bucket;
-    private final Map<PartitionId, String> urls = new HashMap<>();
+    private final Consumer<String> notices;
+    private final Map<String, Losses.Segment> byKey = new TreeMap<>();
+    private final Set<String> read =
+            new HashSet<>(); // keys that a verification has reported; no listing proves them intact
+    private final Map<String, Long> nextRecheckMs = new HashMap<>();
     private final Set<PartitionId> toResave = new HashSet<>();
     private Set<PartitionId> inUpload = Set.of();
 
-    LostSegments(Bucket bucket) {
+    LostSegments(Bucket bucket, Consumer<String> notices) {
         this.bucket = bucket;
+        this.notices = notices;
     }
 
     /** Describes a remote segment that cannot be read, with the remedy. {@code cause} names the object. */
@@ -34,27 +46,71 @@ public final class LostSegments {
     }
 
     /** Takes the result of a listing, and returns whether it has a loss that was not known. */
-    boolean update(Map<PartitionId, String> missing) {
-        List<PartitionId> found = missing.keySet().stream()
-                .filter(id -> !missing.get(id).equals(urls.get(id)))
-                .toList();
-        toResave.addAll(found);
-        urls.clear();
-        urls.putAll(missing);
-        return !found.isEmpty();
+    boolean update(List<Losses.Segment> listed) {
+        Set<String> keys = listed.stream().map(lost -> lost.object().key()).collect(Collectors.toSet());
+        byKey.keySet().removeIf(key -> !keys.contains(key) && !read.contains(key));
+        int known = byKey.size();
+        listed.forEach(this::add);
+        nextRecheckMs.clear();
+        return byKey.size() > known;
     }
 
-    /** Asks the store for some of the objects that are still missing, because an operator may have put them back. */
-    boolean isAnyBack() {
-        int keyStart = bucket.name("").length();
-        return urls.entrySet().stream()
-                .filter(lost -> !toResave.contains(lost.getKey()))
-                .limit(MAX_RECHECKED)
-                .anyMatch(lost -> bucket.contains(lost.getValue().substring(keyStart)));
+    /** Takes a finding of a verification. */
+    void addVerified(Losses.Segment lost) {
+        if (read.size() < MAX_READ) {
+            read.add(lost.object().key());
+            add(lost);
+        }
+    }
+
+    private void add(Losses.Segment lost) {
+        if (byKey.put(lost.object().key(), lost) == null) {
+            toResave.add(lost.partition());
+            notices.accept(lost.cause() + ", so the restore points that name it cannot be restored."
+                    + " The local records of its partition are uploaded again");
+        }
+    }
+
+    /** Forgets the losses that the catalog no longer names, and returns whether there were any. */
+    boolean forgetReplaced(Catalog catalog) {
+        return byKey.values().removeIf(lost -> !lost.isIn(catalog));
+    }
+
+    /** Asks the store for some of the objects, because an operator may have put them back. Returns whether any is back. */
+    boolean forgetReturned(long nowMs) {
+        int known = byKey.size();
+        int stillLost = 0;
+        for (Iterator<Losses.Segment> all = byKey.values().iterator(); all.hasNext() && stillLost < MAX_RECHECKED; ) {
+            if (isBack(all.next().object(), nowMs)) {
+                all.remove();
+            } else {
+                stillLost++;
+            }
+        }
+        read.retainAll(byKey.keySet());
+        nextRecheckMs.keySet().retainAll(byKey.keySet());
+        return byKey.size() < known;
+    }
+
+    private boolean isBack(StoredObject object, long nowMs) {
+        if (nowMs < nextRecheckMs.getOrDefault(object.key(), nowMs)) {
+            return false;
+        }
+        Optional<byte[]> content = bucket.find(object.key());
+        content.ifPresent(bytes -> nextRecheckMs.put(object.key(), nowMs + RECHECK_DAMAGED_MS));
+        return content.filter(bytes -> StoredObject.of(object.key(), bytes).equals(object))
+                .isPresent();
+    }
+
+    /** The keys that a listing may take for intact. */
+    Set<String> damagedKeys() {
+        return toResave.isEmpty() ? Set.of() : Set.copyOf(read);
     }
 
     /** Returns the partitions that this round has to upload again. */
     Set<PartitionId> beginUpload() {
+        toResave.retainAll(
+                byKey.values().stream().map(Losses.Segment::partition).collect(Collectors.toSet()));
         inUpload = Set.copyOf(toResave);
         return inUpload;
     }
@@ -69,19 +125,11 @@ public final class LostSegments {
         toResave.retainAll(catalog.partitions().keySet());
     }
 
-    /** Describes the losses that an upload has not repaired, and forgets those that the catalog no longer names. */
-    List<String> faults(Catalog catalog, Function<PartitionId, String> names) {
-        List<String> faults = new ArrayList<>();
-        Map.copyOf(urls).forEach((id, url) -> {
-            if (!toResave.contains(id)) {
-                catalog.partition(id).segments().stream()
-                        .filter(segment -> bucket.name(segment.object(id).key()).equals(url))
-                        .findFirst()
-                        .ifPresentOrElse(
-                                segment -> faults.add(fault(names.apply(id), segment, url + " is missing")),
-                                () -> urls.remove(id));
-            }
-        });
-        return faults;
+    /** Describes the losses that an upload has not repaired. */
+    List<String> faults(Function<PartitionId, String> names) {
+        return byKey.values().stream()
+                .filter(lost -> !toResave.contains(lost.partition()))
+                .map(lost -> fault(names.apply(lost.partition()), lost.remote(), lost.cause()))
+                .toList();
     }
 }

@@ -57,6 +57,7 @@ public final class Participant {
     public StepResult take(Step step) {
         return switch (step.kind()) {
             case TAGS -> StepResult.ofTags(owner.tags());
+            case REBUILD, REBUILD_WITH_LOSS -> agreeToRebuild(step);
             case FOLLOW -> follow(step);
             case HOLD -> hold(step.point());
             case NOTE_OFFSETS -> note(current(step), Kind.OFFSETS);
@@ -85,27 +86,48 @@ public final class Participant {
     }
 
     private StepResult follow(Step step) {
-        requireTieredRecords(step);
+        long number = step.point().number();
+        requireTieredRecords(step.isFull() ? 0 : number, number);
+        if (number == 0 && !step.isFull() && owner.hasChain()) {
+            throw Failures.damaged(
+                    "the bucket is empty, although broker " + broker.id() + " has saved to it before. Nothing is"
+                            + " uploaded until its objects are back; check that its volume is mounted. To begin a new backup there, run "
+                            + ChainRepair.COMMAND);
+        }
+        if (number == 0 || step.isFull()) {
+            owner.leaveChain();
+        }
         Catalog next = step.isFull() ? follower.set(Catalog.emptyAfter(step.point())) : follower.follow(step.point());
         noteTieredPartitions(next);
         catalog = next;
         // A broker that has missed the round needs the tag to sweep, and to continue without the others.
-        long tag = step.point().tag();
-        if (step.point().number() > 0 && !owner.tags().contains(tag)) {
-            owner.claim(tag, tag);
+        if (number > 0 && !step.isFull()) {
+            owner.follow(step.point().tag());
         }
         return StepResult.DONE;
     }
 
+    private StepResult agreeToRebuild(Step step) {
+        long number = step.point().number();
+        if (step.kind() == Step.Kind.REBUILD) {
+            requireTieredRecords(number - 1, number - 1);
+        } else if (number < owner.tieredSince()) {
+            owner.storeTieredSince(number);
+        }
+        owner.follow(step.point().tag());
+        return StepResult.DONE;
+    }
+
     /** A restore point that does not know the remote segments of a tiered partition would let it begin with its local log. */
-    private void requireTieredRecords(Step step) {
-        long known = step.isFull() ? 0 : step.point().number();
+    private void requireTieredRecords(long known, long newest) {
         if (known < owner.tieredSince() && broker.hasTieredTopics()) {
-            throw Failures.damaged(
-                    "the bucket " + (step.point().number() == 0 ? "is empty" : "has missing or damaged restore points")
-                            + ", but tiered topics keep their old records there. Nothing is uploaded or deleted until its objects"
-                            + " are back; check bucket.url. To give those records up, set remote.storage.enable=false and"
-                            + " remote.log.delete.on.disable=true on all tiered topics");
+            throw Failures.damaged("the bucket " + (newest == 0 ? "is empty" : "has missing or damaged restore points")
+                    + ", but tiered topics keep their old records there. Nothing is uploaded or deleted until its objects"
+                    + " are back; check bucket.url"
+                    + (newest < owner.tieredSince() ? ", which had " + ObjectKeys.point(owner.tieredSince()) : "")
+                    + ". If their remote segments are intact, " + ChainRepair.COMMAND
+                    + " keeps them. To give those records up, set remote.storage.enable=false and"
+                    + " remote.log.delete.on.disable=true on all tiered topics");
         }
     }
 

@@ -5,8 +5,8 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -97,13 +97,12 @@ final class PartitionUpload {
                 staged);
     }
 
-    /** Before {@link #run}: uploads the remote segments again whose objects are missing, as far as the log has their records. */
-    void replaceMissing(Set<String> existingKeys) {
+    /** Before {@link #run}: uploads the remote segments again whose objects are lost, as far as the log has their records. */
+    void replaceMissing(Predicate<StoredObject> isLost) {
         List<RemoteSegment> all = new ArrayList<>();
         for (RemoteSegment segment : segments) {
             boolean isReplaced = segment.endOffset() > log.firstOffset()
-                    && !existingKeys.contains(
-                            segment.object(snapshot.partition().id()).key())
+                    && isLost.test(segment.object(snapshot.partition().id()))
                     && !runsOutOfTime();
             List<RemoteSegment> added = new ArrayList<>();
             long next = Math.max(segment.firstOffset(), log.firstOffset());

@@ -15,4 +15,9 @@ public record RestorePoint(
         Optional<String> metadata,
         List<PartitionChange> changes,
         List<PartitionId> removed,
-        List<StoredObject> tailObjects) {}
+        List<StoredObject> tailObjects) {
+    /** See {@link ChainRepair}. */
+    boolean isRebuilt() {
+        return head.isFull() && head.isBacklog() && metadata.isEmpty();
+    }
+}

@@ -120,12 +120,13 @@ final class Round {
      * @param isFullDue whether to try a full restore point. It becomes one only if it is complete, because a partition that keeps an
      *     earlier state needs its earlier tail objects
      */
-    Optional<RestorePoint> upload(boolean isFullDue, Set<PartitionId> resave) {
+    Optional<RestorePoint> upload(boolean isFullDue, Set<PartitionId> resave, Set<String> damaged) {
         requireNothingForgotten();
         boolean triesFull = catalog.mustBeFull() || (isFullDue && unsaved.isEmpty());
         List<PartitionChange> changes = new ArrayList<>();
         List<StoredObject> tailObjects = new ArrayList<>();
-        for (StepResult result : askAll(brokers, before.running(), new Step(Kind.UPLOAD, id, triesFull, resave))) {
+        for (StepResult result :
+                askAll(brokers, before.running(), new Step(Kind.UPLOAD, id, triesFull, resave, damaged))) {
             result.changes().stream()
                     .filter(change -> after.partitions().containsKey(change.id()))
                     .forEach(changes::add);

@@ -12,13 +12,19 @@ import java.util.Set;
  * @param point for {@link Kind#FOLLOW}, the newest restore point; otherwise the one that the round is going to write
  * @param isFull for {@link Kind#FOLLOW}, whether a new chain begins; for {@link Kind#UPLOAD}, whether the tails are uploaded anew
  * @param resave partitions of which the bucket has lost a remote segment, and which are therefore uploaded anew
+ * @param damaged keys of such remote segments, which a listing may take for intact
  */
-public record Step(Kind kind, PointId point, boolean isFull, Set<PartitionId> resave) implements Json.Writer {
+public record Step(Kind kind, PointId point, boolean isFull, Set<PartitionId> resave, Set<String> damaged)
+        implements Json.Writer {
 
     /** The steps in their order. */
     public enum Kind {
         /** Reports the tags that prove the ownership of the bucket. */
         TAGS,
+        /** Agrees to a restore point of {@link ChainRepair}, unless this broker knows that tiered topics need a later one. */
+        REBUILD,
+        /** Agrees to it in any case, because an operator has asked for it. */
+        REBUILD_WITH_LOSS,
         /** Reads the restore points up to the given one. */
         FOLLOW,
         /** Notes the log start offsets, and holds the transaction coordinator. */
@@ -35,7 +41,7 @@ public record Step(Kind kind, PointId point, boolean isFull, Set<PartitionId> re
     }
 
     static Step of(Kind kind, PointId point) {
-        return new Step(kind, point, false, Set.of());
+        return new Step(kind, point, false, Set.of(), Set.of());
     }
 
     public static Step read(JsonObject in) {
@@ -43,7 +49,8 @@ public record Step(Kind kind, PointId point, boolean isFull, Set<PartitionId> re
                 in.oneOf("kind", Kind.class),
                 PointJson.readId(in),
                 in.bool("full", false),
-                Set.copyOf(in.list("resave", PointJson::readPartition)));
+                Set.copyOf(in.list("resave", PointJson::readPartition)),
+                Set.copyOf(in.listOrEmpty("damaged", one -> one.string("key"))));
     }
 
     @Override
@@ -53,6 +60,7 @@ public record Step(Kind kind, PointId point, boolean isFull, Set<PartitionId> re
         PointJson.writeId(out, point);
         out.writeBooleanField("full", isFull);
         PointJson.writeList(out, "resave", resave, PointJson::writePartition);
+        PointJson.writeList(out, "damaged", damaged, (fields, key) -> fields.writeStringField("key", key));
         out.writeEndObject();
     }
 }

@@ -1,15 +1,9 @@
 package io.minikafka.broker.feature.bucket.core;
 
 import io.minikafka.common.error.BrokerException;
-import java.util.Arrays;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.function.Consumer;
-import java.util.stream.LongStream;
-import java.util.stream.Stream;
 
 /**
  * Deletes what no restore point within the history needs.
@@ -32,14 +26,9 @@ public final class Sweeper {
      *
      * @param restorableFromMs the time of the oldest full restore point that is left
      * @param nextDueMs when the next of the existing full restore points becomes the boundary
-     * @param missing for each partition of the catalog that has lost a remote segment, the URL of the last such object
-     * @param lacksChain whether a restore point or tail object of the catalog is missing
+     * @param losses the objects of the catalog that are missing or have another size
      */
-    public record Result(
-            OptionalLong restorableFromMs,
-            OptionalLong nextDueMs,
-            Map<PartitionId, String> missing,
-            boolean lacksChain) {}
+    public record Result(OptionalLong restorableFromMs, OptionalLong nextDueMs, Losses losses) {}
 
     public Sweeper(Bucket bucket, OwnerFile owner, long historyMs) {
         this.bucket = bucket;
@@ -63,7 +52,7 @@ public final class Sweeper {
             deletePointsBefore(firstKept.number());
             sweepTails(firstKept, catalog.head().number());
         }
-        Map<PartitionId, String> missing = sweepSegments(catalog, history.namedSegments(), firstKept);
+        Losses losses = sweepSegments(catalog, history.namedSegments(), firstKept);
         List<PointHead> heads = history.fullPoints();
         return new Result(
                 heads.stream()
@@ -75,8 +64,7 @@ public final class Sweeper {
                         .mapToLong(head -> head.timeMs() + historyMs)
                         .filter(dueMs -> dueMs > nowMs)
                         .min(),
-                missing,
-                !catalog.mustBeFull() && !catalog.isWholeIn(bucket));
+                losses);
     }
 
     /** A take-over looks for the notice after it has fenced this broker, so at least one of the two notices the other. */
@@ -123,29 +111,12 @@ public final class Sweeper {
         }
     }
 
-    private Map<PartitionId, String> sweepSegments(Catalog catalog, KeySet named, PointId firstKept) {
-        return missingSegments(bucket, catalog, key -> {
+    private Losses sweepSegments(Catalog catalog, KeySet named, PointId firstKept) {
+        return Losses.listed(bucket, catalog, key -> {
             if (!named.contains(key)) {
                 deleteIfBefore(key, firstKept);
             }
         });
-    }
-
-    /** Lists the remote segments, passes each key to {@code found}, and returns what {@link Result#missing} describes. */
-    static Map<PartitionId, String> missingSegments(Bucket bucket, Catalog catalog, Consumer<String> found) {
-        LongStream.Builder listed = LongStream.builder();
-        bucket.list(ObjectKeys.SEGMENTS, key -> {
-            listed.add(Inventory.hash(key));
-            found.accept(key);
-        });
-        long[] existing = listed.build().sorted().toArray();
-        Map<PartitionId, String> missing = new HashMap<>();
-        catalog.partitions()
-                .forEach((id, saved) -> keysOf(id, saved.segments(), saved.staged())
-                        .filter(key -> Arrays.binarySearch(existing, Inventory.hash(key)) < 0)
-                        .reduce((earlier, later) -> later)
-                        .ifPresent(key -> missing.put(id, bucket.name(key))));
-        return missing;
     }
 
     /** Failed attempts at the number of the boundary count too, because an idle cluster never has a later boundary. */
@@ -154,10 +125,5 @@ public final class Sweeper {
         if (round < firstKept.number() || (round == firstKept.number() && !key.contains(firstKept.toString()))) {
             bucket.delete(key);
         }
-    }
-
-    private static Stream<String> keysOf(PartitionId id, List<RemoteSegment> segments, List<RemoteSegment> staged) {
-        return Stream.concat(segments.stream(), staged.stream())
-                .map(segment -> segment.object(id).key());
     }
 }

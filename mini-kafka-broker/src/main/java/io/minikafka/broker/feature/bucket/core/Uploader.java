@@ -162,7 +162,9 @@ public final class Uploader {
         }
         PartitionUpload upload = new PartitionUpload(round, snapshot, log, kept);
         if (isPatched) {
-            upload.replaceMissing(bucket.segmentKeys(id));
+            Inventory listed = Inventory.of(bucket, id);
+            upload.replaceMissing(object -> round.step().damaged().contains(object.key())
+                    || listed.damageOf(object).isPresent());
         }
         SavedPartition next = upload.run(remoteStart.orElse(snapshot.start().localOffset()), source, !isCompared);
         damageOf(id, upload, next.range()).ifPresent(why -> report.unsaved.put(id, why));
@@ -238,7 +240,9 @@ public final class Uploader {
         }
         long localStart = snapshot.start().localOffset();
         return "its remote segments end at offset " + saved.range().segmentEnd() + " and its local log begins at "
-                + localStart + ", as after an interrupted deletion. To continue, delete its records before "
+                + localStart + ", as after an interrupted deletion. If the newest restore point was lost, "
+                + ChainRepair.COMMAND
+                + " looks for the offsets between. Otherwise delete its records before "
                 + localStart + " with \"mini-kafka topics trim\"";
     }
 

@@ -3,19 +3,21 @@ package io.minikafka.broker.feature.bucket.restore;
 import java.time.Duration;
 import java.util.Locale;
 
-/** Shows how much is restored: as a moving bar on a terminal, and otherwise as a line every few seconds. Threads: one. */
+/** Shows how much is done: as a moving bar on a terminal, and otherwise as a line every few seconds. Threads: one. */
 final class RestoreProgress {
     private static final int BAR_CHARS = 30;
     private static final Duration BAR_INTERVAL = Duration.ofMillis(200);
     private static final Duration LINE_INTERVAL = Duration.ofSeconds(5);
 
     private final Terminal terminal;
+    private final String verb;
     private final long totalBytes;
     private long bytes;
     private long shownNanos = System.nanoTime();
     private boolean hasBar;
 
-    RestoreProgress(Terminal terminal, long totalBytes) {
+    RestoreProgress(Terminal terminal, String verb, long totalBytes) {
+        this.verb = verb;
         this.terminal = terminal;
         this.totalBytes = Math.max(1, totalBytes);
     }
@@ -34,7 +36,7 @@ final class RestoreProgress {
             terminal.err().flush();
             hasBar = true;
         } else {
-            terminal.err().println("Restored " + text);
+            terminal.err().println(verb + " " + text);
         }
     }
 

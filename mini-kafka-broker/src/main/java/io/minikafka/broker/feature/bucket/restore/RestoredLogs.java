@@ -84,7 +84,7 @@ final class RestoredLogs implements Download.Target, AutoCloseable {
             }
         });
         logs.prepare(topicIds);
-        progress = new RestoreProgress(terminal, plan.bytes() - keptBytes);
+        progress = new RestoreProgress(terminal, "Restored", plan.bytes() - keptBytes);
         try {
             download.run(plan.partitions().keySet());
         } finally {

@@ -52,7 +52,11 @@ final class FolderListing implements Listing {
                 return List.of(key + "/");
             }
             if (key.compareTo(after) > 0) {
-                page.add(new Entry(key, attributes.isSymbolicLink() ? Files.size(path) : attributes.size()));
+                page.add(new Entry(
+                        key,
+                        attributes.isRegularFile()
+                                ? attributes.size()
+                                : Files.isRegularFile(path) ? Files.size(path) : -1));
             }
         } catch (NoSuchFileException e) {
             // It was deleted meanwhile, or the directory has never had an object.

@@ -8,7 +8,7 @@ public interface Listing {
     /** The most objects of a page. It is the limit of S3. */
     int PAGE_SIZE = 1_000;
 
-    /** An object and its size. */
+    /** An object and its size, which is -1 for something that has none, such as a broken link. */
     record Entry(String key, long bytes) {}
 
     /** Any page may be empty. */

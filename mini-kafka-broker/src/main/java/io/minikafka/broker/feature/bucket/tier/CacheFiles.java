@@ -5,10 +5,13 @@ import io.minikafka.broker.feature.bucket.core.Failures;
 import io.minikafka.broker.log.DetachedSegment;
 import io.minikafka.broker.storage.DataFolder;
 import io.minikafka.broker.storage.DiskUse;
+import io.minikafka.broker.storage.FileSystem;
+import io.minikafka.common.DiskHeadroom;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
@@ -43,6 +46,19 @@ final class CacheFiles {
         } catch (IOException e) {
             throw new BrokerException(
                     ErrorCode.KAFKA_STORAGE_ERROR, directory + " cannot be emptied: " + e.getMessage(), e);
+        }
+    }
+
+    /** The free space beyond twice the {@link DiskHeadroom}, so producers have room while the cache shrinks. It is negative if less is free. */
+    OptionalLong spareBytes() {
+        try {
+            FileSystem.DiskSpace space = folder.files().diskSpace(folder.path());
+            return space.totalBytes() > 0
+                    ? OptionalLong.of(space.usableBytes() - 2 * DiskHeadroom.of(space.totalBytes()))
+                    : OptionalLong.empty();
+        } catch (IOException e) {
+            LOG.debug("The free space of {} is not known", directory, e);
+            return OptionalLong.empty();
         }
     }
 

@@ -57,6 +57,7 @@ final class SegmentCache {
     private final Map<SegmentId, Entry> loaded = new LinkedHashMap<>(16, 0.75f, true);
     private final Map<SegmentId, Failure> failed = new LinkedHashMap<>();
     private long bytes; // of what is loading or loaded
+    private long limitBytes; // at most maxBytes, and less if the disk is needed for records
     private boolean isClosed;
 
     private static final class Entry {
@@ -98,6 +99,7 @@ final class SegmentCache {
         this.downloads = downloads;
         this.onDownload = onDownload;
         this.maxBytes = maxBytes;
+        this.limitBytes = maxBytes;
         this.steadyMs = steadyMs;
     }
 
@@ -198,7 +200,7 @@ final class SegmentCache {
         if (isClosed || loading.size() == BackupLimits.PARALLEL_REQUESTS) {
             return false;
         }
-        long excess = bytes + Math.min(sizeOf(id), maxBytes) - maxBytes;
+        long excess = bytes + Math.min(sizeOf(id), limitBytes) - limitBytes;
         List<SegmentId> victims = evictable(excess);
         if (victims.stream().mapToLong(SegmentCache::sizeOf).sum() < excess) {
             return false;
@@ -285,6 +287,27 @@ final class SegmentCache {
             dropped = remove(evictable(Long.MAX_VALUE).stream()
                     .filter(isInCatalog.negate())
                     .toList());
+        }
+        dropped.forEach(files::delete);
+    }
+
+    /** Limits the cache to the space that producers do not need. One segment may stay while it is being read. It waits for the disk. */
+    void fitToDisk() {
+        long used = bytesOnDisk();
+        long limit = files.spareBytes().stream()
+                .map(spare -> used + Math.min(spare, maxBytes - used))
+                .findAny()
+                .orElse(maxBytes);
+        List<DetachedSegment> dropped;
+        synchronized (lock) {
+            limitBytes = Math.max(0, limit);
+            dropped = new ArrayList<>(remove(evictable(bytes - limitBytes)));
+            for (Map.Entry<SegmentId, Entry> one : List.copyOf(loaded.entrySet())) {
+                Entry entry = one.getValue();
+                if (bytes > limitBytes && loaded.size() > 1 && entry.readers == 0 && !entry.segment.isBeingSent()) {
+                    dropped.addAll(remove(List.of(one.getKey())));
+                }
+            }
         }
         dropped.forEach(files::delete);
     }

@@ -154,6 +154,11 @@ public final class TieredPartitions implements AutoCloseable {
         return cache.unreadable().stream().limit(MAX_REPORTED).toList();
     }
 
+    /** Gives disk space back if producers need it. It waits for the disk. */
+    public void fitCacheToDisk() {
+        cache.fitToDisk();
+    }
+
     public long cacheBytes() {
         return cache.bytesOnDisk();
     }

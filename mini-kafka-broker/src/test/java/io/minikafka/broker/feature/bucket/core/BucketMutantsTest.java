@@ -83,7 +83,7 @@ final class BucketMutantsTest {
         return List.of(
                 mutant("the tag of an existing restore point is not compared", "Bucket", "|| has(id)", "|| true", 0),
                 mutant("the predecessor is not checked", "Driver", "!hasPredecessor(head)", "false", 60),
-                mutant("a foreign restore point is continued", "Driver", "if (!isOwn)", "if (false)", 0),
+                mutant("a foreign restore point is continued", "Opener", "if (!isOwn)", "if (false)", 0),
                 mutant("the sweep ignores the history", "Sweeper", " && nowMs - head.timeMs() >= historyMs", "", 2),
                 mutant("the sweep deletes named remote segments", "Sweeper", "named.contains(key)", "false", 0),
                 mutant("a stranger sweeps", "Sweeper", "!owner.tags().contains(newest.id().tag())", "false", 20),

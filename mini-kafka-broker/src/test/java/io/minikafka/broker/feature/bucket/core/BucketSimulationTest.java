@@ -3,6 +3,7 @@ package io.minikafka.broker.feature.bucket.core;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.minikafka.testing.Seeds;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Tag;
@@ -23,6 +24,23 @@ final class BucketSimulationTest {
     @Test
     void everyRestorePointRestoresAStateOfTheCluster() {
         Seeds.range(SEEDS).forEach(new BucketSimulation()::accept);
+    }
+
+    @Test
+    void lostAndTruncatedObjectsAreReplacedOrNamed() {
+        Seeds.range(SEEDS).forEach(seed -> new DamageSimulation(seed).run());
+    }
+
+    @Test
+    void aFewSeedsReachEveryResultOfDamage() {
+        Set<DamageSimulation.Result> reached = new HashSet<>();
+        for (long seed = 0; seed < 8; seed++) {
+            DamageSimulation simulation = new DamageSimulation(seed);
+            simulation.run();
+            reached.addAll(simulation.reached);
+        }
+
+        assertThat(reached).containsExactlyInAnyOrder(DamageSimulation.Result.values());
     }
 
     private static Set<Situation> run(List<Long> seeds) {

@@ -7,7 +7,6 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
-import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import java.util.zip.GZIPOutputStream;
@@ -16,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** What the simulation leaves out: a bucket that loses or changes objects, a later release, and a store without conditional writes. */
+/** Single cases of a bucket that loses or changes objects, a later release, and a store without conditional writes. */
 final class DamagedBucketTest {
     private final QuietCluster quiet = new QuietCluster();
 
@@ -84,13 +83,17 @@ final class DamagedBucketTest {
         quiet.driver().repair(result);
         quiet.round();
 
-        assertThat(result.missing()).isEqualTo(Map.of(quiet.topic(SimCluster.ORDERS).id, "sim://bucket/" + key));
+        assertThat(result.losses().segments())
+                .singleElement()
+                .matches(lost -> lost.partition().equals(quiet.topic(SimCluster.ORDERS).id))
+                .extracting(Losses.Segment::cause)
+                .isEqualTo("sim://bucket/" + key + " is missing");
         assertThat(quiet.restore().topics.get(SimCluster.ORDERS).batches).hasSize(6);
     }
 
     @Test
     void theSweepFindsAMissingTailObjectAndTheNextRestorePointIsFull() {
-        assertThat(quiet.sweep().lacksChain()).isFalse();
+        assertThat(quiet.sweep().losses().chain()).isEmpty();
         quiet.objects.remove(neededKey(ObjectKeys.TAILS));
 
         quiet.driver().repair(quiet.sweep());
@@ -173,11 +176,13 @@ final class DamagedBucketTest {
     }
 
     @Test
-    void aDriverBeginsANewChainInABucketThatWasEmptied() {
+    void aDriverBeginsANewChainInAnEmptiedBucketOnlyIfItIsAsked() {
         quiet.objects.clear();
         quiet.write(SimCluster.ORDERS);
 
         assertThatThrownBy(quiet::round).hasMessage("the predecessor of restore point 4 was deleted");
+        assertThatThrownBy(quiet::round).hasMessageContainingAll("the bucket is empty", "--begin-anew");
+        quiet.driver().mayBeginAnew(true);
         quiet.round();
 
         assertThat(quiet.restore().topics.get(SimCluster.ORDERS).batches).hasSize(8);

@@ -7,7 +7,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Keeps the same tags as the file in a data directory. */
+/** Keeps the same tags as the file in a data directory, except those of earlier chains. */
 final class MemoryOwnerFile implements OwnerFile {
     private static final int KEPT_ATTEMPTS = 16;
 
@@ -15,11 +15,13 @@ final class MemoryOwnerFile implements OwnerFile {
     private final Deque<Long> attempts = new ArrayDeque<>();
     private Set<Long> last = Set.of();
     private long tieredSince;
+    private boolean hasChain;
 
     MemoryOwnerFile copy() {
         MemoryOwnerFile copy = new MemoryOwnerFile();
         copy.attempts.addAll(attempts);
         copy.last = last;
+        copy.hasChain = hasChain;
         copy.tieredSince = tieredSince;
         return copy;
     }
@@ -36,6 +38,24 @@ final class MemoryOwnerFile implements OwnerFile {
         if (attempts.size() > KEPT_ATTEMPTS) {
             attempts.remove();
         }
+    }
+
+    @Override
+    public void follow(long tag) {
+        if (!tags().contains(tag)) {
+            claim(tag, tag);
+        }
+        hasChain = true;
+    }
+
+    @Override
+    public boolean hasChain() {
+        return hasChain;
+    }
+
+    @Override
+    public void leaveChain() {
+        hasChain = false;
     }
 
     @Override

@@ -4,13 +4,22 @@ import java.util.NavigableMap;
 
 /** The cluster of the simulation without faults, for tests that arrange one situation themselves. */
 final class QuietCluster {
-    final SimWorld world = new SimWorld(1);
-    final SimStore store = new SimStore(world);
-    final SimCluster cluster = new SimCluster(world, store);
-    final NavigableMap<String, byte[]> objects = store.content.objects;
-    final Bucket bucket = new Bucket("sim://bucket", store.content);
+    final SimWorld world;
+    final SimStore store;
+    final SimCluster cluster;
+    final NavigableMap<String, byte[]> objects;
+    final Bucket bucket;
 
     QuietCluster() {
+        this(1);
+    }
+
+    QuietCluster(long seed) {
+        world = new SimWorld(seed);
+        store = new SimStore(world);
+        cluster = new SimCluster(world, store);
+        objects = store.content.objects;
+        bucket = new Bucket("sim://bucket", store.content);
         store.isWatched = false;
         world.rollsAtRandom = false;
         cluster.startEmpty();

@@ -93,7 +93,8 @@ final class SimBroker implements LocalBroker, Brokers {
             Sweeper.Result result = sweeper.sweep(after.catalog(), after.timeMs());
             sweepDueMs = Math.min(sweepDueMs, result.nextDueMs().orElse(Long.MAX_VALUE));
             boolean isCurrent = after.catalog().head().number() == cluster.store.chain.newestNumber();
-            world.check(!isCurrent || result.missing().isEmpty(), () -> "the sweep misses " + result.missing());
+            world.check(
+                    !isCurrent || result.losses().segments().isEmpty(), () -> "the sweep misses " + result.losses());
         });
         if (failure.isPresent()) {
             sweepDueMs = Long.MIN_VALUE;

@@ -100,8 +100,10 @@ final class SimCluster {
 
     Brokers.View view() {
         Map<PartitionId, Brokers.Assignment> assignments = new HashMap<>();
-        partitions.forEach((name, partition) ->
-                assignments.put(partition.id, new Brokers.Assignment(name, OptionalInt.of(partition.epoch))));
+        partitions.forEach((name, partition) -> assignments.put(
+                partition.id,
+                new Brokers.Assignment(
+                        name, OptionalInt.of(partition.epoch), partition.isTierable() && tiering.isEnabled)));
         String metadata =
                 "{\"scratch\":\"" + partitions.get(SCRATCH).id.topicId() + "\",\"tiered\":" + tiering.isEnabled + "}";
         return new Brokers.View(new TreeSet<>(running), metadata, assignments);
@@ -230,7 +232,7 @@ final class SimCluster {
         if (running.contains(id) && table.inSync.contains(id)) {
             long limit = brokers.get(id).follower.compactionLimit(table.id);
             world.check(
-                    limit <= store.chain.highestSegmentEnd(table.id),
+                    !store.isWatched || limit <= store.chain.highestSegmentEnd(table.id),
                     () -> "broker " + id + " may compact up to " + limit + ", which no remote segment has reached");
             boolean hasRemoved =
                     table.replicas.get(id).compact(Math.min(limit, table.highWatermark()), !world.oneIn(3));
@@ -256,7 +258,7 @@ final class SimCluster {
         restartAll();
     }
 
-    private void restartAll() {
+    void restartAll() {
         IDS.forEach(this::kill);
         IDS.forEach(this::rejoin);
     }

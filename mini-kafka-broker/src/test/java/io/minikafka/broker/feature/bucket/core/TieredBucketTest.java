@@ -51,7 +51,7 @@ final class TieredBucketTest {
         writeSegment(1);
 
         assertThatThrownBy(quiet::round).hasMessage("the predecessor of restore point 3 was deleted");
-        assertRefused("has missing or damaged restore points");
+        assertRefused("is empty");
         quiet.objects.putAll(all);
         quiet.round();
 
@@ -65,6 +65,7 @@ final class TieredBucketTest {
         assertRefused("is empty");
 
         tiering.disable();
+        quiet.driver().mayBeginAnew(true);
         quiet.round();
         tiering.isEnabled = true;
         writeSegment(1);

@@ -3,6 +3,7 @@ package io.minikafka.broker.feature.bucket.tier;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.minikafka.broker.disk.FaultyDisk;
 import io.minikafka.broker.feature.bucket.core.Bucket;
 import io.minikafka.broker.feature.bucket.core.PartitionId;
 import io.minikafka.broker.feature.bucket.core.PointId;
@@ -10,7 +11,6 @@ import io.minikafka.broker.feature.bucket.core.RemoteSegment;
 import io.minikafka.broker.feature.bucket.store.FolderStore;
 import io.minikafka.broker.log.LogRegion;
 import io.minikafka.broker.storage.DataFolder;
-import io.minikafka.broker.storage.FileSystem;
 import io.minikafka.broker.topic.NotLocalException;
 import io.minikafka.common.IsolationLevel;
 import io.minikafka.common.TopicPartition;
@@ -33,6 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** A cache with room for one segment, whose time and downloads the test controls. */
 final class SegmentCacheTest {
     private final Queue<Runnable> downloads = new ArrayDeque<>();
+    private final FaultyDisk disk = new FaultyDisk();
     private long nowMs;
     private FolderStore store;
     private DataFolder folder;
@@ -43,7 +44,7 @@ final class SegmentCacheTest {
     @BeforeEach
     void create(@TempDir Path directory) throws IOException {
         store = new FolderStore(directory.resolve("bucket"));
-        folder = DataFolder.open(directory.resolve("data"), 1, FileSystem.local());
+        folder = DataFolder.open(directory.resolve("data"), 1, disk);
         cache = new SegmentCache(
                 new CacheFiles(new Bucket("file://bucket", store), folder),
                 downloads::add,
@@ -128,6 +129,34 @@ final class SegmentCacheTest {
 
         downloads.remove().run();
         assertThat(cache.unreadable()).isEmpty();
+    }
+
+    @Test
+    void aLargeCacheKeepsOnlyWhatIsBeingReadWhileProducersNeedTheDisk() {
+        cache.close();
+        cache = new SegmentCache(
+                new CacheFiles(new Bucket("file://bucket", store), folder),
+                downloads::add,
+                () -> {},
+                1 << 30,
+                () -> nowMs);
+        assertThat(List.of(first, second)).allMatch(this::arrives);
+        disk.resize(100 << 20);
+        disk.leaveRoomFor(20 << 20);
+
+        cache.fitToDisk();
+        assertThat(cache.bytesOnDisk()).isEqualTo(second.segment().bytes());
+        assertThat(arrives(first)).isFalse();
+        cache.finish(second);
+        assertThat(arrives(first)).isTrue();
+
+        nowMs += 3_001;
+        cache.fitToDisk();
+        assertThat(folder.path().resolve("bucket-cache")).isEmptyDirectory();
+
+        disk.leaveRoomFor(30 << 20);
+        cache.fitToDisk();
+        assertThat(List.of(first, second)).allMatch(this::arrives);
     }
 
     /** Reads until no download is left to run. */

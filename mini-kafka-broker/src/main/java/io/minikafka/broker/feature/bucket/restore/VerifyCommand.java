@@ -1,0 +1,99 @@
+package io.minikafka.broker.feature.bucket.restore;
+
+import io.minikafka.broker.config.BucketConfig;
+import io.minikafka.broker.config.CommandLineOptions;
+import io.minikafka.broker.feature.bucket.MeteredStore;
+import io.minikafka.broker.feature.bucket.core.BackupLimits;
+import io.minikafka.broker.feature.bucket.core.Bucket;
+import io.minikafka.broker.feature.bucket.core.Patience;
+import io.minikafka.broker.feature.bucket.restore.RestoreOptions.Flag;
+import io.minikafka.broker.tool.ExitStatus;
+import io.minikafka.common.config.ConfigException;
+import io.minikafka.common.error.BrokerException;
+import io.minikafka.common.text.StandardStreams;
+import io.netty.util.concurrent.DefaultThreadFactory;
+import java.io.PrintStream;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.stream.Stream;
+
+/** The command {@code bucket verify}. */
+public final class VerifyCommand {
+    public static final String COMMAND = "verify-bucket";
+
+    private static final String NAME = "bucket verify";
+    private static final String USAGE = """
+            Usage: mini-kafka bucket verify [URL] [--at TIME] [--topics PATTERN] [OPTION...]
+
+            Proves that the backup can be restored. It downloads everything that a restore needs, with the old records of
+            tiered topics, and checks each object and each batch. It needs no broker and no disk space, and only reads the bucket.
+
+              URL                  s3://BUCKET/PREFIX or file:///DIRECTORY. Without it, the setting bucket.url applies.
+              --at TIME            Verifies the newest restore point up to this time, such as 2026-03-01T11:58:00Z.
+              --topics PATTERN     Verifies only these topics and the internal ones, as in 'orders*,payments'.
+              --max-wait SECONDS   How long a failing request to the store is repeated. Default: 600.
+              OPTION               An option of the broker, such as --config FILE or --set bucket.endpoint=ADDRESS.
+
+            The exit code is 0 if the backup is whole, 1 if it is not or cannot be read, and 2 for wrong options.""";
+
+    private VerifyCommand() {}
+
+    /** Returns the exit status. */
+    public static int run(String[] args, PrintStream out, PrintStream err) {
+        List<String> words = List.of(args);
+        if (words.contains("--help") || words.contains("-h")) {
+            out.println(USAGE);
+            return 0;
+        }
+        Terminal terminal =
+                new Terminal(out, err, StandardStreams.isTerminal(2) ? Optional.of(System.in) : Optional.empty());
+        try {
+            RestoreOptions options = asCopy(words);
+            CommandLineOptions parsed =
+                    CommandLineOptions.parse(options.brokerOptions().toArray(new String[0]));
+            if (parsed.answer().isPresent()) {
+                out.println(parsed.answer().get());
+                return 0;
+            }
+            BucketConfig settings = BucketConfig.of(parsed.properties())
+                    .orElseThrow(
+                            () -> new ConfigException(
+                                    "name the bucket as s3://BUCKET/PREFIX or file:///DIRECTORY, or give the broker's settings with --config FILE"));
+            return verify(settings, options, terminal) ? 0 : ExitStatus.FAILED;
+        } catch (ConfigException e) {
+            err.println(NAME + ": " + e.getMessage());
+            return ExitStatus.USAGE;
+        } catch (BrokerException e) {
+            err.println(NAME + ": " + e.getMessage());
+            return ExitStatus.FAILED;
+        }
+    }
+
+    /** A verification reads what a copy would, and goes on after a loss so that it can name them all. */
+    private static RestoreOptions asCopy(List<String> words) {
+        List<String> all = new ArrayList<>(List.of(Flag.COPY.toString(), Flag.ACCEPT_INCOMPLETE.toString()));
+        for (String word : words) {
+            if (word.startsWith("--partition")
+                    || Stream.of(Flag.values()).map(Flag::toString).anyMatch(word::equals)) {
+                throw new ConfigException(word + " is an option of mini-kafka broker restore; see --help");
+            }
+            all.addAll(word.matches("\\w{2,}:/.*") ? List.of("--set", "bucket.url=" + word) : List.of(word));
+        }
+        return RestoreOptions.parse(all);
+    }
+
+    private static boolean verify(BucketConfig settings, RestoreOptions options, Terminal terminal) {
+        ExecutorService requests = Executors.newFixedThreadPool(
+                BackupLimits.PARALLEL_REQUESTS, new DefaultThreadFactory("mini-kafka-bucket-request", true));
+        try (MeteredStore store = new MeteredStore(settings)) {
+            Bucket bucket =
+                    new Bucket(settings.url(), store).with(Patience.upTo(options.maxWait(), terminal.err()::println));
+            return TrialRestore.run(new Source(bucket, requests), options, terminal);
+        } finally {
+            requests.shutdownNow();
+        }
+    }
+}
