@@ -1,5 +1,5 @@
 #!/bin/sh
-# Asks the broker of this container for its health: container-health.sh [live | ready | in-sync]
+# Asks the broker of this container for its health: container-health.sh [live | ready | in-sync | can-stop]
 set -euf
 
 # Every listener serves the health checks. One without TLS comes first, because TLS may ask for a certificate.

@@ -89,6 +89,8 @@ spec:
                   fieldPath: metadata.labels['apps.kubernetes.io/pod-index']
             - name: KAFKA_CONTROLLER_QUORUM_VOTERS
               value: 0@kafka-0.$(DOMAIN):9093,1@kafka-1.$(DOMAIN):9093,2@kafka-2.$(DOMAIN):9093
+            - name: MINI_KAFKA_CLUSTER_FIXED_VOTERS # further pods do not vote, so scaling down keeps the majority
+              value: "true"
             - name: KAFKA_LISTENERS
               value: PLAINTEXT://:9092,CONTROLLER://:9093
             - name: KAFKA_ADVERTISED_LISTENERS

@@ -24,16 +24,16 @@ final class BrokerReadiness implements Readiness {
     private final GroupCoordinator groups;
     private final TopicRegistry topics;
     private final Watchdog watchdog;
-    private final Supplier<List<String>> cluster;
+    private final ClusterStart cluster;
     private final int brokerId;
     private final Supplier<MetadataImage> metadata;
 
-    /** @param cluster tells what is wrong with this broker's place in its cluster */
+    /** @param cluster null for a single broker */
     BrokerReadiness(
             GroupCoordinator groups,
             TopicRegistry topics,
             Watchdog watchdog,
-            Supplier<List<String>> cluster,
+            ClusterStart cluster,
             int brokerId,
             Supplier<MetadataImage> metadata) {
         this.brokerId = brokerId;
@@ -47,7 +47,9 @@ final class BrokerReadiness implements Readiness {
     @Override
     public List<String> problems() {
         List<String> problems = new ArrayList<>(watchdog.problems());
-        problems.addAll(cluster.get());
+        if (cluster != null) {
+            problems.addAll(cluster.problems());
+        }
         if (!groups.isReady()) {
             problems.add("the groups are not loaded");
         }
@@ -69,6 +71,14 @@ final class BrokerReadiness implements Readiness {
     public List<String> syncProblems() {
         List<String> behind = behind(metadata.get(), brokerId);
         return behind.isEmpty() ? List.of() : List.of("replicas that are not in sync yet: " + named(behind));
+    }
+
+    @Override
+    public List<String> stopProblems(boolean ignoreUnavoidable) {
+        if (cluster != null) {
+            return cluster.stopProblems(ignoreUnavoidable);
+        }
+        return ignoreUnavoidable ? List.of() : List.of("unavoidable: no other broker would serve the clients");
     }
 
     /**

@@ -58,7 +58,6 @@ import io.netty.util.concurrent.EventExecutor;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -387,13 +386,8 @@ final class BrokerStart {
         context.teardown.onClose("metrics", context.metrics);
 
         Watchdog watchdog = new Watchdog(context.threads.periodic(), context.failure::complete);
-        BrokerReadiness readiness = new BrokerReadiness(
-                state.groups(),
-                registry,
-                watchdog,
-                cluster == null ? List::of : cluster::problems,
-                config.brokerId(),
-                metadata::image);
+        BrokerReadiness readiness =
+                new BrokerReadiness(state.groups(), registry, watchdog, cluster, config.brokerId(), metadata::image);
         port.kafka()
                 .createWith(() -> new KafkaService(
                                 context.dispatcher,

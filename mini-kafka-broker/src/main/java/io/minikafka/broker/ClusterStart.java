@@ -321,6 +321,11 @@ final class ClusterStart {
         return mode.problems();
     }
 
+    /** What would be interrupted if this broker stopped now. */
+    List<String> stopProblems(boolean ignoreUnavoidable) {
+        return mode.stopProblems(ignoreUnavoidable);
+    }
+
     /** Has other brokers take over what this one leads. */
     void leave() {
         mode.leave();

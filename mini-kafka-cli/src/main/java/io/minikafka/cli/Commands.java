@@ -9,6 +9,7 @@ import io.minikafka.cli.bucket.BucketCommand;
 import io.minikafka.cli.bucket.BucketDescribe;
 import io.minikafka.cli.bucket.BucketSave;
 import io.minikafka.cli.cluster.ClusterBalance;
+import io.minikafka.cli.cluster.ClusterCanStop;
 import io.minikafka.cli.cluster.ClusterCommand;
 import io.minikafka.cli.cluster.ClusterDescribe;
 import io.minikafka.cli.cluster.ClusterElect;
@@ -253,6 +254,7 @@ final class Commands {
                         .addSubcommand(new ClusterMove(streams))
                         .addSubcommand(new ClusterBalance(streams))
                         .addSubcommand(new ClusterRemove(streams))
+                        .addSubcommand(new ClusterCanStop(streams))
                         .addSubcommand(new ClusterElect(streams));
             case "meta" ->
                 new CommandLine(new MetaCommand())

@@ -268,6 +268,8 @@ final class PermissionRows {
             json("reassignPartitions", "", "ALTER cluster", "{partitions:[{" + PARTITION + ",replicas:[1]}]}"),
             json("removeBroker", "", "ALTER cluster", "{brokerId:9}"),
             json("describeCluster", "", "DESCRIBE cluster", "{}"),
+            json("checkStop", "", "DESCRIBE cluster", "{brokerId:9}"),
+            json("checkRemoval", "", "DESCRIBE cluster", "{brokerId:9}"),
             json("describeRetention", "", "DESCRIBE cluster", "{}"),
             json(
                     "registerBroker",
@@ -391,6 +393,7 @@ final class PermissionRows {
             http("GET /health/live", "", "", "/health/live"),
             http("GET /health/ready", "", "", "/health/ready"),
             http("GET /health/in-sync", "", "", "/health/in-sync"),
+            http("GET /health/can-stop", "", "", "/health/can-stop?ignoreUnavoidable=true"),
             http("GET /metrics", "", "DESCRIBE cluster", "/metrics"),
             http("GET /topics/{…}/stream", "", "READ topic", "/topics/NAME/stream?from=earliest&follow=false"),
             http("GET /login", "", "", "/login"),

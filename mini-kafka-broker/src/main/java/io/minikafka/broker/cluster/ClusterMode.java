@@ -1,5 +1,6 @@
 package io.minikafka.broker.cluster;
 
+import io.minikafka.broker.cluster.controller.StopCheck;
 import io.minikafka.broker.cluster.replica.IsrProposal;
 import io.minikafka.broker.health.FailureLog;
 import io.minikafka.broker.log.EpochEnd;
@@ -14,6 +15,7 @@ import io.minikafka.common.TopicPartition;
 import io.minikafka.common.api.AlterPartitions;
 import io.minikafka.common.api.BrokerHeartbeat;
 import io.minikafka.common.api.ChangeMetadata;
+import io.minikafka.common.api.CheckStop;
 import io.minikafka.common.api.Endpoint;
 import io.minikafka.common.api.RegisterBroker;
 import io.minikafka.common.api.Sender;
@@ -229,6 +231,13 @@ public final class ClusterMode implements AutoCloseable {
                 ? List.of()
                 : List.of("the cluster does not count on this broker now: it is "
                         + (self == null ? "removed" : self.state().name().toLowerCase(Locale.ROOT)));
+    }
+
+    /** See {@link StopCheck}. A broker that is out of contact cannot know the answer, and says so. */
+    public List<String> stopProblems(boolean ignoreUnavoidable) {
+        List<String> problems = problems();
+        CheckStop.Request request = new CheckStop.Request(context.brokerId(), ignoreUnavoidable);
+        return problems.isEmpty() ? StopCheck.problems(metadata.newest(), voter.voters(), request) : problems;
     }
 
     /**

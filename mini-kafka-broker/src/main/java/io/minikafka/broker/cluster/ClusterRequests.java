@@ -101,6 +101,10 @@ public final class ClusterRequests {
                 : forwarder.ask(new DescribeCluster.Request(true)).thenApply(answer -> answer.quorum);
     }
 
+    public OperationChecks checks() {
+        return new OperationChecks(metadata::newest, () -> quorum().exceptionally(failure -> Optional.empty()));
+    }
+
     /** All nodes of the cluster, as far as this one knows. */
     public Map<Integer, BrokerImage> brokers() {
         return metadata.newest().brokers();
@@ -288,7 +292,8 @@ public final class ClusterRequests {
             return forwarder.ask(request.withForwarded(true));
         }
         List<ControllerRequest.ReassignPartition> moves = request.partitions.stream()
-                .map(move -> new ControllerRequest.ReassignPartition(move.partition, move.replicas))
+                .map(move -> new ControllerRequest.ReassignPartition(
+                        move.partition, move.replicas, request.allowReplicationFactorChange))
                 .toList();
         return refusals(voter.service().askAllAndSpread(moves))
                 .thenApply(errors -> outcomes(
@@ -300,7 +305,7 @@ public final class ClusterRequests {
             return forwarder.ask(request.withForwarded(true));
         }
         return voter.service()
-                .askAndSpread(new ControllerRequest.RemoveBroker(request.brokerId))
+                .askAfterHeartbeats(new ControllerRequest.RemoveBroker(request.brokerId, request.loseData))
                 .thenApply(decided -> new RemoveBroker.Result());
     }
 

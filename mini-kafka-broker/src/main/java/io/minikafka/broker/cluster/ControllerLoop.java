@@ -125,6 +125,7 @@ final class ControllerLoop {
         long nowMs = TimeUnit.NANOSECONDS.toMillis(clock.nanos());
         try {
             MetadataImage image = applied.get();
+            controller.setVoters(log.voters().keySet());
             Decision decision = controller.decide(
                     image, requests.stream().map(Waiting::request).toList(), nowMs);
             if (decision.changes().isEmpty()) {

@@ -43,6 +43,7 @@ final class ControllerService {
     private final PortProbe probe;
     private final ControllerLoop loop;
     private final AppliedVersions applied;
+    private final NextHeartbeats nextHeartbeats;
     private final long patienceMs;
     private final Map<Integer, Channel> connections = new HashMap<>(); // on which brokers send heartbeats
     private final Map<Integer, Future<?>> probes = new HashMap<>(); // of brokers whose next heartbeat comes late
@@ -70,6 +71,7 @@ final class ControllerService {
         this.patienceMs = patience.toMillis();
         this.loop = loop;
         this.applied = new AppliedVersions(image, thread);
+        this.nextHeartbeats = new NextHeartbeats(image, thread);
     }
 
     void start() {
@@ -90,6 +92,13 @@ final class ControllerService {
     /** Completes when all active brokers know the decision, or nearly all. */
     CompletableFuture<ControllerLoop.Decided> askAndSpread(ControllerRequest request) {
         return spread(loop.ask(request));
+    }
+
+    /** The same for a decision that depends on which brokers run; see {@link NextHeartbeats}. */
+    CompletableFuture<ControllerLoop.Decided> askAfterHeartbeats(ControllerRequest request) {
+        return CompletableFuture.completedFuture(nextHeartbeats)
+                .thenComposeAsync(NextHeartbeats::await, thread)
+                .thenCompose(heard -> askAndSpread(request));
     }
 
     /** Has the requests decided together. */
@@ -118,6 +127,7 @@ final class ControllerService {
         return decided.thenApplyAsync(
                 accepted -> {
                     applied.told(heartbeat.id(), heartbeat.version(), loop.nowMs());
+                    nextHeartbeats.heard(heartbeat.id());
                     (canVote ? withLog : withoutLog).add(heartbeat.id());
                     (canVote ? withoutLog : withLog).remove(heartbeat.id());
                     watch(heartbeat.id(), heartbeat.epoch(), connection);

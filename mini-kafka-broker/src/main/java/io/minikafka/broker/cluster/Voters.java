@@ -39,10 +39,11 @@ final class Voters {
         return known.isEmpty() && (brokers > MOST || hasRoles) ? 0 : Math.max(0, count(brokers) - known.size());
     }
 
-    /** The ids of the brokers that should vote. Those that do so already stay if they can. */
+    /** The ids of the brokers that should vote. Those that do so already stay if they can. Otherwise running ones are preferred. */
     static List<Integer> wanted(MetadataImage image, Set<Integer> current) {
         List<Integer> staying = image.brokers().values().stream()
                 .filter(Voters::isCandidate)
+                .sorted(Comparator.comparing(broker -> !runs(broker)))
                 .map(BrokerImage::id)
                 .toList();
         return Stream.concat(
@@ -72,7 +73,9 @@ final class Voters {
         missing.removeAll(current.keySet());
         current.keySet().stream()
                 .filter(id -> withoutLog.contains(id) || (missing.isEmpty() && !wanted.contains(id)))
-                .min(Comparator.comparing(id -> stays(image.brokers().get(id))))
+                .min(Comparator.<Integer, Boolean>comparing(ready::contains)
+                        .thenComparing(id -> stays(image.brokers().get(id))))
+                .filter(id -> withoutLog.contains(id) || keepMajority(current.keySet(), id, ready))
                 .ifPresentOrElse(next::remove, () -> {
                     if (!missing.isEmpty() && ready.containsAll(missing)) {
                         int added = missing.get(0);
@@ -82,12 +85,24 @@ final class Voters {
         return next;
     }
 
+    private static boolean keepMajority(Set<Integer> voters, int removed, Set<Integer> ready) {
+        return 2
+                        * voters.stream()
+                                .filter(id -> id != removed && ready.contains(id))
+                                .count()
+                > voters.size() - 1;
+    }
+
+    private static boolean runs(BrokerImage broker) {
+        return broker.state() == BrokerImage.State.ACTIVE;
+    }
+
     private static boolean isCandidate(BrokerImage broker) {
         return !broker.leaving() && broker.role().mayVote();
     }
 
     private static boolean stays(BrokerImage broker) {
-        return broker != null && !broker.leaving() && broker.state() == BrokerImage.State.ACTIVE;
+        return broker != null && !broker.leaving() && runs(broker);
     }
 
     /** The address in the metadata, if it is another one. One that is resolved may be the same. */

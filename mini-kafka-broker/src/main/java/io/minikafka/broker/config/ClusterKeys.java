@@ -95,6 +95,7 @@ public final class ClusterKeys {
             QuorumKeys.LISTENER_NAMES,
             QuorumKeys.ROLES,
             QuorumKeys.JOINABLE,
+            QuorumKeys.FIXED_VOTERS,
             SESSION_TIMEOUT_MS,
             REPLICATION_FACTOR,
             LAG_MAX_MS,

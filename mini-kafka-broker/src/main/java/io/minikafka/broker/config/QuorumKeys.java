@@ -46,6 +46,12 @@ final class QuorumKeys {
             "Whether a broker that lists only itself as a controller starts a cluster that other brokers can join."
                     + " This is implied if default.replication.factor is above 1, or if the data directory already belongs to a"
                     + " cluster");
+    static final Key<Boolean> FIXED_VOTERS = new Key<>(
+            "cluster.fixed.voters",
+            "false",
+            Parser.bool(),
+            "Whether a node that controller.quorum.voters does not list has only the role broker, so that it never"
+                    + " votes. All nodes can then share their settings, without process.roles");
 
     record Voter(int id, InetSocketAddress address) {
         static Voter parse(String text) {
@@ -62,6 +68,10 @@ final class QuorumKeys {
 
     static NodeRole role(Settings s) {
         List<String> roles = s.get(ROLES);
+        if (roles.isEmpty() && s.get(FIXED_VOTERS)) {
+            int nodeId = s.get(BrokerConfig.BROKER_ID);
+            return s.get(VOTERS).stream().anyMatch(voter -> voter.id() == nodeId) ? NodeRole.COMBINED : NodeRole.BROKER;
+        }
         if (roles.contains(BROKER) == roles.contains(CONTROLLER)) {
             return NodeRole.COMBINED;
         }
@@ -76,6 +86,9 @@ final class QuorumKeys {
     static List<InetSocketAddress> controllers(Settings s, int nodeId) {
         List<Voter> voters = s.get(VOTERS);
         if (voters.isEmpty()) {
+            if (s.get(FIXED_VOTERS)) {
+                throw new ConfigException(FIXED_VOTERS.name() + " is true; allowed only with " + VOTERS.name());
+            }
             return s.get(BOOTSTRAP);
         }
         List<Integer> ids = voters.stream().map(Voter::id).toList();

@@ -14,6 +14,8 @@ import io.minikafka.common.api.ApiMethod;
 import io.minikafka.common.api.ApiVersions;
 import io.minikafka.common.api.BrokerHeartbeat;
 import io.minikafka.common.api.ChangeMetadata;
+import io.minikafka.common.api.CheckRemoval;
+import io.minikafka.common.api.CheckStop;
 import io.minikafka.common.api.DescribeCluster;
 import io.minikafka.common.api.ElectLeaders;
 import io.minikafka.common.api.FollowMetadata;
@@ -51,6 +53,10 @@ public final class ControllerHandlers implements HandlerSet {
                 (request, exchange) -> exchange.replyWith(requests.reassign(request));
         Handler<RemoveBroker.Request, RemoveBroker.Result> remove =
                 (request, exchange) -> exchange.replyWith(requests.removeBroker(request));
+        Handler<CheckStop.Request, CheckStop.Result> checkStop =
+                (request, exchange) -> exchange.replyWith(requests.checks().stop(request));
+        Handler<CheckRemoval.Request, CheckRemoval.Result> checkRemoval =
+                (request, exchange) -> exchange.replyWith(requests.checks().removal(request));
         dispatcher
                 .with(ApiMethod.API_VERSIONS, ControllerHandlers::nameOnly) // until the broker has started
                 .with(ApiMethod.DESCRIBE_CLUSTER, describe)
@@ -61,7 +67,9 @@ public final class ControllerHandlers implements HandlerSet {
                 .with(ApiMethod.FOLLOW_METADATA, this::follow)
                 .with(ApiMethod.ELECT_LEADERS, elect)
                 .with(ApiMethod.REASSIGN_PARTITIONS, reassign)
-                .with(ApiMethod.REMOVE_BROKER, remove);
+                .with(ApiMethod.REMOVE_BROKER, remove)
+                .with(ApiMethod.CHECK_STOP, checkStop)
+                .with(ApiMethod.CHECK_REMOVAL, checkRemoval);
     }
 
     /**

@@ -8,8 +8,8 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * {@code /health/live}, which always succeeds, and {@code /health/ready} and {@code /health/in-sync}, which list the problems of
- * the broker.
+ * {@code /health/live}, which always succeeds, and {@code /health/ready}, {@code /health/in-sync} and {@code /health/can-stop},
+ * which list the problems of the broker.
  */
 final class HealthRoutes {
     /** For those who may not know the problems, which have the names of topics. */
@@ -44,6 +44,14 @@ final class HealthRoutes {
     void inSync(HttpCall call) {
         List<String> problems = readiness.problems();
         report(call, "in sync", problems.isEmpty() ? readiness.syncProblems() : problems);
+    }
+
+    void canStop(HttpCall call) {
+        String ignore = String.join(",", call.query().getOrDefault("ignoreUnavoidable", List.of("false")));
+        if (!ignore.equals("true") && !ignore.equals("false")) {
+            throw HttpRefusal.badRequest("ignoreUnavoidable is \"" + ignore + "\"; allowed: true or false");
+        }
+        report(call, "safe to stop", readiness.stopProblems(Boolean.parseBoolean(ignore)));
     }
 
     private void report(HttpCall call, String status, List<String> problems) {

@@ -213,7 +213,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Serve
     }
 
     private static boolean isForMonitoring(HttpCall call) {
-        return List.of("/health/live", "/health/ready", "/health/in-sync", "/metrics")
+        return List.of("/health/live", "/health/ready", "/health/in-sync", "/health/can-stop", "/metrics")
                 .contains(call.path());
     }
 

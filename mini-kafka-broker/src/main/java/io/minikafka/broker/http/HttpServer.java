@@ -97,6 +97,7 @@ public final class HttpServer implements ProtocolService {
                         Route.get("/health/live", anyone, last(health::live)),
                         Route.get("/health/ready", anyone, last(health::ready)),
                         Route.get("/health/in-sync", anyone, last(health::inSync)),
+                        Route.get("/health/can-stop", anyone, last(health::canStop)),
                         Route.get("/*", anyone, last(refuse)),
                         Route.post("/*", anyone, last(refuse)))
                 .map(Route::withoutLogin)
@@ -133,6 +134,7 @@ public final class HttpServer implements ProtocolService {
                 Route.get("/health/live", anyone, health::live).withoutLogin(),
                 Route.get("/health/ready", anyone, health::ready).withoutLogin(),
                 Route.get("/health/in-sync", anyone, health::inSync).withoutLogin(),
+                Route.get("/health/can-stop", anyone, health::canStop).withoutLogin(),
                 Route.get("/metrics", Route.Senders.MONITORING, new MetricsRoute(monitoring.metrics())),
                 Route.get("/topics/{topic}/stream", sameOrigin, streams),
                 Route.get(HttpLogins.PAGE, sameOrigin, login::page).withoutLogin(),

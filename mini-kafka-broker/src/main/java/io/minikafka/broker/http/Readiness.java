@@ -8,8 +8,17 @@ public interface Readiness {
     /** The problems, described for operators; empty if the broker is ready. Any thread may call; it does not wait. */
     List<String> problems();
 
-    /** The same for what has to be in sync before another broker of the cluster may stop. */
+    /** The same for the replicas of this broker that have not caught up. */
     default List<String> syncProblems() {
         return List.of();
+    }
+
+    /**
+     * The same for what would be interrupted if this broker stopped now.
+     *
+     * @param ignoreUnavoidable leaves out what the stop would also interrupt if all brokers were healthy
+     */
+    default List<String> stopProblems(boolean ignoreUnavoidable) {
+        return problems();
     }
 }

@@ -64,6 +64,13 @@ public record PartitionImage(
         return !adding.isEmpty() || !removing.isEmpty();
     }
 
+    /** The replicas that the partition has when its move has ended. */
+    public List<Integer> target() {
+        return removing.isEmpty()
+                ? replicas
+                : replicas.stream().filter(id -> !removing.contains(id)).toList();
+    }
+
     /** Whether the broker is a new replica that has not caught up yet. */
     public boolean isMovingTo(int broker) {
         return adding.contains(broker) && !isr.contains(broker);

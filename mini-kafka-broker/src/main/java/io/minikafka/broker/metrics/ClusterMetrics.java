@@ -41,8 +41,10 @@ public record ClusterMetrics(int brokerId, MetadataStore metadata, IsrChangeCoun
         led(
                 meters,
                 "under.replicated.partitions",
-                "Partitions that this broker leads and that have replicas outside the ISR",
-                (topic, partition) -> partition.isr().size() < replicas(partition));
+                "Partitions that this broker leads and that have replicas outside the ISR, or fewer than their"
+                        + " topic's explicit replication factor",
+                (topic, partition) -> partition.isr().size()
+                        < Math.max(replicas(partition), topic.isInternal() ? 0 : topic.replicationFactor()));
         led(
                 meters,
                 "under.min.isr.partitions",

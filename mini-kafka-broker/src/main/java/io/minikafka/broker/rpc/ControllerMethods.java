@@ -29,6 +29,8 @@ final class ControllerMethods {
                     CREATE_ACLS,
                     DELETE_ACLS,
                     REASSIGN_PARTITIONS,
+                    CHECK_STOP,
+                    CHECK_REMOVAL,
                     REMOVE_BROKER -> ListenerScope.CONTROLLER;
             case BROKER_HEARTBEAT,
                     ALTER_PARTITIONS,

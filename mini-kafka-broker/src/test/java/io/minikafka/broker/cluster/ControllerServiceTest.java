@@ -1,6 +1,7 @@
 package io.minikafka.broker.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.minikafka.broker.clock.BrokerClock;
@@ -24,6 +25,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -49,24 +51,44 @@ final class ControllerServiceTest {
     /** The connection stays open, as the controller sends nothing on it that a firewall could reject. */
     @Test
     void aSilentBrokerIsFencedAtOnceIfItsPortRefusesConnections() {
-        BrokerImage silent = broker(2, FreePorts.choose(1).get(0));
-        MetadataImage image =
-                new MetadataImage(1, Map.of(), Map.of(1, broker(1, 1), 2, silent), 0, SecurityImage.EMPTY);
+        ControllerService service =
+                service(broker(1, 1), broker(2, FreePorts.choose(1).get(0)), Duration.ofMillis(1));
+
+        beat(service, 2);
+
+        await().until(() -> quorum.image().brokers().get(2).state() == State.FENCED);
+    }
+
+    @Test
+    void aRemovalDoesNotCountOnABrokerThatHasJustFailed() {
+        ControllerService service = service(broker(1, 1), broker(2, 2), Duration.ofMillis(SESSION_MS));
+
+        CompletableFuture<?> removal = service.askAfterHeartbeats(new ControllerRequest.RemoveBroker(1, false));
+        beat(service, 1);
+        service.ask(new ControllerRequest.BrokerGone(2, 1)).join();
+        beat(service, 1);
+
+        assertThatThrownBy(removal::join).hasMessageContaining("no majority");
+    }
+
+    private ControllerService service(BrokerImage first, BrokerImage second, Duration patience) {
+        MetadataImage image = new MetadataImage(1, Map.of(), Map.of(1, first, 2, second), 0, SecurityImage.EMPTY);
         QuorumLog log = quorum.found(
                 new QuorumLog.Place(Path.of("none"), "cluster", 1, Optional.empty()),
-                broker(1, 1).address(),
+                first.address(),
                 image,
                 new NoListener());
         ControllerLoop loop = new ControllerLoop(
                 new Controller(SESSION_MS, ElectionConfig.DEFAULT), log, quorum::image, BrokerClock.system(), thread);
-        ControllerService service = new ControllerService(
-                1, log, quorum::image, loop, new PortProbe(connections.loop()), Duration.ofMillis(1), thread);
+        return new ControllerService(1, log, quorum::image, loop, new PortProbe(connections.loop()), patience, thread);
+    }
 
+    private static void beat(ControllerService service, int id) {
         service.heartbeat(
-                        new ControllerRequest.Heartbeat(2, 1, 1, false, Set.of(), Map.of()), true, TestShares.channel())
+                        new ControllerRequest.Heartbeat(id, 1, 1, false, Set.of(), Map.of()),
+                        true,
+                        TestShares.channel())
                 .join();
-
-        await().until(() -> quorum.image().brokers().get(2).state() == State.FENCED);
     }
 
     @Test

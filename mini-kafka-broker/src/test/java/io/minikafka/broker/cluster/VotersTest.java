@@ -23,11 +23,14 @@ final class VotersTest {
         return new BrokerImage(id, "folder " + id, 1, "host", 9091 + id, State.ACTIVE, false);
     }
 
-    private static Set<Integer> next(BrokerImage... brokers) {
+    private static MetadataImage image(BrokerImage... brokers) {
         Map<Integer, BrokerImage> byId =
                 Arrays.stream(brokers).collect(Collectors.toMap(BrokerImage::id, Function.identity()));
-        MetadataImage image = new MetadataImage(1, Map.of(), byId, 0, SecurityImage.EMPTY);
-        return Voters.next(image, THREE, Set.of(1, 2), Set.of()).keySet();
+        return new MetadataImage(1, Map.of(), byId, 0, SecurityImage.EMPTY);
+    }
+
+    private static Set<Integer> next(BrokerImage... brokers) {
+        return Voters.next(image(brokers), THREE, Set.of(1, 2), Set.of()).keySet();
     }
 
     @Test
@@ -38,6 +41,22 @@ final class VotersTest {
     @Test
     void aBrokerThatLeavesStopsVotingBeforeThoseThatStay() {
         assertThat(next(broker(1), broker(2), broker(3).leave())).containsExactlyInAnyOrder(1, 2);
+    }
+
+    @Test
+    void aBrokerThatIsDownDoesNotBecomeTheOnlyVoter() {
+        MetadataImage image =
+                image(broker(1).with(State.FENCED), broker(2), broker(3).leave());
+
+        assertThat(Voters.wanted(image, THREE.keySet())).containsExactly(2);
+        assertThat(Voters.next(image, THREE, Set.of(2, 3), Set.of())).containsOnlyKeys(2, 3);
+    }
+
+    @Test
+    void noVoterIsRemovedUnlessAMajorityOfTheOthersIsKnownToRun() {
+        MetadataImage image = image(broker(1), broker(2), broker(3).leave());
+
+        assertThat(Voters.next(image, THREE, Set.of(2, 3), Set.of())).isEqualTo(THREE);
     }
 
     @Test

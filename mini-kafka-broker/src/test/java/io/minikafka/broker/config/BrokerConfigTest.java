@@ -267,6 +267,7 @@ final class BrokerConfigTest {
                 "controller.quorum.bootstrap.servers", "",
                 "controller.listener.names", "",
                 "cluster.tag", "green",
+                "cluster.fixed.voters", "false",
                 "cluster.joinable", "true"));
         properties.putAll(Map.of(
                 "group.share.max.size",

@@ -36,6 +36,15 @@ final class QuorumKeysTest {
     }
 
     @ParameterizedTest
+    @CsvSource({"1, true, COMBINED", "4, true, BROKER", "4, false, COMBINED"})
+    void withFixedVotersAnUnlistedNodeIsOnlyABroker(int id, boolean fixed, NodeRole role) {
+        String settings = "controller.quorum.voters=1@a:9093,2@b:9093,3@c:9093 process.roles= broker.id=" + id;
+
+        assertThat(cluster(settings + " cluster.fixed.voters=" + fixed).map(ClusterConfig::role))
+                .contains(role);
+    }
+
+    @ParameterizedTest
     @ValueSource(
             strings = {"controller.quorum.voters=1@kafka:9093", "controller.quorum.bootstrap.servers=localhost:9093"})
     void theOnlyVoterIsASingleBrokerUnlessOthersAreToJoinOrHaveJoined(String list) throws IOException {
@@ -74,6 +83,7 @@ final class QuorumKeysTest {
                 "controller.quorum.voters=2@a:9093 | node 1 is not among the ids [2]",
                 "controller.quorum.voters=1@a:9093 process.roles=broker | node 1 is among the ids [1]",
                 "controller.quorum.voters=1@a:9093 cluster.brokers=a:9092 | one list",
+                "cluster.fixed.voters=true | allowed only with controller.quorum.voters",
                 "process.roles=broker | allowed without controller.quorum.voters"
             })
     void settingsThatContradictEachOtherAreRefused(String settings, String message) {

@@ -55,7 +55,7 @@ final class SimFaults {
             case 11 -> move(broker);
             default -> {
                 if (world.chance(3)) {
-                    broker.askController(new RemoveBroker(broker.id), (refusal, version) -> {});
+                    broker.askController(new RemoveBroker(broker.id, true), (refusal, version) -> {});
                 } else if (losesPower) {
                     somePartition(broker)
                             .ifPresent(id -> broker.askController(new ElectUnclean(id), (refusal, version) -> {}));
@@ -98,7 +98,7 @@ final class SimFaults {
     }
 
     private static void move(SimBroker asked, TopicPartition id, List<Integer> target) {
-        asked.askController(new ReassignPartition(id, target), (refusal, version) -> {});
+        asked.askController(new ReassignPartition(id, target, true), (refusal, version) -> {});
     }
 
     private long duration() {

@@ -43,8 +43,7 @@ public final class ClusterBalance implements Callable<Integer> {
                                     .map(broker -> broker.id)
                                     .toList(),
                             Racks.of(view.cluster()),
-                            view.partitions().stream()
-                                    .collect(Collectors.toMap(Replicated::id, partition -> partition.state().replicas)))
+                            view.partitions().stream().collect(Collectors.toMap(Replicated::id, Replicated::target)))
                     .moves();
             if (moves.isEmpty()) {
                 streams.out()
@@ -59,7 +58,10 @@ public final class ClusterBalance implements Callable<Integer> {
                 return ExitCode.OK;
             }
             consent.ask(streams, "Move " + moves.size() + " partitions?");
-            return Outcomes.print(streams, common.json(), "moves", session.call(new ReassignPartitions.Request(moves)));
+            // A partition may have gained a replica since the plan was made, and must not lose it again.
+            ReassignPartitions.Request request =
+                    new ReassignPartitions.Request(moves).withAllowReplicationFactorChange(false);
+            return Outcomes.print(streams, common.json(), "moves", session.call(request));
         }
     }
 }

@@ -10,8 +10,12 @@ import io.minikafka.cli.terminal.Confirmation;
 import io.minikafka.cli.terminal.Streams;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.api.ElectLeaders;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -53,13 +57,36 @@ public final class ClusterElect implements Callable<Integer> {
         try (Session session = new Session(common)) {
             List<TopicPartition> chosen = partitions.isEmpty() ? withoutLeader(session) : partitions;
             if (consent.isDryRun()) {
-                streams.out().line("would elect leaders for " + chosen + "; nothing was changed");
-                return ExitCode.OK;
+                return dryRun(ClusterView.of(session), chosen);
             }
             consent.ask(streams, "Elect leaders for " + chosen + ", though records may be lost?");
             return Outcomes.print(
                     streams, common.json(), "has a leader again", session.call(new ElectLeaders.Request(chosen)));
         }
+    }
+
+    private int dryRun(ClusterView view, List<TopicPartition> chosen) {
+        Map<TopicPartition, Replicated> known =
+                view.partitions().stream().collect(Collectors.toMap(Replicated::id, partition -> partition));
+        List<TopicPartition> electable = new ArrayList<>();
+        for (TopicPartition id : chosen) {
+            Optional<String> obstacle =
+                    known.containsKey(id) ? obstacle(view, known.get(id)) : Optional.of("it does not exist");
+            obstacle.ifPresentOrElse(
+                    reason -> streams.out().line(id + " would stay as it is: " + reason), () -> electable.add(id));
+        }
+        streams.out().line("would elect leaders for " + electable + "; nothing was changed");
+        return electable.size() == chosen.size() ? ExitCode.OK : ExitCode.FAILED;
+    }
+
+    private static Optional<String> obstacle(ClusterView view, Replicated partition) {
+        if (partition.hasLeader()) {
+            return Optional.of("it has leader " + partition.state().leader);
+        }
+        boolean anyRuns = partition.state().replicas.stream()
+                .flatMap(replica -> view.broker(replica).stream())
+                .anyMatch(ClusterView::isRunning);
+        return anyRuns ? Optional.empty() : Optional.of("none of its replicas runs");
     }
 
     private static List<TopicPartition> withoutLeader(Session session) {

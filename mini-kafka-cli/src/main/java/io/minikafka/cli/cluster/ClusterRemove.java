@@ -9,10 +9,12 @@ import io.minikafka.cli.terminal.Amount;
 import io.minikafka.cli.terminal.Confirmation;
 import io.minikafka.cli.terminal.Streams;
 import io.minikafka.common.TopicPartition;
+import io.minikafka.common.api.CheckRemoval;
 import io.minikafka.common.api.DescribeCluster;
 import io.minikafka.common.api.ElectLeaders;
 import io.minikafka.common.api.RemoveBroker;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
@@ -27,6 +29,8 @@ import picocli.CommandLine.Parameters;
         name = "remove",
         description = {
             "Moves all replicas off a broker, and then removes it from the cluster. The broker may be down.",
+            "Replicas that no other broker can take are dropped, and return when a broker joins. A removal that would"
+                    + " leave no running majority, or too few running replicas, is refused.",
             "Waits until the broker is removed. After Ctrl-C, the removal continues in the cluster."
         })
 public final class ClusterRemove implements Callable<Integer> {
@@ -58,11 +62,7 @@ public final class ClusterRemove implements Callable<Integer> {
     public Integer call() throws InterruptedException {
         try (Session session = new Session(common)) {
             ClusterView view = ClusterView.of(session);
-            DescribeCluster.Broker leaving = view.broker(broker)
-                    .orElseThrow(() -> new CliException(
-                            ExitCode.NOT_FOUND,
-                            "the cluster has no broker " + broker,
-                            "mini-kafka cluster describe shows its brokers"));
+            DescribeCluster.Broker leaving = ClusterView.requireBroker(view.cluster(), broker);
             boolean isDead = !ClusterView.isRunning(leaving);
             List<Replicated> lost = isDead ? view.onlyOn(broker) : List.of();
             if (!lost.isEmpty() && !loseData) {
@@ -71,20 +71,34 @@ public final class ClusterRemove implements Callable<Integer> {
                         "broker " + broker + " is dead and has the only complete replica of " + names(lost),
                         "start it again, or give up these records with --lose-data");
             }
+            Optional<CheckRemoval.Result> plan = ClusterView.callUpgraded(
+                    session, common, view.cluster(), new CheckRemoval.Request(broker, loseData));
+            plan.map(known -> known.warnings)
+                    .orElse(List.of("the brokers are of an earlier release, and do not check what the removal costs"))
+                    .forEach(warning -> streams.err().println("warning: " + warning));
             if (consent.isDryRun()) {
                 streams.out()
-                        .line("would move " + Amount.count(view.replicas(broker), "replica") + " away from broker "
-                                + broker + "; nothing was changed");
+                        .line("would " + effect(plan, view) + (lost.isEmpty() ? "" : ", and lose " + names(lost))
+                                + "; nothing was changed");
                 return ExitCode.OK;
             }
             consent.ask(streams, "Remove broker " + broker + (lost.isEmpty() ? "?" : " and lose " + names(lost) + "?"));
-            session.call(new RemoveBroker.Request(broker));
+            session.call(new RemoveBroker.Request(broker).withLoseData(loseData));
             try (Session others = new Session(common.at(view.addressesWithout(broker)))) { // a removed broker ends
                 await(others, lost.stream().map(Replicated::id).collect(Collectors.toSet()));
             }
             streams.out().line("broker " + broker + " does not belong to the cluster any more");
         }
         return ExitCode.OK;
+    }
+
+    private String effect(Optional<CheckRemoval.Result> plan, ClusterView view) {
+        if (plan.isEmpty()) {
+            return "move or drop " + Amount.count(view.replicas(broker), "replica") + " of broker " + broker;
+        }
+        int dropped = plan.get().droppedReplicas;
+        return "move " + Amount.count(plan.get().movedReplicas, "replica") + " away from broker " + broker
+                + (dropped == 0 ? "" : " and drop " + Amount.count(dropped, "replica"));
     }
 
     private static String names(List<Replicated> partitions) {

@@ -1,5 +1,6 @@
 package io.minikafka.cli.cluster;
 
+import io.minikafka.cli.connection.CommonOptions;
 import io.minikafka.cli.connection.Session;
 import io.minikafka.cli.failure.CliException;
 import io.minikafka.cli.failure.ExitCode;
@@ -8,6 +9,7 @@ import io.minikafka.common.api.DescribeCluster;
 import io.minikafka.common.api.Metadata;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
+import io.minikafka.common.rpc.RpcCall;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -23,6 +25,13 @@ public record ClusterView(DescribeCluster.Result cluster, List<Replicated> parti
 
         boolean isBehind() {
             return state.isr.size() < state.replicas.size();
+        }
+
+        /** The replicas that it has when its move has ended. */
+        List<Integer> target() {
+            return state.replicas.stream()
+                    .filter(replica -> !state.special.removing.contains(replica))
+                    .toList();
         }
 
         /** Such as {@code orders-1 (2 of 3 in sync)}. */
@@ -66,6 +75,42 @@ public record ClusterView(DescribeCluster.Result cluster, List<Replicated> parti
         return new ClusterView(cluster, partitions);
     }
 
+    /** @throws CliException if the cluster has no broker with this id */
+    static DescribeCluster.Broker requireBroker(DescribeCluster.Result cluster, int id) {
+        return cluster.brokers.stream()
+                .filter(broker -> broker.id == id)
+                .findFirst()
+                .orElseThrow(() -> new CliException(
+                        ExitCode.NOT_FOUND,
+                        "the cluster has no broker " + id,
+                        "mini-kafka cluster describe shows its brokers"));
+    }
+
+    /** Calls a method that only some brokers have during a rolling upgrade; empty if no running one has it. */
+    static <R> Optional<R> callUpgraded(
+            Session session, CommonOptions common, DescribeCluster.Result cluster, RpcCall<R> request) {
+        Optional<R> result = ifKnown(session, request);
+        for (DescribeCluster.Broker broker : cluster.brokers) {
+            if (result.isEmpty() && broker.state.equals("active") && broker.role.hasPartitions()) {
+                try (Session direct = new Session(common.at(address(broker)))) { // an older broker cannot forward it
+                    result = ifKnown(direct, request);
+                }
+            }
+        }
+        return result;
+    }
+
+    private static <R> Optional<R> ifKnown(Session session, RpcCall<R> request) {
+        try {
+            return Optional.of(session.retrying(() -> session.call(request)));
+        } catch (CliException e) {
+            if (e.getCause() instanceof BrokerException failure && failure.code() == ErrorCode.METHOD_NOT_FOUND) {
+                return Optional.empty();
+            }
+            throw e;
+        }
+    }
+
     /** Whether the broker is neither fenced nor unreachable. */
     public static boolean isRunning(DescribeCluster.Broker broker) {
         return !broker.state.equals("fenced") && !broker.state.equals(DescribeCluster.Broker.UNREACHABLE);
@@ -80,8 +125,12 @@ public record ClusterView(DescribeCluster.Result cluster, List<Replicated> parti
     String addressesWithout(int broker) {
         return cluster.brokers.stream()
                 .filter(other -> other.id != broker && isRunning(other))
-                .map(other -> (other.host.contains(":") ? "[" + other.host + "]" : other.host) + ":" + other.port)
+                .map(ClusterView::address)
                 .collect(Collectors.joining(","));
+    }
+
+    private static String address(DescribeCluster.Broker broker) {
+        return (broker.host.contains(":") ? "[" + broker.host + "]" : broker.host) + ":" + broker.port;
     }
 
     long leaders(int broker) {

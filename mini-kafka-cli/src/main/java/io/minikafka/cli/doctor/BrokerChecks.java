@@ -4,6 +4,7 @@ import io.minikafka.admin.ConfigEntry;
 import io.minikafka.admin.LogDirDescription;
 import io.minikafka.admin.TopicDescription;
 import io.minikafka.admin.TopicListing;
+import io.minikafka.cli.cluster.ClusterView;
 import io.minikafka.cli.connection.CommonOptions;
 import io.minikafka.cli.connection.OwnVersion;
 import io.minikafka.cli.connection.ReadinessPage;
@@ -71,7 +72,7 @@ final class BrokerChecks {
         }
         findings.add(partitions(described, logs));
         findings.addAll(losses(logs));
-        findings.addAll(replicas(topics));
+        findings.addAll(replicas(topics, broker));
         if (broker.methods.contains(ApiMethod.LIST_TRANSACTIONS.wireName())) { // not in older brokers
             findings.addAll(new TransactionChecks(session).findings(logs));
         }
@@ -147,7 +148,7 @@ final class BrokerChecks {
     }
 
     /** Only a warning: applications that are made for clusters ask for several replicas. */
-    private static List<Finding> replicas(List<TopicListing> topics) {
+    private List<Finding> replicas(List<TopicListing> topics, ApiVersions.Result broker) {
         List<String> fewer = topics.stream()
                 .filter(topic -> topic.replicaCount() < topic.replicationFactor())
                 .map(topic -> topic.name() + " (" + topic.replicaCount() + " of " + topic.replicationFactor() + ")")
@@ -157,8 +158,11 @@ final class BrokerChecks {
                 : List.of(Finding.warn(
                         "replicas",
                         "fewer replicas than asked for: " + String.join(", ", fewer),
-                        "a single broker has one copy, so a lost disk loses the records: back up its folder, or make a cluster of"
-                                + " three brokers (docs/operate/cluster.md)"));
+                        broker.methods.contains(ApiMethod.DESCRIBE_CLUSTER.wireName())
+                                        && ClusterView.find(session).isPresent()
+                                ? "add brokers until there are that many; the topics then regain their replicas"
+                                : "a single broker has one copy, so a lost disk loses the records: back up its folder, or make a cluster of"
+                                        + " three brokers (docs/operate/cluster.md)"));
     }
 
     private Collection<TopicDescription> describe(List<TopicListing> topics) {

@@ -18,6 +18,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.apache.kafka.clients.admin.AbortTransactionSpec;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.AlterPartitionReassignmentsOptions;
 import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.DescribeProducersOptions;
 import org.apache.kafka.clients.admin.NewPartitionReassignment;
@@ -33,6 +34,7 @@ import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.BrokerIdNotRegisteredException;
 import org.apache.kafka.common.errors.ElectionNotNeededException;
 import org.apache.kafka.common.errors.InvalidReplicaAssignmentException;
+import org.apache.kafka.common.errors.InvalidReplicationFactorException;
 import org.apache.kafka.common.errors.NoReassignmentInProgressException;
 import org.apache.kafka.common.errors.NotLeaderOrFollowerException;
 import org.apache.kafka.common.protocol.Errors;
@@ -176,6 +178,12 @@ final class ClusterAdminTest {
         cluster.awaitEverywhere(() -> !orders().isMoving());
         assertThat(orders().replicas()).containsExactly(3, 4);
         assertThat(admin.listPartitionReassignments().reassignments().get()).isEmpty();
+        assertThatThrownBy(() -> admin.alterPartitionReassignments(
+                                Map.of(ORDERS, Optional.of(new NewPartitionReassignment(List.of(3)))),
+                                new AlterPartitionReassignmentsOptions().allowReplicationFactorChange(false))
+                        .all()
+                        .get())
+                .hasCauseInstanceOf(InvalidReplicationFactorException.class);
         assertThatThrownBy(() -> reassign(3, 9)).hasCauseInstanceOf(InvalidReplicaAssignmentException.class);
         assertThatThrownBy(() -> admin.alterPartitionReassignments(Map.of(ORDERS, Optional.empty()))
                         .all()

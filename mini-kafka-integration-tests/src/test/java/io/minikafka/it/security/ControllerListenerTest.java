@@ -44,6 +44,8 @@ final class ControllerListenerTest {
             "createAcls",
             "deleteAcls",
             "reassignPartitions",
+            "checkStop",
+            "checkRemoval",
             "removeBroker");
     private static final List<String> OF_NODES = List.of(
             "brokerHeartbeat",

@@ -7,7 +7,6 @@ import io.minikafka.broker.metadata.BrokerImage;
 import io.minikafka.broker.metadata.BrokerImage.State;
 import io.minikafka.broker.metadata.MetadataFormat;
 import io.minikafka.common.TopicPartition;
-import io.minikafka.common.api.NodeRole;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import java.util.List;
@@ -116,27 +115,6 @@ final class BrokerTable {
         retire(requireEpoch(draft, request.id(), request.epoch()), State.FENCED, draft);
     }
 
-    void leave(int id, Draft draft) {
-        BrokerImage broker = draft.brokers().get(id);
-        if (broker == null) {
-            throw notRegistered(id);
-        }
-        requireAnother(broker, NodeRole::hasPartitions, "broker", draft);
-        requireAnother(broker, NodeRole::mayVote, "controller", draft);
-        draft.put(broker.leave());
-    }
-
-    private static void requireAnother(BrokerImage leaving, Predicate<NodeRole> role, String name, Draft draft) {
-        if (role.test(leaving.role())
-                && draft.brokers().values().stream()
-                        .noneMatch(
-                                other -> other.id() != leaving.id() && !other.leaving() && role.test(other.role()))) {
-            throw new BrokerException(
-                    ErrorCode.KAFKA_INVALID_REQUEST,
-                    "broker " + leaving.id() + " cannot leave: no other " + name + " stays");
-        }
-    }
-
     void fenceSilent(Draft draft) {
         for (BrokerImage broker : List.copyOf(draft.brokers().values())) {
             // A new controller has heard nobody yet.
@@ -186,10 +164,7 @@ final class BrokerTable {
             throw new BrokerException(
                     ErrorCode.NOT_CONTROLLER, "broker " + id + " was registered by a newer controller than this one");
         }
-        BrokerImage broker = draft.brokers().get(id);
-        if (broker == null) {
-            throw notRegistered(id);
-        }
+        BrokerImage broker = registered(draft.brokers(), id);
         if (broker.epoch() != epoch) {
             throw new BrokerException(
                     ErrorCode.STALE_BROKER_EPOCH, "broker " + id + " has epoch " + broker.epoch() + ", not " + epoch);
@@ -197,7 +172,11 @@ final class BrokerTable {
         return broker;
     }
 
-    private static BrokerException notRegistered(int id) {
-        return new BrokerException(ErrorCode.BROKER_ID_NOT_REGISTERED, "broker " + id + " is not registered");
+    static BrokerImage registered(Map<Integer, BrokerImage> brokers, int id) {
+        BrokerImage broker = brokers.get(id);
+        if (broker == null) {
+            throw new BrokerException(ErrorCode.BROKER_ID_NOT_REGISTERED, "broker " + id + " is not registered");
+        }
+        return broker;
     }
 }

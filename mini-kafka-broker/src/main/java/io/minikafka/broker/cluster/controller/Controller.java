@@ -7,6 +7,7 @@ import io.minikafka.common.error.BrokerException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Decides about the cluster. Whatever must survive a change of the controller is in the image; this object only knows when it
@@ -23,6 +24,8 @@ public final class Controller {
     /** Of an image whose partitions need no decision, or -1. So the heartbeats of an idle cluster look at none of them. */
     private long settledVersion = -1;
 
+    private Set<Integer> voters = Set.of();
+
     public Controller(long sessionTimeoutMs, ElectionConfig elections) {
         brokers = new BrokerTable(sessionTimeoutMs);
         uncleanElections = new UncleanElections(elections.unclean());
@@ -38,6 +41,14 @@ public final class Controller {
         Draft draft = new Draft(image, 0);
         Commands.apply(command, draft);
         return new MetadataEntry(image.version(), draft.changes()).applyTo(image);
+    }
+
+    /** Tells which brokers elect the controller now. That is not in the image. */
+    public void setVoters(Set<Integer> current) {
+        if (!voters.equals(current)) {
+            voters = Set.copyOf(current);
+            settledVersion = -1;
+        }
     }
 
     public Decision decide(MetadataImage image, List<ControllerRequest> requests, long nowMs) {
@@ -60,7 +71,7 @@ public final class Controller {
                 || reassignments.isWaiting()) {
             draft.electLeaders();
             uncleanElections.elect(draft);
-            reassignments.advance(draft);
+            reassignments.advance(voters, draft);
             damaged.replaceLeaders(draft);
             settledVersion = draft.hasChanges() ? -1 : image.version();
         }

@@ -117,19 +117,25 @@ public sealed interface ControllerRequest {
      * Moves a partition to other brokers.
      *
      * @param target the new replicas, the preferred leader first; empty to take back a move
+     * @param mayResize whether the number of replicas may change
      */
-    record ReassignPartition(TopicPartition partition, List<Integer> target) implements ControllerRequest {
+    record ReassignPartition(TopicPartition partition, List<Integer> target, boolean mayResize)
+            implements ControllerRequest {
         @Override
         public void decide(Controller controller, Draft draft) {
-            Reassignments.begin(partition, target, draft);
+            Reassignments.begin(partition, target, mayResize, draft);
         }
     }
 
-    /** The replicas of a broker move away. Then it is no part of the cluster any more. */
-    record RemoveBroker(int id) implements ControllerRequest {
+    /**
+     * The replicas of a broker move away. Then it is no part of the cluster any more.
+     *
+     * @param loseData whether it may be down with the only complete replica of a partition
+     */
+    record RemoveBroker(int id, boolean loseData) implements ControllerRequest {
         @Override
         public void decide(Controller controller, Draft draft) {
-            controller.brokers.leave(id, draft);
+            Removal.begin(id, loseData, draft);
         }
     }
 

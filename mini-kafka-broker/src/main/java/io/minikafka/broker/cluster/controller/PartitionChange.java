@@ -98,24 +98,32 @@ final class PartitionChange {
         lossyEpoch = leaderEpoch;
     }
 
+    /** A move that is under way gets a new target. Its new replicas stay until it ends, even if the target lacks them. */
     void beginMove(List<Integer> target) {
-        adding = target.stream().filter(id -> !replicas.contains(id)).toList();
+        adding = Stream.concat(adding.stream(), target.stream().filter(id -> !replicas.contains(id)))
+                .toList();
         removing = replicas.stream().filter(id -> !target.contains(id)).toList();
         replicas = Stream.concat(target.stream(), removing.stream()).toList();
     }
 
     /**
-     * Ends a move if the replicas that stay are enough. Replicas that leave are deleted, so a new leader epoch begins: in the old
+     * Ends a move if the new replicas have caught up, and no replica in sync is given up for one that is behind.
+     *
+     * <p>Replicas that leave are deleted, so a new leader epoch begins: in the old
      * one, a broker that has not heard of this yet could join the ISR again, and then delete what it has.
      *
-     * @param canFollow nobody waits for a new replica that cannot
+     * @param canFollow a move that deletes nothing does not wait for a new replica that cannot
      * @return whether it has ended
      */
     boolean endMove(IntPredicate canFollow) {
         List<Integer> target =
                 replicas.stream().filter(id -> !removing.contains(id)).toList();
         List<Integer> staying = isr.stream().filter(target::contains).toList();
-        boolean caughtUp = adding.stream().allMatch(id -> isr.contains(id) || !canFollow.test(id));
+        long oldInSync = isr.stream().filter(id -> !adding.contains(id)).count();
+        boolean caughtUp = staying.size() >= Math.min(target.size(), oldInSync)
+                && target.stream()
+                        .filter(adding::contains)
+                        .allMatch(id -> isr.contains(id) || (removing.isEmpty() && !canFollow.test(id)));
         if (!caughtUp || staying.size() < topic.minInsyncReplicas(target.size())) {
             return false;
         }

@@ -112,6 +112,13 @@ final class Placement {
         return !broker.leaving() && broker.role().hasPartitions();
     }
 
+    /** How many brokers accept replicas, running or not. */
+    static int staying(Draft draft) {
+        return (int) draft.brokers().values().stream()
+                .filter(Placement::takesReplicas)
+                .count();
+    }
+
     /** All nodes but those that are only controllers. */
     static List<Integer> brokers(Draft draft) {
         return draft.brokers().values().stream()

@@ -12,6 +12,7 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 
 /**
@@ -37,7 +38,7 @@ final class Reassignments {
         this.damaged = damaged;
     }
 
-    static void begin(TopicPartition id, List<Integer> target, Draft draft) {
+    static void begin(TopicPartition id, List<Integer> target, boolean mayResize, Draft draft) {
         PartitionImage partition = draft.partition(id);
         if (target.isEmpty() && !partition.isMoving()) {
             throw new BrokerException(ErrorCode.NO_REASSIGNMENT_IN_PROGRESS, id + " does not move");
@@ -48,11 +49,22 @@ final class Reassignments {
                     ErrorCode.INVALID_REPLICA_ASSIGNMENT,
                     "replicas " + target + " for " + id + "; allowed: different ones of " + Placement.brokers(draft));
         }
+        int planned = partition.target().size();
+        if (!mayResize && !target.isEmpty() && target.size() != planned) {
+            throw new BrokerException(
+                    ErrorCode.INVALID_REPLICATION_FACTOR,
+                    "replicas " + target + " for " + id + "; allowed: " + planned
+                            + " replicas, because the request must not change their number");
+        }
         if (partition.isMoving()) {
             takeBack(id, partition, draft);
         }
         if (!target.isEmpty()) {
-            keepNumber(draft.topics().get(id.topic()), target.size(), draft);
+            if (mayResize
+                    && target.size()
+                            < Math.max(planned, draft.partition(id).replicas().size())) {
+                ReplicationFactors.lower(id, target.size(), draft);
+            }
             draft.change(id, change -> change.beginMove(target));
         }
     }
@@ -64,17 +76,7 @@ final class Reassignments {
                     id + " must go on to move: only " + partition.isr() + " have all of its records");
         }
         draft.change(id, PartitionChange::cancelMove);
-    }
-
-    /**
-     * Stores the chosen number of replicas as the topic's replication factor. Otherwise the controller would add or remove
-     * replicas again to follow the number of brokers.
-     */
-    private static void keepNumber(TopicImage topic, int replicas, Draft draft) {
-        if ((topic.replicationFactor() == Placement.FOLLOWS_CLUSTER || topic.isInternal())
-                && replicas != Placement.replicas(topic, staying(draft))) {
-            draft.put(topic.withReplicationFactor(replicas));
-        }
+        ReplicationFactors.raise(id, draft);
     }
 
     /** Lets the first replica lead now. */
@@ -92,11 +94,11 @@ final class Reassignments {
         draft.change(id, change -> change.lead(preferred));
     }
 
-    void advance(Draft draft) {
+    void advance(Set<Integer> voters, Draft draft) {
         draft.partitions((id, partition) -> partition.isMoving() && !damaged.holdsMove(id, partition))
                 .forEach(id -> endIfComplete(id, draft));
         adaptReplicas(draft);
-        removeEmptyBrokers(draft);
+        removeEmptyBrokers(voters, draft);
         if (prefersFirst) {
             preferFirstReplicas(draft);
         }
@@ -106,57 +108,56 @@ final class Reassignments {
         PartitionChange change = new PartitionChange(draft.withSharedDefaults(id.topic()), draft.partition(id));
         if (change.endMove(draft::isActive)) {
             draft.change(id, moved -> moved.endMove(draft::isActive));
+            ReplicationFactors.raise(id, draft);
         }
     }
 
-    /** Starts reassignments for partitions that have too few replicas, or a replica on a broker that leaves. */
+    /**
+     * Starts reassignments for partitions that have too few replicas, or a replica on a broker that leaves. A move to such a broker
+     * gets another target, because the broker may never catch up.
+     */
     private static void adaptReplicas(Draft draft) {
-        int brokers = staying(draft);
+        int brokers = Placement.staying(draft);
         List<Integer> leaving = leaving(draft);
-        List<TopicPartition> resting = draft.partitions((id, partition) -> !partition.isMoving()
-                && (partition.replicas().size() < wantedReplicas(draft.topics().get(id.topic()), partition, brokers)
-                        || !Collections.disjoint(partition.replicas(), leaving)));
-        if (resting.isEmpty()) {
+        List<TopicPartition> unfit = draft.partitions((id, partition) -> !Collections.disjoint(
+                        partition.target(), leaving)
+                || (!partition.isMoving() && partition.replicas().size() < wanted(id, partition, brokers, draft)));
+        if (unfit.isEmpty()) {
             return;
         }
-        int reassignments =
-                draft.partitions((id, partition) -> partition.isMoving()).size();
         List<Integer> hosts = Placement.hosts(draft);
+        int copying =
+                draft.partitions((id, partition) -> isCopying(partition, hosts)).size();
         Map<Integer, Integer> load = Placement.load(draft);
         Map<Integer, Integer> preferred = Placement.preferred(draft);
-        resting.sort(Comparator.comparing(id -> !TopicNames.isInternal(id.topic()))); // all groups need these
-        for (TopicPartition id : resting) {
-            if (reassignments >= REPLICAS_AT_ONCE) {
+        unfit.sort(Comparator.comparing(id -> !TopicNames.isInternal(id.topic()))); // all groups need these
+        for (TopicPartition id : unfit) {
+            if (copying >= REPLICAS_AT_ONCE) {
                 return;
             }
             PartitionImage partition = draft.partition(id);
-            List<Integer> staying = partition.replicas().stream()
+            int wanted = wanted(id, partition, brokers, draft);
+            List<Integer> staying = partition.replicas().stream() // the target, and then the old replicas
                     .filter(replica -> !leaving.contains(replica))
+                    .limit(wanted)
                     .toList();
-            int wanted = wantedReplicas(draft.topics().get(id.topic()), partition, brokers);
             List<Integer> target = Placement.fill(staying, wanted, hosts, load, draft);
             if (target.size() >= wanted) { // otherwise some brokers are not there yet
                 boolean grows = target.size() > partition.replicas().size();
                 List<Integer> ordered = grows ? Placement.withLeader(target, preferred) : target;
                 draft.change(id, change -> change.beginMove(ordered));
-                reassignments++;
+                copying++;
             }
         }
     }
 
-    /** @param brokers how many brokers accept replicas */
-    private static int wantedReplicas(TopicImage topic, PartitionImage partition, int brokers) {
-        if (topic.replicationFactor() == Placement.FOLLOWS_CLUSTER) {
-            return Placement.replicas(topic, brokers);
-        }
-        int kept = Math.min(partition.replicas().size(), brokers);
-        return topic.isInternal() ? Math.max(kept, Placement.replicas(topic, brokers)) : kept;
+    private static int wanted(TopicPartition id, PartitionImage partition, int brokers, Draft draft) {
+        return ReplicationFactors.wantedReplicas(draft.topics().get(id.topic()), partition, brokers);
     }
 
-    private static int staying(Draft draft) {
-        return (int) draft.brokers().values().stream()
-                .filter(Placement::takesReplicas)
-                .count();
+    /** Moves to a broker that is down must not hold up the others. */
+    private static boolean isCopying(PartitionImage partition, List<Integer> hosts) {
+        return partition.isMoving() && hosts.stream().anyMatch(partition::isMovingTo);
     }
 
     private static List<Integer> leaving(Draft draft) {
@@ -166,8 +167,10 @@ final class Reassignments {
                 .toList();
     }
 
-    private static void removeEmptyBrokers(Draft draft) {
+    /** A removed broker ends its process, so a running voter stays until the others do not need its vote. */
+    private static void removeEmptyBrokers(Set<Integer> voters, Draft draft) {
         leaving(draft).stream()
+                .filter(id -> !(voters.contains(id) && draft.isActive(id)))
                 .filter(id -> !Placement.load(draft).containsKey(id))
                 .forEach(draft::removeBroker);
     }

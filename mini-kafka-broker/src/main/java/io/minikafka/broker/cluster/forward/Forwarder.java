@@ -150,6 +150,8 @@ public final class Forwarder implements Forwarding {
                     DESCRIBE_BROKER,
                     DESCRIBE_HISTORY,
                     DESCRIBE_CLUSTER,
+                    CHECK_STOP,
+                    CHECK_REMOVAL,
                     DESCRIBE_RETENTION,
                     REGISTER_BROKER,
                     BROKER_HEARTBEAT,

@@ -138,29 +138,34 @@ final class ClusterChangesApi {
         List<ReassignPartitions.Partition> moves = request.topics.stream()
                 .flatMap(topic -> topic.partitions.stream().map(partition -> move(topic.name, partition)))
                 .toList();
-        call.ask(ApiMethod.REASSIGN_PARTITIONS, new ReassignPartitions.Request(moves), result -> {
-            AlterPartitionReassignmentsResponse answer = new AlterPartitionReassignmentsResponse();
-            answer.errorMessage = null;
-            answer.allowReplicationFactorChange = request.allowReplicationFactorChange;
-            answer.responses = byTopic(result, outcome -> {
-                        ReassignablePartitionResponse one = new ReassignablePartitionResponse();
-                        one.partitionIndex = outcome.partition.partition();
-                        one.errorCode = call.code(outcome.error);
-                        one.errorMessage =
-                                outcome.error.map(failure -> failure.message).orElse(null);
-                        return one;
-                    })
-                    .entrySet()
-                    .stream()
-                    .map(topic -> {
-                        ReassignableTopicResponse one = new ReassignableTopicResponse();
-                        one.name = topic.getKey();
-                        one.partitions = topic.getValue();
-                        return one;
-                    })
-                    .toList();
-            return answer;
-        });
+        call.ask(
+                ApiMethod.REASSIGN_PARTITIONS,
+                new ReassignPartitions.Request(moves)
+                        .withAllowReplicationFactorChange(request.allowReplicationFactorChange),
+                result -> {
+                    AlterPartitionReassignmentsResponse answer = new AlterPartitionReassignmentsResponse();
+                    answer.errorMessage = null;
+                    answer.allowReplicationFactorChange = request.allowReplicationFactorChange;
+                    answer.responses = byTopic(result, outcome -> {
+                                ReassignablePartitionResponse one = new ReassignablePartitionResponse();
+                                one.partitionIndex = outcome.partition.partition();
+                                one.errorCode = call.code(outcome.error);
+                                one.errorMessage = outcome.error
+                                        .map(failure -> failure.message)
+                                        .orElse(null);
+                                return one;
+                            })
+                            .entrySet()
+                            .stream()
+                            .map(topic -> {
+                                ReassignableTopicResponse one = new ReassignableTopicResponse();
+                                one.name = topic.getKey();
+                                one.partitions = topic.getValue();
+                                return one;
+                            })
+                            .toList();
+                    return answer;
+                });
     }
 
     private static ReassignPartitions.Partition move(String topic, ReassignablePartition asked) {

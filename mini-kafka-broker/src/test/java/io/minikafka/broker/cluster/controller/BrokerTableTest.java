@@ -65,8 +65,10 @@ final class BrokerTableTest {
 
     @Test
     void theLastNodeOfARoleStays() {
-        assertThat(refusalWithRoles(new ControllerRequest.RemoveBroker(1))).contains("no other controller stays");
-        assertThat(refusalWithRoles(new ControllerRequest.RemoveBroker(2))).contains("no other broker stays");
+        assertThat(refusalWithRoles(new ControllerRequest.RemoveBroker(1, false)))
+                .contains("no other controller stays");
+        assertThat(refusalWithRoles(new ControllerRequest.RemoveBroker(2, false)))
+                .contains("no other broker stays");
     }
 
     @Test

@@ -73,7 +73,7 @@ final class DamagedReplicasTest {
     void aMoveKeepsTheIntactReplicasUntilTheRepair() {
         report(3, ORDERS);
 
-        assertThat(decide(new ControllerRequest.ReassignPartition(ORDERS, List.of(3)))
+        assertThat(decide(new ControllerRequest.ReassignPartition(ORDERS, List.of(3), true))
                         .replicas())
                 .hasSize(3);
         assertThat(report(3).replicas()).containsExactly(3);

@@ -21,6 +21,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -67,7 +68,7 @@ final class PlacementTest {
         MetadataImage alone = Controller.preview(cluster(1), new CreateTopic(offsets));
         Draft draft = new Draft(new MetadataImage(1, alone.topics(), cluster(5).brokers(), 0, SecurityImage.EMPTY), 0);
 
-        new Reassignments(false, new DamagedReplicas()).advance(draft);
+        new Reassignments(false, new DamagedReplicas()).advance(Set.of(), draft);
 
         assertThat(alone.existing(offsets.name()).replicas().get(0).replicas()).hasSize(1);
         assertThat(draft.partition(new TopicPartition(offsets.name(), 0)).replicas())

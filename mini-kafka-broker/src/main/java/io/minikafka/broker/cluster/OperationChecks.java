@@ -1,0 +1,60 @@
+package io.minikafka.broker.cluster;
+
+import io.minikafka.broker.cluster.controller.Removal;
+import io.minikafka.broker.cluster.controller.StopCheck;
+import io.minikafka.broker.metadata.MetadataImage;
+import io.minikafka.common.api.CheckRemoval;
+import io.minikafka.common.api.CheckStop;
+import io.minikafka.common.api.QuorumState;
+import io.minikafka.common.error.BrokerException;
+import io.minikafka.common.error.ErrorCode;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+
+/**
+ * Tells an operator what stopping or removing a broker would do. It needs only the voters from the controller, which may
+ * therefore be of an earlier release.
+ *
+ * <p>Threads: any.
+ */
+public final class OperationChecks {
+    private static final String NO_CONTROLLER =
+            "the cluster has no controller; start brokers until more than half of the voters run";
+
+    private final Supplier<MetadataImage> image;
+    private final Supplier<CompletableFuture<Optional<QuorumState>>> quorum;
+
+    /** @param quorum asks the controller; empty if none answers */
+    OperationChecks(Supplier<MetadataImage> image, Supplier<CompletableFuture<Optional<QuorumState>>> quorum) {
+        this.image = image;
+        this.quorum = quorum;
+    }
+
+    public CompletableFuture<CheckStop.Result> stop(CheckStop.Request request) {
+        return quorum.get()
+                .thenApply(state -> state.map(known -> StopCheck.problems(current(known), voters(known), request))
+                        .orElse(List.of(NO_CONTROLLER)))
+                .thenApply(CheckStop.Result::new);
+    }
+
+    public CompletableFuture<CheckRemoval.Result> removal(CheckRemoval.Request request) {
+        return quorum.get()
+                .thenApply(state -> state.map(known -> Removal.preview(current(known), request))
+                        .orElseThrow(() -> new BrokerException(ErrorCode.NOT_CONTROLLER, NO_CONTROLLER)));
+    }
+
+    /** The client asks again if this broker is behind the controller. */
+    private MetadataImage current(QuorumState state) {
+        MetadataImage own = image.get();
+        if (own.version() + 1 < state.highWatermark) {
+            throw new BrokerException(ErrorCode.LEADER_NOT_AVAILABLE, "this broker lacks the newest metadata");
+        }
+        return own;
+    }
+
+    private static List<Integer> voters(QuorumState state) {
+        return state.voters.stream().map(voter -> voter.id).toList();
+    }
+}

@@ -1,0 +1,109 @@
+package io.minikafka.it.cluster;
+
+import static io.minikafka.it.cluster.ProcessCluster.eventually;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.minikafka.doubles.BrokerProcess;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.serialization.StringDeserializer;
+import org.apache.kafka.common.serialization.StringSerializer;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Broker processes of the last release are upgraded one at a time. {@code .ci/run process} builds that release. */
+@Tag("process")
+@Timeout(900)
+@EnabledIfSystemProperty(named = RollingUpgradeTest.RELEASE, matches = ".+")
+final class RollingUpgradeTest {
+    /** The directory with the jars of the last release. */
+    static final String RELEASE = "minikafka.lastRelease";
+
+    private static final int PARTITIONS = 3;
+
+    private final List<String> written = new ArrayList<>();
+
+    @TempDir
+    private Path folder;
+
+    @Test
+    void clientsWorkInEachMixOfReleasesAndABrokerCanReturnToTheOldOne() throws Exception {
+        List<String> old = List.of(
+                "-jar",
+                Path.of(System.getProperty(RELEASE), "mini-kafka-broker.jar").toString());
+        List<String> current = BrokerProcess.classPathAndMain();
+        try (ProcessCluster cluster = new ProcessCluster(folder)) {
+            cluster.start(old, 1, 2, 3);
+            cluster.ok(1, "topics create orders -r 3 -p " + PARTITIONS);
+            writeAndRead(cluster);
+            assertThat(cluster.run(1, "cluster can-stop 1", "").err()).contains("earlier release");
+            assertThat(cluster.ok(1, "cluster remove 3 --dry-run")).startsWith("would move or drop");
+
+            restart(cluster, 1, current);
+            eventually().untilAsserted(() -> cluster.ok(3, "cluster can-stop 2"));
+            restart(cluster, 2, current);
+            restart(cluster, 2, old);
+            restart(cluster, 3, current);
+            restart(cluster, 2, current);
+
+            assertThat(cluster.ok(2, "consume orders").lines()).containsExactlyInAnyOrderElementsOf(written);
+            eventually().untilAsserted(() -> cluster.ok(2, "cluster can-stop 1"));
+        }
+    }
+
+    /** While the broker is down, each write needs both others, whichever releases they have. */
+    private void restart(ProcessCluster cluster, int id, List<String> program) throws Exception {
+        cluster.awaitInSync();
+        cluster.stop(id);
+        writeAndRead(cluster);
+        cluster.start(program, id);
+        cluster.awaitInSync();
+    }
+
+    /** Writes a transaction to all partitions. A group must read exactly that, after its committed offsets. */
+    private void writeAndRead(ProcessCluster cluster) {
+        List<String> values = new ArrayList<>();
+        Map<String, Object> settings = Map.of("bootstrap.servers", cluster.bootstrap(), "transactional.id", "till");
+        try (KafkaProducer<String, String> producer =
+                new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer())) {
+            producer.initTransactions();
+            producer.beginTransaction();
+            for (int partition = 0; partition < PARTITIONS; partition++) {
+                values.add("order " + (written.size() + partition));
+                producer.send(new ProducerRecord<>("orders", partition, null, values.get(partition)));
+            }
+            producer.commitTransaction();
+        }
+        written.addAll(values);
+        assertThat(read(cluster)).containsExactlyInAnyOrderElementsOf(values);
+    }
+
+    private static List<String> read(ProcessCluster cluster) {
+        List<String> values = new ArrayList<>();
+        Map<String, Object> settings = Map.of(
+                "bootstrap.servers", cluster.bootstrap(),
+                "group.id", "billing",
+                "group.protocol", "consumer",
+                "isolation.level", "read_committed",
+                "auto.offset.reset", "earliest");
+        try (KafkaConsumer<String, String> consumer =
+                new KafkaConsumer<>(settings, new StringDeserializer(), new StringDeserializer())) {
+            consumer.subscribe(List.of("orders"));
+            eventually().pollInSameThread().until(() -> {
+                consumer.poll(Duration.ofMillis(500)).forEach(record -> values.add(record.value()));
+                return values.size() >= PARTITIONS;
+            });
+            consumer.commitSync();
+        }
+        return values;
+    }
+}
