@@ -161,6 +161,7 @@ final class DamagedBackupTest {
     void aLostFullRestorePointIsMadeUpForByTheChainBeforeIt() throws IOException {
         try (BackedUpBroker broker = new BackedUpBroker(folder).start("first")) {
             writeSegments(broker, "a", "b");
+            broker.produce("quiet", "in an earlier tail");
             broker.stop();
             broker.restored("second", "--take-over");
             int full = broker.objects("restore-points").size();
@@ -169,7 +170,7 @@ final class DamagedBackupTest {
             broker.stop();
             Files.delete(broker.objects("restore-points").get(full));
 
-            broker.restored("third", "--take-over", ACCEPT);
+            assertThat(broker.restored("third", "--take-over", ACCEPT)).doesNotContain("has lost offsets");
 
             assertThat(broker.start("third").read("logs")).containsExactly("0:a", "1:b", "2:c");
         }
@@ -188,6 +189,50 @@ final class DamagedBackupTest {
 
             assertThat(broker.start("new").read("orders")).containsExactly("0:saved");
             assertBackupIsWholeAgain(broker, "orders");
+        }
+    }
+
+    @Test
+    void aTieredTopicKeepsTheOldRecordsThatOnlyALostRestorePointNames() throws Exception {
+        try (TieredTopic topic = TieredTopic.start(folder)) {
+            BackedUpBroker broker = topic.broker();
+            topic.writeOld("a");
+            topic.writeOld("b");
+            topic.writeOld("c");
+            broker.stop();
+            int round =
+                    Integer.parseInt(topic.object(1).getFileName().toString().split("-", 3)[1]);
+            Files.delete(broker.objects("restore-points").get(round - 1));
+
+            assertThat(broker.restored("new", "--take-over", ACCEPT)).doesNotContain("has lost offsets");
+
+            broker.start("new");
+            topic.awaitRecords("0:a", "1:b", "2:c");
+            assertBackupIsWholeAgain(broker, TieredTopic.NAME);
+        }
+    }
+
+    @Test
+    void aClusterStartsFromABrokenChainAndEachBrokerHasTheSavedSettings() throws IOException {
+        try (BackedUpBroker broker = new BackedUpBroker(folder, "log.retention.bytes=123456789").start("lost");
+                ClusterNodes nodes = new ClusterNodes(folder, 2)) {
+            broker.createTopic("unused", "");
+            for (String value : List.of("a", "b", "c")) {
+                broker.produce("orders", value);
+                broker.save();
+            }
+            broker.stop();
+            List<Path> points = broker.objects("restore-points");
+            Files.delete(points.get(points.size() - 2));
+            nodes.setAll("bucket.url", broker.bucket.toUri().toString());
+
+            nodes.restore(1, "--take-over", ACCEPT);
+            nodes.start(1, 2);
+
+            nodes.save(1);
+            assertThat(nodes.partition(1, "unused").get("leader").asInt()).isPositive();
+            assertThat(nodes.insist(2, "describeConfigs", "{topics:['orders']}").toString())
+                    .contains("123456789");
         }
     }
 

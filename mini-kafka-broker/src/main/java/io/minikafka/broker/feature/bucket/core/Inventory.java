@@ -34,6 +34,15 @@ public final class Inventory {
         });
     }
 
+    /** A chain that has lost its full restore point needs earlier tail objects too. */
+    static Inventory of(Bucket bucket, Chain chain) {
+        return listed(bucket, objects -> {
+            bucket.listSizes(ObjectKeys.SEGMENTS, objects);
+            TailListing.between(
+                    bucket, chain.numbers().get(0), chain.catalog().head().number(), objects);
+        });
+    }
+
     /** Lists the remote segments of one partition. */
     static Inventory of(Bucket bucket, PartitionId partition) {
         return listed(bucket, objects -> bucket.listSizes(ObjectKeys.SEGMENTS + partition + "/", objects));

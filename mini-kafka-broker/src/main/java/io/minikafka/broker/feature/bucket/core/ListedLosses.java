@@ -21,7 +21,7 @@ public final class ListedLosses {
 
     public static void find(
             Bucket bucket, Chain chain, Set<PartitionId> partitions, Executor requests, Consumer<LostRange> found) {
-        new ListedLosses(Inventory.of(bucket, chain.catalog().head()), found).run(bucket, chain, partitions, requests);
+        new ListedLosses(Inventory.of(bucket, chain), found).run(bucket, chain, partitions, requests);
     }
 
     private void run(Bucket bucket, Chain chain, Set<PartitionId> partitions, Executor requests) {

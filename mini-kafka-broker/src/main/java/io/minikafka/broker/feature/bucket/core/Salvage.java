@@ -9,8 +9,12 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.PriorityQueue;
+import java.util.Queue;
 import java.util.TreeMap;
 import java.util.concurrent.Executor;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * Adds up a chain that has lost restore points, for a restore. The remote segments of a lost one are found by the number in their keys.
@@ -22,10 +26,13 @@ final class Salvage {
     /** So many lost restore points in a row, before the full one, count as the beginning of the history. */
     private static final int MAX_GAP = 100;
 
+    private static final Pattern PARTITION = Pattern.compile(ObjectKeys.SEGMENTS + "([\\w-]+)/(\\d{1,9})/");
+
     private final Bucket bucket;
     private final PointHead last;
     private final NavigableMap<Long, PointHead> intact = new TreeMap<>();
     private final NavigableMap<Long, String> lost = new TreeMap<>(); // with the cause
+    private final Queue<UnnamedSegment> unnamed = new PriorityQueue<>(UnnamedSegment.ORDER);
     private final Map<PartitionId, SalvagedPartition> partitions = new HashMap<>();
     private String metadata = "";
 
@@ -42,6 +49,11 @@ final class Salvage {
                 || !intact.values().stream().allMatch(head -> fitsSuccessor(head.id()))) {
             return Optional.empty();
         }
+        bucket.listSizes(
+                ObjectKeys.SEGMENTS,
+                (key, bytes) -> UnnamedSegment.of(key, bytes)
+                        .filter(one -> isLost(one.round().number()) && fitsSuccessor(one.round()))
+                        .ifPresent(unnamed::add));
         List<Long> numbers = List.copyOf(intact.keySet());
         new Prefetch<>(numbers.iterator(), bucket::point, downloads).forEachRemaining(this::apply);
         Map<PartitionId, SavedPartition> saved = new HashMap<>();
@@ -83,6 +95,15 @@ final class Salvage {
     }
 
     private void apply(RestorePoint point) {
+        while (!unnamed.isEmpty()
+                && unnamed.element().round().number() < point.head().number()) {
+            UnnamedSegment next = unnamed.remove();
+            Optional.of(PARTITION.matcher(next.key()))
+                    .filter(Matcher::lookingAt)
+                    .map(key -> partition(new PartitionId(key.group(1), Integer.parseInt(key.group(2)))))
+                    .filter(partition -> next.firstOffset() >= partition.endOfSegments())
+                    .ifPresent(partition -> next.describe(bucket, last.timeMs()).ifPresent(partition::adopt));
+        }
         metadata = point.metadata().orElse(metadata);
         point.removed().forEach(partitions::remove);
         point.changes().forEach(change -> partition(change.id()).apply(change, this::isLost));

@@ -190,6 +190,11 @@ final class DirectoryRestore {
                 config.brokerId(),
                 lastEpochs,
                 System.currentTimeMillis());
+        if (options.has(Flag.TAKE_OVER)
+                && config.cluster().isPresent()
+                && !plan.chain().isWhole()) {
+            acceptEmptyLogs(plan);
+        }
         MetadataFeatures.of(image).forEach(folder::require);
         LocalMetadata.write(files, folder.path().resolve(TOPICS_FILE), image);
         folder.markAsAfterPowerCut();
@@ -197,6 +202,16 @@ final class DirectoryRestore {
         terminal.out().println("Restored " + plan.summary() + " into " + config.dataDir() + ".");
         reportDifferences(plan);
         reportNextSteps(image);
+    }
+
+    /** A cluster that cannot read the chain would elect no empty replica, because the bucket might have its records. */
+    private void acceptEmptyLogs(RestorePlan plan) {
+        BucketFile owner = new BucketFile(files, config.dataDir());
+        plan.partitions().forEach((id, partition) -> {
+            if (plan.chain().catalog().partition(id).range().endOffset() == 0) {
+                owner.acceptLoss(partition.toString());
+            }
+        });
     }
 
     private void reportDifferences(RestorePlan plan) {
