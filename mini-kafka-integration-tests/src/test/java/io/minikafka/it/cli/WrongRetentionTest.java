@@ -86,7 +86,11 @@ final class WrongRetentionTest extends CliTestBase {
         brokers.get(2).terminate();
         brokers.get(2).close();
         List<String> program = new ArrayList<>(BrokerProcess.classPathAndMain());
-        URI testClasses = ShiftedClockMain.class.getProtectionDomain().getCodeSource().getLocation().toURI();
+        URI testClasses = ShiftedClockMain.class
+                .getProtectionDomain()
+                .getCodeSource()
+                .getLocation()
+                .toURI();
         int classPath = program.indexOf("-cp") + 1;
         program.set(classPath, program.get(classPath) + File.pathSeparator + Path.of(testClasses));
         program.set(program.size() - 1, ShiftedClockMain.class.getName());
