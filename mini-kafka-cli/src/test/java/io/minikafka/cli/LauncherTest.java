@@ -418,6 +418,13 @@ final class LauncherTest extends LauncherFixture {
     }
 
     @Test
+    void aBucketIsVerifiedByTheBrokersJar() throws Exception {
+        Ended ended = run(project(BUILDS).resolve("mini-kafka"), folder, tools(), "bucket", "verify", "file:///backup");
+
+        assertThat(ended.out()).endsWith("/mini-kafka-broker.jar verify-bucket file:///backup\n");
+    }
+
+    @Test
     void logsAreDumpedByTheBrokersJar() throws Exception {
         Path home = project(BUILDS);
 

@@ -65,6 +65,17 @@ final class BucketCommandsTest extends CliTestBase {
     }
 
     @Test
+    void anEmptiedBucketGetsANewBackupOnlyOnRequest() throws IOException {
+        try (Broker broker = start()) {
+            ok(ask(broker, "bucket", "save"));
+            Files.move(own.resolve("bucket"), own.resolve("away"));
+
+            assertFails(ask(broker, "bucket", "save"), ExitCode.FAILED, "bucket save: the bucket is empty");
+            assertThat(ok(ask(broker, "bucket", "save", "--begin-anew")).out()).startsWith("saved up to ");
+        }
+    }
+
+    @Test
     void withoutABucketTheCommandsSaySoAndTheDoctorIsSilent() {
         assertThat(ok(run("bucket", "describe")).out()).startsWith("no bucket").contains("bucket.url");
         assertFails(run("bucket", "save"), ExitCode.FAILED, "bucket save: broker 1 has no bucket");

@@ -97,7 +97,7 @@ final class TieredFaultsTest {
                     .doesNotContain("error");
             assertThat(topic.fetch(1)).contains("\"b\"");
 
-            ClusterNodes.delete(broker.bucket);
+            assertThat(broker.bucket).doesNotExist();
             Files.move(away, broker.bucket);
             topic.offload();
             topic.awaitRecords("0:a", "1:b");

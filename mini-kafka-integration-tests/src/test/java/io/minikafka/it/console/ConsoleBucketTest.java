@@ -28,7 +28,8 @@ final class ConsoleBucketTest extends ConsoleTestBase {
             browser.awaitText("#in-bucket", bytes + " B in the bucket");
             open(broker, "overview");
             browser.awaitText("[data-state=good] #backup", "Fresh");
-            assertThat(browser.textOf("#backup + small")).contains("saved up to", bytes + " B in the bucket");
+            assertThat(browser.textOf("#backup + small"))
+                    .contains("saved up to", bytes + " B in the bucket", "not yet verified");
             browser.assertNoComplaints();
         }
         browser.awaitText("[data-state=away] #backup", "No answer");

@@ -77,7 +77,8 @@ public final class Verifier {
         SavedPartition saved = catalog.partition(from.partition);
         for (RemoteSegment remote : saved.segments()
                 .subList(saved.indexAfter(from.offset), saved.segments().size())) {
-            if (remote.round().number() <= lastRound) {
+            long round = remote.round().number();
+            if (round <= lastRound || round > catalog.head().number()) { // a rebuilt chain may count from 1 again
                 Checked checked = segmentAt(bucket, catalog, new Position(from.partition, remote.endOffset() - 1));
                 position = new Position(from.partition, remote.endOffset());
                 return Optional.of(checked);
