@@ -9,6 +9,7 @@ import io.minikafka.broker.feature.bucket.core.Catalog;
 import io.minikafka.broker.feature.bucket.core.Driver;
 import io.minikafka.broker.feature.bucket.core.Failures;
 import io.minikafka.broker.feature.bucket.core.Follower;
+import io.minikafka.broker.feature.bucket.core.FullStore;
 import io.minikafka.broker.feature.bucket.core.Participant;
 import io.minikafka.broker.feature.bucket.core.PartitionId;
 import io.minikafka.broker.feature.bucket.core.SavedPartition;
@@ -115,8 +116,15 @@ public final class Backup implements AutoCloseable {
         this.verifications = new Verifications(bucket, follower, owner, status, config, verifyThread);
         Driver driver =
                 new Driver(bucket, brokers, follower, limits, broker.clock().clients(), random);
-        Sweeps sweeps =
-                new Sweeps(historyMs -> new Sweeper(bucket, owner, historyMs), sweepThread, status, limits.history());
+        FullStore fullStore =
+                new FullStore(bucket, brokers, limits.history(), broker.clock().clients(), random);
+        Sweeps sweeps = new Sweeps(
+                new Sweeper(bucket, owner, limits.historyMs()),
+                fullStore,
+                follower,
+                sweepThread,
+                status,
+                limits.history());
         this.rounds = new Rounds(driver, peers, sweeps, status, driverThread, config.interval());
     }
 

@@ -174,6 +174,15 @@ public final class BackupStatus {
         }
     }
 
+    void freed(PointHead newest) {
+        synchronized (lock) {
+            restorableFromMs = -1;
+            note(config.url() + " was full, so records that have been deleted for longer than bucket.history.ms were"
+                    + " removed from it. The restore points up to " + Instant.ofEpochMilli(newest.timeMs())
+                    + " may lack records");
+        }
+    }
+
     void sweepFailed(BrokerException why) {
         synchronized (lock) {
             if (!Failures.isRepeatable(why) && why.code() != ErrorCode.NETWORK_EXCEPTION) {

@@ -8,6 +8,7 @@ import io.minikafka.broker.feature.bucket.core.PointHead;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -49,6 +50,7 @@ final class Rounds {
     private final Duration interval;
     private final Set<Waiter> waiting = ConcurrentHashMap.newKeySet();
     private final AtomicBoolean isRequested = new AtomicBoolean();
+    private final FaultBackoff backoff = new FaultBackoff();
     private Future<?> next = CompletableFuture.completedFuture(null);
     private int repetitions;
     private long repeatingSinceNanos; // valid while repetitions is above 0
@@ -164,6 +166,7 @@ final class Rounds {
         Duration pause;
         try {
             pause = round(earlier);
+            backoff.reset();
         } catch (BrokerException e) {
             pause = failed(e, earlier);
         } catch (RuntimeException | OutOfMemoryError e) { // the next round may succeed
@@ -240,6 +243,9 @@ final class Rounds {
     }
 
     private Duration failed(BrokerException failure, List<Waiter> earlier) {
+        if (Failures.isFull(failure) && sweeps.freeRoom()) {
+            return Duration.ZERO;
+        }
         if (Failures.isDamage(failure)) {
             driver.resign();
         }
@@ -255,8 +261,9 @@ final class Rounds {
         }
         if (Failures.isLasting(failure)) {
             fail(earlier, failure);
+            return Collections.max(List.of(interval, RECHECK_FAULT_AFTER, backoff.pauseAt(System.nanoTime())));
         }
-        boolean isAwaited = !Failures.isLasting(failure) && !waiting.isEmpty();
+        boolean isAwaited = !waiting.isEmpty();
         boolean mayPassSoon =
                 Failures.isRepeatable(failure) && System.nanoTime() - repeatingSinceNanos < RESTART.toNanos();
         return isAwaited || mayPassSoon || interval.compareTo(RECHECK_FAULT_AFTER) < 0 ? RECHECK_FAULT_AFTER : interval;

@@ -1,6 +1,9 @@
 package io.minikafka.broker.feature.bucket;
 
+import io.minikafka.broker.feature.bucket.core.Catalog;
 import io.minikafka.broker.feature.bucket.core.Driver;
+import io.minikafka.broker.feature.bucket.core.Follower;
+import io.minikafka.broker.feature.bucket.core.FullStore;
 import io.minikafka.broker.feature.bucket.core.PointHead;
 import io.minikafka.broker.feature.bucket.core.Sweeper;
 import io.minikafka.common.error.BrokerException;
@@ -8,19 +11,20 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
-import java.util.function.LongFunction;
 import java.util.function.LongSupplier;
 
 /**
  * Runs the {@link Sweeper} beside the rounds: once when this broker begins to drive, and whenever a full restore point has become older
- * than the history.
+ * than the history. It also frees a {@link FullStore}.
  *
  * <p>Threads: the driver's calls the methods and owns the fields. {@code thread} sweeps.
  */
 final class Sweeps {
     private static final Duration RETRY_AFTER = Duration.ofMinutes(1);
 
-    private final LongFunction<Sweeper> sweeperOfHistory;
+    private final Sweeper sweeper;
+    private final FullStore fullStore;
+    private final Follower follower;
     private final Executor thread;
     private final BackupStatus status;
     private final LongSupplier history;
@@ -30,8 +34,16 @@ final class Sweeps {
     private long roundMs; // the time of the last round
     private long dueMs = Long.MIN_VALUE;
 
-    Sweeps(LongFunction<Sweeper> sweeperOfHistory, Executor thread, BackupStatus status, LongSupplier history) {
-        this.sweeperOfHistory = sweeperOfHistory;
+    Sweeps(
+            Sweeper sweeper,
+            FullStore fullStore,
+            Follower follower,
+            Executor thread,
+            BackupStatus status,
+            LongSupplier history) {
+        this.sweeper = sweeper;
+        this.fullStore = fullStore;
+        this.follower = follower;
         this.thread = thread;
         this.status = status;
         this.history = history;
@@ -43,19 +55,41 @@ final class Sweeps {
 
     void afterRound(Driver.Outcome outcome) {
         roundMs = outcome.timeMs();
+        PointHead head = outcome.catalog().head();
+        if (outcome.hasWritten() && head.isFull()) {
+            dueMs = Math.min(dueMs, head.timeMs() + historyMs);
+        }
+        sweepIfDue(outcome.catalog(), outcome.timeMs());
+    }
+
+    /** After a round has found no room. Returns whether it has made some, so that the round should be repeated at once. */
+    boolean freeRoom() {
+        Catalog catalog = follower.catalog().orElse(Catalog.EMPTY);
+        try {
+            if (fullStore.free(catalog)) {
+                status.freed(catalog.head());
+                dueMs = Long.MIN_VALUE;
+                return true;
+            }
+        } catch (RuntimeException | OutOfMemoryError e) { // the rounds have to go on
+            status.sweepFailed(BrokerException.of(e));
+            dueMs = Long.MIN_VALUE; // only a sweep clears that warning
+            return false;
+        }
+        sweepIfDue(catalog, fullStore.clock().millis());
+        return false;
+    }
+
+    private void sweepIfDue(Catalog catalog, long nowMs) {
         long currentMs = history.getAsLong();
         if (currentMs != historyMs) {
             historyMs = currentMs;
             dueMs = Long.MIN_VALUE;
         }
-        PointHead head = outcome.catalog().head();
-        if (outcome.hasWritten() && head.isFull()) {
-            dueMs = Math.min(dueMs, head.timeMs() + historyMs);
-        }
-        if (running == null && outcome.timeMs() >= dueMs && !head.isTakeOver()) {
+        if (running == null && nowMs >= dueMs && !catalog.head().isTakeOver()) {
             dueMs = Long.MAX_VALUE;
-            Sweeper sweeper = sweeperOfHistory.apply(historyMs);
-            running = CompletableFuture.supplyAsync(() -> sweeper.sweep(outcome.catalog(), outcome.timeMs()), thread)
+            sweeper.keep(historyMs);
+            running = CompletableFuture.supplyAsync(() -> sweeper.sweep(catalog, nowMs), thread)
                     .whenComplete((result, failure) -> report(result, failure));
         }
     }

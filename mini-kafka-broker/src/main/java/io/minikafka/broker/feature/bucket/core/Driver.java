@@ -209,7 +209,8 @@ public final class Driver {
             if (!before.containsAll(unnoted)) { // most elections end within a moment
                 throw Failures.repeat("partitions have no leader: " + new TreeSet<>(unnoted).first() + " is one");
             }
-            Optional<RestorePoint> point = round.upload(isFullDue(timeMs), lost.beginUpload(), lost.damagedKeys());
+            Optional<RestorePoint> point =
+                    round.upload(isFullDue(timeMs), lost.beginUpload(round.startOffsets()), lost.damagedKeys());
             if (point.isPresent()) {
                 round.claim();
                 isClaimed = true;

@@ -107,11 +107,15 @@ public final class LostSegments {
         return toResave.isEmpty() ? Set.of() : Set.copyOf(read);
     }
 
-    /** Returns the partitions that this round has to upload again. */
-    Set<PartitionId> beginUpload() {
+    /** Returns the partitions that this round has to upload again. A loss before the start of its log needs no upload. */
+    Set<PartitionId> beginUpload(Map<PartitionId, Long> startOffsets) {
         toResave.retainAll(
                 byKey.values().stream().map(Losses.Segment::partition).collect(Collectors.toSet()));
-        inUpload = Set.copyOf(toResave);
+        inUpload = byKey.values().stream()
+                .filter(lost -> lost.remote().endOffset() > startOffsets.getOrDefault(lost.partition(), 0L))
+                .map(Losses.Segment::partition)
+                .filter(toResave::contains)
+                .collect(Collectors.toSet());
         return inUpload;
     }
 

@@ -11,6 +11,12 @@ import java.util.OptionalLong;
  *     in the bucket alone, because a local log may also begin later after damage
  */
 public record NotedStart(long localOffset, long deletedBefore, boolean isTiered) {
+    /** Returns the offset before which nobody needs saved records. It is empty if the restore point lacks some tiered ones. */
+    OptionalLong firstNeeded(SavedRange saved) {
+        long start = isTiered ? Math.max(saved.startOffset(), deletedBefore) : localOffset;
+        return localOffset > Math.max(start, saved.segmentEnd()) ? OptionalLong.empty() : OptionalLong.of(start);
+    }
+
     /** Returns the log start offset if the bucket alone has records before {@code localStart}, and otherwise empty. */
     OptionalLong remoteStart(SavedPartition saved, long localStart) {
         long start = Math.max(saved.range().startOffset(), deletedBefore);

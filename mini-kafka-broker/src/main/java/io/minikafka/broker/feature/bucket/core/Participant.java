@@ -191,14 +191,17 @@ public final class Participant {
         }
         note(now, Kind.SCHEMAS);
         Map<PartitionId, Integer> epochs = new HashMap<>();
+        Map<PartitionId, Long> starts = new HashMap<>();
         now.byPartition().forEach((id, snapshot) -> {
             now.logs.put(id, snapshot.partition().pin());
             epochs.put(id, snapshot.partition().leaderEpoch());
+            snapshot.start().firstNeeded(now.catalog.partition(id).range()).ifPresent(start -> starts.put(id, start));
         });
         return new StepResult(
                 Set.of(),
                 broker.metadataVersion(),
                 epochs,
+                starts,
                 Map.copyOf(now.unsaved),
                 List.of(),
                 List.of(),

@@ -3,6 +3,7 @@ package io.minikafka.broker.feature.bucket.core;
 import io.minikafka.broker.feature.bucket.core.Step.Kind;
 import io.minikafka.common.error.BrokerException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -30,6 +31,7 @@ final class Round {
     private final Map<String, String> unsaved = new TreeMap<>();
     private final Set<String> cutBack = new TreeSet<>();
     private final Set<String> unreadable = new TreeSet<>();
+    private final Map<PartitionId, Long> startOffsets = new HashMap<>();
     private Brokers.View after; // null until the snapshot offsets are noted
 
     /** @param timeMs a time before the first step */
@@ -68,6 +70,7 @@ final class Round {
         for (StepResult result : noted) {
             result.leaderEpochs().forEach(this::requireSameLeader);
             withOffsets.addAll(result.leaderEpochs().keySet());
+            startOffsets.putAll(result.startOffsets());
             unreadable.addAll(result.unreadable());
             addUnsaved(result);
         }
@@ -228,6 +231,11 @@ final class Round {
     /** See {@link LocalBroker#unreadableSegments}. */
     Set<String> unreadable() {
         return unreadable;
+    }
+
+    /** See {@link StepResult#startOffsets}. */
+    Map<PartitionId, Long> startOffsets() {
+        return startOffsets;
     }
 
     /** The name of a partition for messages. */

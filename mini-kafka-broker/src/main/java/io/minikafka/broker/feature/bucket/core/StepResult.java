@@ -13,6 +13,7 @@ import java.util.Set;
  * A broker's response to a {@link Step}. Each kind of step fills only its own fields.
  *
  * @param leaderEpochs of the partitions whose snapshot offsets the broker has noted
+ * @param startOffsets of those partitions, see {@link NotedStart#firstNeeded}. An earlier release sends none
  * @param unsaved why a partition could not be noted, or was not saved up to its snapshot offset
  * @param cutBack the partitions whose log lacks records that the bucket had
  * @param unreadable see {@link LocalBroker#unreadableSegments}
@@ -21,6 +22,7 @@ public record StepResult(
         Set<Long> tags,
         long metadataVersion,
         Map<PartitionId, Integer> leaderEpochs,
+        Map<PartitionId, Long> startOffsets,
         Map<PartitionId, String> unsaved,
         List<PartitionChange> changes,
         List<StoredObject> tailObjects,
@@ -31,18 +33,23 @@ public record StepResult(
     static final StepResult DONE = ofTags(Set.of());
 
     static StepResult ofTags(Set<Long> tags) {
-        return new StepResult(tags, 0, Map.of(), Map.of(), List.of(), List.of(), Set.of(), List.of());
+        return new StepResult(tags, 0, Map.of(), Map.of(), Map.of(), List.of(), List.of(), Set.of(), List.of());
     }
 
     public static StepResult read(JsonObject in) {
         Map<PartitionId, Integer> epochs = new HashMap<>();
         in.list("leaderEpochs", one -> epochs.put(PointJson.readPartition(one), one.int32("epoch")));
+        Map<PartitionId, Long> starts = new HashMap<>();
+        in.list("leaderEpochs", one -> one).stream()
+                .filter(one -> one.has("startOffset"))
+                .forEach(one -> starts.put(PointJson.readPartition(one), one.int64("startOffset")));
         Map<PartitionId, String> unsaved = new HashMap<>();
         in.list("unsaved", one -> unsaved.put(PointJson.readPartition(one), one.string("reason")));
         return new StepResult(
                 Set.copyOf(in.list("tags", one -> PointJson.readTag(one, "tag"))),
                 in.int64("metadataVersion"),
                 epochs,
+                starts,
                 unsaved,
                 in.list("changes", PointJson::readChange),
                 in.list("tailObjects", PointJson::readObject),
@@ -58,6 +65,9 @@ public record StepResult(
         PointJson.writeList(out, "leaderEpochs", leaderEpochs.entrySet(), (fields, led) -> {
             PointJson.writePartition(fields, led.getKey());
             fields.writeNumberField("epoch", led.getValue());
+            if (startOffsets.containsKey(led.getKey())) {
+                fields.writeNumberField("startOffset", startOffsets.get(led.getKey()));
+            }
         });
         PointJson.writeList(out, "unsaved", unsaved.entrySet(), (fields, one) -> {
             PointJson.writePartition(fields, one.getKey());

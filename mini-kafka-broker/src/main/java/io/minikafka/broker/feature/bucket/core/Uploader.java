@@ -122,7 +122,15 @@ public final class Uploader {
         List<StoredObject> tailObjects = round.uploads().finish();
         report.syncs.forEach(Failures::await);
         return new StepResult(
-                Set.of(), 0, Map.of(), report.unsaved, report.changes, tailObjects, report.cutBack, List.of());
+                Set.of(),
+                0,
+                Map.of(),
+                Map.of(),
+                report.unsaved,
+                report.changes,
+                tailObjects,
+                report.cutBack,
+                List.of());
     }
 
     private void upload(UploadRound round, Snapshot snapshot, PinnedLog log, SavedPartition saved, Report report) {

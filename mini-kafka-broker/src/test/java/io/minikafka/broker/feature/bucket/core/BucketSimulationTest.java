@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 final class BucketSimulationTest {
     /** These seeds together reach every situation. A change of the model or the core may need other ones. */
-    private static final List<Long> QUICK_SEEDS = List.of(19L, 21L, 25L, 40L);
+    private static final List<Long> QUICK_SEEDS = List.of(23L, 29L, 57L, 59L);
 
     private static final int SEEDS = 100;
 
