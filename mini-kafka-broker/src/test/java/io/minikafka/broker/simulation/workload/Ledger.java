@@ -24,6 +24,7 @@ final class Ledger {
     private final Map<String, Long> offsets = new HashMap<>();
     private long trimmedBefore;
     private long readUpTo;
+    private boolean isVerifying; // a reader that keeps starting again might never reach the end of a long log
 
     private record Committed(String key, long timestampMs) {}
 
@@ -56,11 +57,12 @@ final class Ledger {
                 "{'format':'json','partitions':[{%s,'offset':%d}]}".formatted(Clients.fields(partition), offset),
                 response -> {
                     long next = received(offset, response);
-                    readFrom(clients.oneIn(25) ? 0 : next);
+                    readFrom(clients.oneIn(25) && !isVerifying ? 0 : next);
                 });
     }
 
     void verify(List<StoredLog> replicas) {
+        isVerifying = true;
         for (StoredLog replica : replicas) {
             records.forEach((offset, record) -> {
                 StoredLog.Entry stored = replica.entries().get(offset);
