@@ -136,7 +136,7 @@ public final class LogDamage {
         return BrokerException.ofElement(
                 ErrorCode.KAFKA_STORAGE_ERROR,
                 log.partition() + ": " + damage
-                        + " on this broker, and another replica has to serve them; start the brokers that are down");
+                        + " on this broker, and another replica has to serve them; if that lasts, start the brokers that are down");
     }
 
     boolean isLostBetween(long from, long upTo) {

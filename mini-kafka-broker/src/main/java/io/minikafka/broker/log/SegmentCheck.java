@@ -126,7 +126,9 @@ final class SegmentCheck {
     /** Without other replicas, segments may have been put back by hand, and the list does not know their epochs. */
     private boolean hasItsEpoch(RecordBatch batch) {
         Map.Entry<Long, Integer> listed = isReplicated ? epochs.floorEntry(batch.baseOffset()) : null;
-        return listed == null || listed.getValue() == batch.partitionLeaderEpoch();
+        int epoch = batch.partitionLeaderEpoch();
+        boolean isFiller = batch.recordCount() == 0 && !batch.hasProducerId(); // LogRepair gives it an earlier epoch
+        return listed == null || epoch == listed.getValue() || (isFiller && epoch >= 0 && epoch < listed.getValue());
     }
 
     /** Why {@link #next} has returned nothing; empty at the end of a whole segment. Corrupt bytes count as one offset. */
