@@ -18,12 +18,11 @@ public final class Inventory {
         this.sizes = sizes;
     }
 
-    /** Lists the remote segments, and the tail objects of the chain that ends with {@code last}. */
-    public static Inventory of(Bucket bucket, PointHead last) {
-        return of(bucket, last, key -> {});
-    }
-
-    /** @param segments gets the key of each remote segment, and may delete it */
+    /**
+     * Lists the remote segments, and the tail objects of the chain that ends with {@code last}.
+     *
+     * @param segments gets the key of each remote segment, and may delete it
+     */
     static Inventory of(Bucket bucket, PointHead last, Consumer<String> segments) {
         return listed(bucket, objects -> {
             bucket.listSizes(ObjectKeys.SEGMENTS, (key, bytes) -> {
