@@ -98,6 +98,7 @@ final class ArchitectureTest {
                     "feature.mirror.source",
                     "feature.bucket",
                     "feature.streams"),
+            List.of("feature.bucket.topic"),
             List.of(
                     "feature.queue.api",
                     "feature.schema.api",

@@ -88,6 +88,7 @@ import io.minikafka.cli.topics.TopicsDelete;
 import io.minikafka.cli.topics.TopicsDescribe;
 import io.minikafka.cli.topics.TopicsGrow;
 import io.minikafka.cli.topics.TopicsList;
+import io.minikafka.cli.topics.TopicsRestore;
 import io.minikafka.cli.topics.TopicsTrim;
 import io.minikafka.cli.transactions.TransactionsAbort;
 import io.minikafka.cli.transactions.TransactionsCommand;
@@ -159,6 +160,7 @@ final class Commands {
                         .addSubcommand(new TopicsCheck(streams))
                         .addSubcommand(new TopicsTrim(streams))
                         .addSubcommand(new TopicsDelete(streams))
+                        .addSubcommand(new TopicsRestore(streams))
                         .addSubcommand(new TopicsGrow(streams));
             case "groups" ->
                 new CommandLine(new GroupsCommand())

@@ -262,6 +262,8 @@ final class PermissionRows {
             json("verifyMirror", "", "ALTER cluster", "{name:'NAME'}"),
             json("mirrorOffsets", "", "CLUSTER_ACTION cluster", "{}"),
             json("describeBucket", "", "DESCRIBE cluster", "{}"),
+            json("restoreTopic", "", "ALTER cluster", "{topic:'gone',atMs:1}"),
+            json("describeTopicRestore", "", "ALTER cluster", "{restoreId:'none'}"),
             json("saveBucket", "", "ALTER cluster", "{}"),
             json("bucketStep", "", "CLUSTER_ACTION cluster", "{}"),
             json("electLeaders", "", "ALTER cluster", "{partitions:[{" + PARTITION + "}]}"),

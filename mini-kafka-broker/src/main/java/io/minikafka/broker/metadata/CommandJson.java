@@ -57,6 +57,10 @@ public final class CommandJson {
         if (in.has("deleteTopic")) {
             return new DeleteTopic(in.string("deleteTopic"), in.string("topicId", ""));
         }
+        if (in.has("finishRestore")) {
+            return new FinishRestore(
+                    in.string("finishRestore"), in.string("topicId"), TopicJson.readConfigs(in.object("set")));
+        }
         if (in.has("security")) {
             return new ChangeSecurity(SecurityJson.readChange(in.object("security")));
         }
@@ -97,6 +101,10 @@ public final class CommandJson {
         } else if (command instanceof DeleteTopic delete) {
             out.writeStringField("deleteTopic", delete.name());
             out.writeStringField("topicId", delete.topicId());
+        } else if (command instanceof FinishRestore finish) {
+            out.writeStringField("finishRestore", finish.name());
+            out.writeStringField("topicId", finish.topicId());
+            TopicJson.writeConfigs(out, "set", finish.set());
         } else if (command instanceof ChangeSecurity security) {
             out.writeFieldName("security");
             SecurityJson.write(out, security.change());

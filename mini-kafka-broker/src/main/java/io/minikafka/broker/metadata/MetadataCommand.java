@@ -26,6 +26,7 @@ public sealed interface MetadataCommand
                 MetadataCommand.ReserveProducerIds,
                 MetadataCommand.UseFormat,
                 MetadataCommand.UseStreamsGroups,
+                FinishRestore,
                 MirrorCommand {
     /**
      * Returns the image with this change.
@@ -111,6 +112,9 @@ public sealed interface MetadataCommand
 
         @Override
         public int format() {
+            if (topic.restore().isPresent()) {
+                return MetadataFormat.RESTORED_TOPICS;
+            }
             if (topic.mirror().isPresent()) {
                 return MetadataFormat.MIRRORS;
             }
@@ -166,6 +170,7 @@ public sealed interface MetadataCommand
         @Override
         public MetadataImage applyTo(MetadataImage image) {
             TopicImage topic = image.existing(name);
+            topic.requireRestored();
             if (topic.mirror().isPresent()) {
                 throw followsSource(topic, "its partitions");
             }

@@ -183,6 +183,9 @@ public final class MetadataFeatures {
         if (topic.initialPartitions() > 0) {
             features.add(FolderFeature.GROWN_TOPICS);
         }
+        if (topic.restore().isPresent()) {
+            features.add(FolderFeature.RESTORED_TOPICS);
+        }
         if (topic.keepsSchemas()) {
             features.add(FolderFeature.SCHEMAS);
         }

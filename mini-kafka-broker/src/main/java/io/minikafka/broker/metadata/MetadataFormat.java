@@ -92,6 +92,9 @@ public final class MetadataFormat {
     /** {@link BrokerConfigs} can pause deletion, and have the retention of offsets and the history of the bucket. */
     static final int DELETION_SETTINGS = 10;
 
+    /** A topic can have a {@link TopicRestore}, and leaders fill it from the bucket. */
+    public static final int RESTORED_TOPICS = 10;
+
     public static final int NEWEST = TENTH;
 
     /** For each format of a data folder, from 1 on: the format that a broker needs for whatever such a folder may have. */

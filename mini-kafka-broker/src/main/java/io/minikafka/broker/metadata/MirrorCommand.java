@@ -297,6 +297,7 @@ public sealed interface MirrorCommand extends MetadataCommand {
         @Override
         public TopicImage applyTo(TopicImage topic) {
             TopicNames.checkNotInternal(name, topicId, "mirror");
+            topic.requireRestored();
             if (topic.mirror().isPresent()) {
                 return topic;
             }

@@ -1,6 +1,8 @@
 package io.minikafka.broker.metadata;
 
 import io.minikafka.common.TopicPartition;
+import io.minikafka.common.error.BrokerException;
+import io.minikafka.common.error.ErrorCode;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -18,6 +20,7 @@ import java.util.TreeMap;
  * @param createdMs time of creation; {@link #UNKNOWN} if an older version created the topic
  * @param mirror present while a mirror copies the topic from another cluster
  * @param initialPartitions the number of partitions before the topic first grew, here or at the source of its mirror; 0 if it is not recorded
+ * @param restore present if the topic was created from a restore point
  */
 public record TopicImage(
         String name,
@@ -27,7 +30,8 @@ public record TopicImage(
         Map<String, String> configs,
         long createdMs,
         Optional<TopicMirror> mirror,
-        int initialPartitions) {
+        int initialPartitions,
+        Optional<TopicRestore> restore) {
     public static final long UNKNOWN = -1;
     public static final String TAKES_DEAD_LETTERS = "errors.deadletterqueue.group.enable";
     public static final String CONSUMED_BY = "retention.consumed.by";
@@ -50,7 +54,7 @@ public record TopicImage(
             int replicationFactor,
             Map<String, String> configs,
             long createdMs) {
-        this(name, topicId, replicas, replicationFactor, configs, createdMs, Optional.empty(), 0);
+        this(name, topicId, replicas, replicationFactor, configs, createdMs, Optional.empty(), 0, Optional.empty());
     }
 
     /** A topic of a broker without a cluster. */
@@ -93,26 +97,51 @@ public record TopicImage(
     }
 
     public TopicImage withInitialPartitions(int count) {
-        return new TopicImage(name, topicId, replicas, replicationFactor, configs, createdMs, mirror, count);
+        return new TopicImage(name, topicId, replicas, replicationFactor, configs, createdMs, mirror, count, restore);
     }
 
     TopicImage withConfigs(Map<String, String> newConfigs) {
         return new TopicImage(
-                name, topicId, replicas, replicationFactor, newConfigs, createdMs, mirror, initialPartitions);
+                name, topicId, replicas, replicationFactor, newConfigs, createdMs, mirror, initialPartitions, restore);
     }
 
     public TopicImage withReplicationFactor(int newFactor) {
-        return new TopicImage(name, topicId, replicas, newFactor, configs, createdMs, mirror, initialPartitions);
+        return new TopicImage(
+                name, topicId, replicas, newFactor, configs, createdMs, mirror, initialPartitions, restore);
     }
 
     public TopicImage withReplicas(List<PartitionImage> newReplicas) {
         return new TopicImage(
-                name, topicId, newReplicas, replicationFactor, configs, createdMs, mirror, initialPartitions);
+                name, topicId, newReplicas, replicationFactor, configs, createdMs, mirror, initialPartitions, restore);
     }
 
     public TopicImage withMirror(Optional<TopicMirror> newMirror) {
         return new TopicImage(
-                name, topicId, replicas, replicationFactor, configs, createdMs, newMirror, initialPartitions);
+                name, topicId, replicas, replicationFactor, configs, createdMs, newMirror, initialPartitions, restore);
+    }
+
+    public TopicImage withRestore(TopicRestore from) {
+        return new TopicImage(
+                name,
+                topicId,
+                replicas,
+                replicationFactor,
+                configs,
+                createdMs,
+                mirror,
+                initialPartitions,
+                Optional.of(from));
+    }
+
+    public boolean isBeingRestored() {
+        return restore.isPresent() && !restore.get().isFinished();
+    }
+
+    void requireRestored() {
+        if (isBeingRestored()) {
+            throw BrokerException.ofElement(
+                    ErrorCode.POLICY_VIOLATION, restore.get().unfinished(name));
+        }
     }
 
     public int partitionCount() {

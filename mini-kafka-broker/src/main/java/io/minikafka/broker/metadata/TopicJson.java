@@ -30,7 +30,8 @@ final class TopicJson {
                 readConfigs(in.object("configs")),
                 in.int64("createdMs", 0, Long.MAX_VALUE, TopicImage.UNKNOWN),
                 in.has("mirror") ? Optional.of(MirrorJson.readOfTopic(in.object("mirror"))) : Optional.empty(),
-                readInitialPartitions(in));
+                readInitialPartitions(in),
+                in.has("restore") ? Optional.of(TopicRestore.read(in.object("restore"))) : Optional.empty());
     }
 
     static int readInitialPartitions(JsonObject in) {
@@ -74,6 +75,9 @@ final class TopicJson {
             out.writeNumberField("createdMs", topic.createdMs());
         }
         writeConfigs(out, "configs", topic.configs());
+        if (topic.restore().isPresent()) {
+            topic.restore().get().write(out);
+        }
         if (topic.mirror().isPresent()) {
             MirrorJson.write(out, topic.mirror().get());
         }

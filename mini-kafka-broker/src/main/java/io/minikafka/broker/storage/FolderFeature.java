@@ -34,6 +34,7 @@ public enum FolderFeature {
     GROWN_TOPICS(4, "the initial number of partitions of a topic, or a group that accepts grown topics"),
     METADATA_FORMAT_9(4, "metadata of format 9"),
     DELETION_SETTINGS(5, "paused deletion, or a dynamic retention of offsets or restore points"),
+    RESTORED_TOPICS(5, "a topic that was restored into a running broker"),
     METADATA_FORMAT_10(5, "metadata of format 10");
 
     private final int format;

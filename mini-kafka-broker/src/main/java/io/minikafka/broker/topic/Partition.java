@@ -8,7 +8,9 @@ import io.minikafka.broker.log.producer.AppendResult;
 import io.minikafka.broker.log.producer.TransactionGuard;
 import io.minikafka.broker.log.producer.TransactionMarker;
 import io.minikafka.broker.metadata.TopicIds;
+import io.minikafka.broker.metadata.TopicImage;
 import io.minikafka.broker.metadata.TopicMirror;
+import io.minikafka.broker.metadata.TopicRestore;
 import io.minikafka.broker.stats.TopicTraffic;
 import io.minikafka.broker.storage.DiskUse;
 import io.minikafka.broker.topic.config.TopicCompression;
@@ -50,6 +52,7 @@ public final class Partition {
     private final EventExecutor owner;
     private volatile TopicConfig config; // written by the owner
     private volatile Optional<TopicMirror> mirror = Optional.empty(); // written by the owner
+    private volatile TopicRestore restore; // null unless it is unfinished; written by the owner
     private volatile boolean sealed; // set by the mirror, cleared by the owner
     private final AppendRefusals refusals = new AppendRefusals(System::nanoTime);
     private final PartitionRecords records;
@@ -221,7 +224,7 @@ public final class Partition {
      */
     public long appendMarker(TransactionMarker marker) {
         Optional<TopicMirror> now = mirror;
-        if (now.isPresent() && now.get().confirmed()) {
+        if (restore != null || (now.isPresent() && now.get().confirmed())) {
             return 0;
         }
         long endOffset = log.transactions().append(marker, leaderEpoch);
@@ -246,7 +249,31 @@ public final class Partition {
         }
     }
 
+    /** The same for a restore, which writes the log as a mirror does, and also keeps readers off. */
+    void restoredAs(TopicImage topic) {
+        if (topic.isBeingRestored() != (restore != null)) {
+            restore = topic.isBeingRestored() ? topic.restore().orElseThrow() : null;
+            guardLog();
+        }
+    }
+
+    private void requireRestored() {
+        TopicRestore now = restore;
+        if (now != null) {
+            throw notRestored(now);
+        }
+    }
+
+    private BrokerException notRestored(TopicRestore from) {
+        return BrokerException.ofElement(ErrorCode.LEADER_NOT_AVAILABLE, from.unfinished(id.topic()));
+    }
+
     private void guardLog() {
+        TopicRestore from = restore;
+        if (from != null) {
+            log.refuseClients(Optional.of(() -> notRestored(from)));
+            return;
+        }
         Optional<TopicMirror> now = mirror;
         log.refuseClients(now.isEmpty() ? Optional.empty() : Optional.of(() -> refusal(now.get())));
     }
@@ -256,12 +283,14 @@ public final class Partition {
         sealed = true;
     }
 
+    /** Whether a mirror or a restore writes the log. */
     public boolean isMirrored() {
-        return mirror.isPresent();
+        return mirror.isPresent() || restore != null;
     }
 
     /** Throws a {@link BrokerException} with POLICY_VIOLATION if only a mirror may change the partition. */
     public void requireNotMirrored() {
+        requireRestored();
         Optional<TopicMirror> now = mirror;
         if (now.isPresent()) {
             throw refusal(now.get());
@@ -433,11 +462,13 @@ public final class Partition {
 
     /** The same. With {@code read_committed} only up to the last stable offset; the region names the aborted transactions. */
     public LogRegion read(long offset, int maxBytes, IsolationLevel isolation) {
+        requireRestored();
         return records.read(offset, maxBytes, isolation, from -> log.read(from, maxBytes, highWatermark(), isolation));
     }
 
     /** The same, for readers that show which transactions are open or aborted: see {@link LogRegion#transactions}. */
     public LogRegion readWithTransactions(long offset, int maxBytes, IsolationLevel isolation) {
+        requireRestored();
         return isolation == IsolationLevel.READ_COMMITTED
                 ? read(offset, maxBytes, isolation)
                 : records.read(
@@ -458,6 +489,7 @@ public final class Partition {
      * @throws BrokerException {@link ErrorCode#OFFSET_NOT_AVAILABLE} while a new leader does not know it
      */
     public long latestOffset(IsolationLevel isolation) {
+        requireRestored();
         long latest = role.latestOffset();
         return isolation == IsolationLevel.READ_COMMITTED ? lastStableOffset() : latest;
     }

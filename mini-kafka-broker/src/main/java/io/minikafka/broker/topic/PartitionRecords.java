@@ -169,6 +169,22 @@ public final class PartitionRecords {
         }
     }
 
+    /** Whether old records leave the disk, and stay in the bucket. */
+    public boolean hasLocalRetention() {
+        return partition
+                .config()
+                .localRetention()
+                .filter(local -> !local.equals(RetentionConfig.FOREVER))
+                .isPresent();
+    }
+
+    /** Applies it before its next regular run. On the cleaner's thread. */
+    public void applyLocalRetention() {
+        if (isTiered()) {
+            applyRetention(() -> false);
+        }
+    }
+
     /** Whether local retention would delete records before {@code savedUpTo}. It may wait for the disk. */
     public boolean isLocalRetentionDue(long savedUpTo) {
         return partition

@@ -166,7 +166,8 @@ final class TopicReplicas {
         if (!topic.configs().equals(before.configs())) {
             configure(served, topic);
             TopicLog.reconfigured(before, topic);
-        } else if (topic.mirror().isPresent() != before.mirror().isPresent()) {
+        } else if (topic.mirror().isPresent() != before.mirror().isPresent()
+                || topic.isBeingRestored() != before.isBeingRestored()) {
             configure(served, topic);
         }
         takeMirror(topic, served.replicas);
@@ -239,7 +240,7 @@ final class TopicReplicas {
 
     private TopicConfig config(TopicImage topic) {
         Map<String, String> configs = internal.of(topic);
-        if (topic.mirror().isPresent()) { // it follows the source's start instead
+        if (topic.mirror().isPresent() || topic.isBeingRestored()) { // it follows the source's start instead
             configs = new HashMap<>(configs);
             configs.putAll(Map.of("retention.ms", "-1", "retention.bytes", "-1"));
         }
@@ -293,6 +294,7 @@ final class TopicReplicas {
         for (Partition replica : replicas) {
             if (replica != null) {
                 replica.mirroredBy(topic.mirror());
+                replica.restoredAs(topic);
             }
         }
     }

@@ -12,6 +12,7 @@ import io.minikafka.broker.metadata.TopicIds;
 import io.minikafka.broker.metadata.TopicImage;
 import io.minikafka.broker.metadata.TopicMirror;
 import io.minikafka.broker.metadata.TopicNames;
+import io.minikafka.broker.metadata.TopicRestore;
 import io.minikafka.broker.security.Access;
 import io.minikafka.broker.topic.config.NewTopicSettings;
 import io.minikafka.broker.topic.config.TieringConfigs;
@@ -183,6 +184,11 @@ public final class Topics {
     /** Creates the topic into which a mirror copies, as {@link #create} does. */
     public CompletableFuture<TopicImage> createMirrored(Spec spec, TopicMirror mirror, int initialPartitions) {
         return create(spec, topic -> topic.withMirror(Optional.of(mirror)).withInitialPartitions(initialPartitions));
+    }
+
+    /** Creates the topic that a restore fills, as {@link #create} does. */
+    public CompletableFuture<TopicImage> createRestored(Spec spec, TopicRestore from, int initialPartitions) {
+        return create(spec, topic -> topic.withRestore(from).withInitialPartitions(initialPartitions));
     }
 
     private CompletableFuture<TopicImage> create(Spec spec, UnaryOperator<TopicImage> completion) {

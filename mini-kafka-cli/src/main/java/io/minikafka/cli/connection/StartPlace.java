@@ -42,14 +42,20 @@ public record StartPlace(Kind kind, long number) {
         if (text.matches("[0-9]{1,18}")) {
             return new StartPlace(Kind.OFFSET, Long.parseLong(text));
         }
+        return parseTime(text, clock, zone)
+                .orElseThrow(() -> CliException.usage(option + " is '" + text + "'", "allowed: " + FORMS));
+    }
+
+    /** Empty unless the text is a time or an age. */
+    public static Optional<StartPlace> parseTime(String text, InstantSource clock, ZoneId zone) {
         Optional<Duration> age = DurationText.parse(text);
         if (age.isPresent()) {
-            return time(clock.instant().minus(age.get()));
+            return Optional.of(time(clock.instant().minus(age.get())));
         }
         try {
-            return time(instant(text, zone));
+            return Optional.of(time(instant(text, zone)));
         } catch (DateTimeParseException e) {
-            throw CliException.usage(option + " is '" + text + "'", "allowed: " + FORMS);
+            return Optional.empty();
         }
     }
 

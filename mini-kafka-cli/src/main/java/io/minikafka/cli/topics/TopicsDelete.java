@@ -26,7 +26,10 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /** {@code topics delete}. */
-@Command(name = "delete", description = "Deletes topics and all their records, which cannot be undone.")
+@Command(
+        name = "delete",
+        description = "Deletes topics and all their records. Only a backup can undo this: if the brokers have a"
+                + " bucket, it first saves to it, and prints the command that restores each topic.")
 public final class TopicsDelete implements Callable<Integer> {
     private final Streams streams;
 
@@ -60,15 +63,17 @@ public final class TopicsDelete implements Callable<Integer> {
                 show(found, logs);
                 names.stream().filter(tiered.topics()::contains).forEach(name -> showTiered(name, tiered));
             }
+            RestoreHint hint = RestoreHint.NONE;
             if (consent.isDryRun()) {
                 validate(session, List.copyOf(names));
             } else {
                 consent.ask(streams, "Delete " + Amount.count(found.size(), "topic") + " with all records?");
+                hint = RestoreHint.beforeDeletion(session, names);
                 session.get(session.admin()
                         .deleteTopics(found.stream().map(TopicDescription::name).toList())
                         .all());
             }
-            report(found, logs, tiered);
+            report(found, logs, tiered, hint);
         }
         return ExitCode.OK;
     }
@@ -114,16 +119,19 @@ public final class TopicsDelete implements Callable<Integer> {
                         + size);
     }
 
-    private void report(List<TopicDescription> found, Optional<LogDirDescription> logs, TieredSizes tiered) {
+    private void report(
+            List<TopicDescription> found, Optional<LogDirDescription> logs, TieredSizes tiered, RestoreHint hint) {
         if (!common.json()) {
             String what = Amount.count(found.size(), "topic");
             streams.out()
                     .line(consent.isDryRun() ? what + " would be deleted; nothing was changed" : what + " deleted");
+            hint.print(found.stream().map(TopicDescription::name).toList(), streams.out());
             return;
         }
         for (TopicDescription topic : found) {
             Optional<TopicSummary> summary = logs.map(all -> TopicSummary.of(topic.name(), all));
             Optional<Long> bucketBytes = tiered.bytesOf(topic.name());
+            Optional<String> restore = hint.command(topic.name());
             streams.out().json(out -> {
                 out.writeStartObject();
                 out.writeStringField("name", topic.name());
@@ -133,6 +141,9 @@ public final class TopicsDelete implements Callable<Integer> {
                 }
                 if (bucketBytes.isPresent()) {
                     out.writeNumberField("bucketBytes", bucketBytes.get());
+                }
+                if (restore.isPresent()) {
+                    out.writeStringField("restoreCommand", restore.get());
                 }
                 out.writeBooleanField("deleted", !consent.isDryRun());
                 out.writeBooleanField("dryRun", consent.isDryRun());

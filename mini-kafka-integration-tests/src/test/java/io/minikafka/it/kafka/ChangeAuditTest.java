@@ -127,6 +127,7 @@ final class ChangeAuditTest extends KafkaTestBase {
             ApiMethod.DELETE_SCHEMAS,
             ApiMethod.ALTER_SUBJECTS,
             ApiMethod.SAVE_BUCKET,
+            ApiMethod.RESTORE_TOPIC,
             ApiMethod.CREATE_MIRROR,
             ApiMethod.ALTER_MIRROR);
 
@@ -231,6 +232,7 @@ final class ChangeAuditTest extends KafkaTestBase {
                         "INVALID_CONFIG",
                         "{name:'move',source:'ann:" + PASSWORD + "@',schemasFrom:'http://ann:" + PASSWORD + "@',"
                                 + secret),
+                json("restoreTopic", "gone", "POLICY_VIOLATION", "{topic:'gone',atMs:1}"),
                 json("saveBucket", "timeoutMs", "POLICY_VIOLATION", "{timeoutMs:5}"),
                 json("alterMirror", "RESUME", "RESOURCE_NOT_FOUND", "{name:'move',action:'resume'," + secret));
     }

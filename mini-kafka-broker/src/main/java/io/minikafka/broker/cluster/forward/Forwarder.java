@@ -136,6 +136,8 @@ public final class Forwarder implements Forwarding {
                     DESCRIBE_SUBJECTS,
                     DESCRIBE_BUCKET,
                     SAVE_BUCKET,
+                    RESTORE_TOPIC,
+                    DESCRIBE_TOPIC_RESTORE,
                     ALTER_SUBJECTS -> throw new IllegalStateException("no feature has added a router for " + method);
             // The broker that was asked serves these.
             case API_VERSIONS,

@@ -13,6 +13,7 @@ import io.minikafka.broker.feature.bucket.core.FullStore;
 import io.minikafka.broker.feature.bucket.core.Participant;
 import io.minikafka.broker.feature.bucket.core.PartitionId;
 import io.minikafka.broker.feature.bucket.core.SavedPartition;
+import io.minikafka.broker.feature.bucket.core.SavedRange;
 import io.minikafka.broker.feature.bucket.core.Step;
 import io.minikafka.broker.feature.bucket.core.StepResult;
 import io.minikafka.broker.feature.bucket.core.Sweeper;
@@ -129,6 +130,9 @@ public final class Backup implements AutoCloseable {
     }
 
     private static long historyMs(FeatureContext broker) {
+        if (broker.metadata().image().topics().values().stream().anyMatch(TopicImage::isBeingRestored)) {
+            return DeletionKeys.LONGEST_HISTORY.toMillis(); // that restore still needs its objects
+        }
         long ownMs =
                 new DeletionSettings(broker.config(), broker.metadata().image().brokerConfigs()).historyMs();
         return Math.min(
@@ -182,12 +186,43 @@ public final class Backup implements AutoCloseable {
 
     CompletableFuture<Void> whenStartSaved(Partition leader, long offset) {
         CompletableFuture<Void> saved = tiered.whenStartSaved(leader, offset);
+        startRound();
+        return saved;
+    }
+
+    /** Does not wait for it. */
+    public void startRound() {
         if (peers.isDriver()) {
             rounds.runSoon();
         } else {
             peers.askForRound();
         }
-        return saved;
+    }
+
+    public Bucket bucket() {
+        return new Bucket(config.url(), store);
+    }
+
+    /** Sends a {@code bucketStep} to another broker. */
+    public CompletableFuture<JsonObject> ask(int other, JsonObject step, Duration timeout) {
+        return peers.ask(other, step, timeout);
+    }
+
+    /** What the newest restore point has of a partition. */
+    public SavedRange savedRange(Partition replica) {
+        return follower.catalog()
+                .orElse(Catalog.EMPTY)
+                .partition(TieredPartitions.idOf(replica))
+                .range();
+    }
+
+    /** Describes each unfinished restore of a topic that the client may see. */
+    public List<String> unfinishedRestores(Access access) {
+        return broker.metadata().topics(access).stream()
+                .filter(TopicImage::isBeingRestored)
+                .map(topic -> topic.restore().orElseThrow().unfinished(topic.name())
+                        + ". Until then, the bucket keeps all its history")
+                .toList();
     }
 
     public TieredPartitions tiered() {

@@ -4,9 +4,12 @@ import io.minikafka.broker.cluster.forward.Forwarder;
 import io.minikafka.broker.config.BrokerConfig;
 import io.minikafka.broker.feature.Feature;
 import io.minikafka.broker.feature.FeatureContext;
+import io.minikafka.broker.feature.OnDemand;
 import io.minikafka.broker.feature.bucket.api.BucketHandlers;
 import io.minikafka.broker.feature.bucket.api.BucketMetrics;
+import io.minikafka.broker.feature.bucket.api.TopicRestoreHandlers;
 import io.minikafka.broker.feature.bucket.tier.UnknownLog;
+import io.minikafka.broker.feature.bucket.topic.TopicRestores;
 import io.minikafka.broker.metadata.TopicImage;
 import io.minikafka.broker.storage.FileSystem;
 import io.minikafka.broker.storage.FolderFeature;
@@ -19,6 +22,7 @@ import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 
 /**
  * Starts the backup if {@code bucket.url} is set. Otherwise a broker loads no other class for it, and runs no thread.
@@ -31,6 +35,7 @@ public final class BucketFeature implements Feature, Tier {
 
     private boolean hasBucket; // set by checkDirectory, before the broker has further threads
     private BucketFile owner; // set there too; null without a bucket
+    private volatile Optional<Supplier<TopicRestores>> restores = Optional.empty(); // set by start
     private volatile Backup backup; // null without a bucket, and before start
 
     /** Refuses a data directory on which no broker may start. It is called before the directory is created or changed. */
@@ -72,16 +77,24 @@ public final class BucketFeature implements Feature, Tier {
             backup.tiered().start();
             broker.metrics().with(new BucketMetrics(backup));
             broker.onStop("backup", backup);
+            OnDemand<TopicRestores> onDemand = new OnDemand<>(() -> new TopicRestores(broker, backup));
+            restores = Optional.of(onDemand);
+            broker.onStop("restores of topics", () -> onDemand.close().ifPresent(built -> built.close()));
             broker.beforeHandOver("last restore point", backup::saveBeforeHandOver);
             broker.beforeServing(backup::start);
         }
         // This comes last, because another broker may send a step at once, and the handlers are built only once.
         broker.dispatcher()
                 .withOnDemand(
-                        () -> new BucketHandlers(Optional.ofNullable(backup), new BucketPeers(broker)),
+                        () -> new BucketHandlers(Optional.ofNullable(backup), new BucketPeers(broker), restores),
                         ApiMethod.DESCRIBE_BUCKET,
                         ApiMethod.SAVE_BUCKET,
                         ApiMethod.BUCKET_STEP);
+        broker.dispatcher()
+                .withOnDemand(
+                        () -> new TopicRestoreHandlers(restores),
+                        ApiMethod.RESTORE_TOPIC,
+                        ApiMethod.DESCRIBE_TOPIC_RESTORE);
     }
 
     @Override
@@ -89,6 +102,8 @@ public final class BucketFeature implements Feature, Tier {
         forwarder.withRouter(
                 (method, params, named) -> BucketPeers.route(forwarder.brokers(), method, params, named),
                 ApiMethod.DESCRIBE_BUCKET,
+                ApiMethod.RESTORE_TOPIC,
+                ApiMethod.DESCRIBE_TOPIC_RESTORE,
                 ApiMethod.SAVE_BUCKET);
     }
 

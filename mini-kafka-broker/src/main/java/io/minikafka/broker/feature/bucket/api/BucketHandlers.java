@@ -4,6 +4,7 @@ import io.minikafka.broker.feature.bucket.Backup;
 import io.minikafka.broker.feature.bucket.BackupStatus;
 import io.minikafka.broker.feature.bucket.BucketPeers;
 import io.minikafka.broker.feature.bucket.core.Failures;
+import io.minikafka.broker.feature.bucket.topic.TopicRestores;
 import io.minikafka.broker.request.Dispatcher;
 import io.minikafka.broker.request.Handler;
 import io.minikafka.broker.request.HandlerSet;
@@ -20,14 +21,18 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** {@code describeBucket}, {@code saveBucket} and {@code bucketStep}. Threads: any. */
 public final class BucketHandlers implements HandlerSet {
     private final Optional<Backup> backup;
     private final BucketPeers peers;
+    private final Optional<Supplier<TopicRestores>> restores;
 
     /** @param backup empty without a bucket */
-    public BucketHandlers(Optional<Backup> backup, BucketPeers peers) {
+    public BucketHandlers(Optional<Backup> backup, BucketPeers peers, Optional<Supplier<TopicRestores>> restores) {
+        this.restores = restores;
         this.backup = backup;
         this.peers = peers;
     }
@@ -64,6 +69,9 @@ public final class BucketHandlers implements HandlerSet {
 
     private CompletableFuture<JsonObject> take(JsonObject step) {
         peers.requireSameUrl(step);
+        if (restores.isPresent() && step.string("kind").startsWith(TopicRestores.STEP_PREFIX)) {
+            return restores.get().get().serve(step);
+        }
         return step.string("kind").equals(BucketPeers.COMPARE_URL)
                 ? CompletableFuture.completedFuture(JsonObject.EMPTY)
                 : required().take(step);
@@ -87,7 +95,10 @@ public final class BucketHandlers implements HandlerSet {
                         .map(topic -> new DescribeBucket.Topic(topic.getKey(), topic.getValue()))
                         .toList(),
                 status.faults().stream().map(text -> redact(text, access)).toList(),
-                status.warnings().stream().map(text -> redact(text, access)).toList(),
+                Stream.concat(
+                                status.warnings().stream().map(text -> redact(text, access)),
+                                backup.get().unfinishedRestores(access).stream())
+                        .toList(),
                 status.verified().timeMs(),
                 status.verified().damagedObjects());
     }

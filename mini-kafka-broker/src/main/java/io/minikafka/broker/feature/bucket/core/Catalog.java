@@ -61,11 +61,6 @@ public record Catalog(
         return catalog;
     }
 
-    /** Returns the restore points from the full one on which {@code last} builds up to {@code last}, without their remote segments. */
-    static Iterator<RestorePoint> chain(Bucket bucket, PointHead last, Executor downloads) {
-        return new Prefetch<>(numbersOfChain(last), bucket::outline, downloads);
-    }
-
     private static Iterator<Long> numbersOfChain(PointHead last) {
         return LongStream.rangeClosed(last.full(), last.number()).iterator();
     }
@@ -110,6 +105,12 @@ public record Catalog(
         return partitions.keySet().stream()
                 .filter(id -> partition(id).hasTieredRecordsFrom(0))
                 .collect(Collectors.toSet());
+    }
+
+    /** Returns the catalog without the other partitions. */
+    public Catalog only(List<PartitionId> wanted) {
+        Map<PartitionId, SavedPartition> kept = wanted.stream().collect(Collectors.toMap(id -> id, this::partition));
+        return new Catalog(head, metadata, kept, tailObjects, firstSinceFullMs, mustBeFull);
     }
 
     /** Returns what a restore has to download if the old records of these topics stay in the bucket. */
