@@ -75,6 +75,7 @@ import io.minikafka.cli.tokens.TokensList;
 import io.minikafka.cli.tokens.TokensRemove;
 import io.minikafka.cli.tools.BenchHint;
 import io.minikafka.cli.tools.BrokerJar;
+import io.minikafka.cli.tools.BucketVerify;
 import io.minikafka.cli.tools.Clients;
 import io.minikafka.cli.tools.Completion;
 import io.minikafka.cli.tools.DumpLog;
@@ -206,7 +207,8 @@ final class Commands {
             case "bucket" ->
                 new CommandLine(new BucketCommand())
                         .addSubcommand(new BucketDescribe(streams))
-                        .addSubcommand(new BucketSave(streams));
+                        .addSubcommand(new BucketSave(streams))
+                        .addSubcommand(forwarding(new BucketVerify(brokerJar())));
             case "configs" ->
                 new CommandLine(new ConfigsCommand())
                         .addSubcommand(new ConfigsShow(streams))

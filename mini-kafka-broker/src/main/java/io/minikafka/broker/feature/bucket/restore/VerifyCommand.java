@@ -64,7 +64,11 @@ public final class VerifyCommand {
                                     "name the bucket as s3://BUCKET/PREFIX or file:///DIRECTORY, or give the broker's settings with --config FILE"));
             return verify(settings, options, terminal) ? 0 : ExitStatus.FAILED;
         } catch (ConfigException e) {
-            err.println(NAME + ": " + e.getMessage());
+            // Beside a wrong option, the parser names all that a start would need.
+            e.getMessage()
+                    .lines()
+                    .filter(line -> !line.startsWith("broker.id is missing"))
+                    .forEach(line -> err.println(NAME + ": " + line));
             return ExitStatus.USAGE;
         } catch (BrokerException e) {
             err.println(NAME + ": " + e.getMessage());
