@@ -32,8 +32,7 @@ enum Fault {
     MISTAKEN_REMOVAL(Scope.ALONE, Operations::removeWrongBroker);
 
     /** The cluster does not survive these, so they run only if they are selected. */
-    private static final Set<Fault> NOT_SURVIVED =
-            EnumSet.of(CHANGED_BIT, DELETED_SEGMENTS, INTERRUPTED_MOVE, REPLACEMENT, MISTAKEN_REMOVAL);
+    private static final Set<Fault> NOT_SURVIVED = EnumSet.of(INTERRUPTED_MOVE, REPLACEMENT, MISTAKEN_REMOVAL);
 
     /** Keeps a run within what the cluster promises to survive. */
     enum Scope {
