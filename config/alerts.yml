@@ -27,6 +27,17 @@ groups:
         labels: { severity: critical }
         annotations:
           summary: Less than 256 MiB are free, so the broker will soon reject writes.
+      - alert: MiniKafkaLogDamaged
+        expr: minikafka_log_damaged_partitions > 0
+        for: 10m
+        labels: { severity: critical }
+        annotations:
+          summary: A replica has corrupt or missing records that are not repaired. mini-kafka doctor names them.
+      - alert: MiniKafkaLogRepaired
+        expr: increase(minikafka_log_repairs_total[1h]) > 0
+        labels: { severity: warning }
+        annotations:
+          summary: The broker has repaired damaged records from another replica. Check its disk.
       - alert: MiniKafkaCompactionFailing
         expr: minikafka_cleaner_uncleanable_partitions > 0
         for: 5m
@@ -83,6 +94,12 @@ groups:
         labels: { severity: critical }
         annotations:
           summary: The cluster does not have exactly one controller.
+      - alert: MiniKafkaRetentionDiffers
+        expr: max by (job, name) (minikafka_cluster_retention_differences) > 0
+        for: 30m
+        labels: { severity: warning }
+        annotations:
+          summary: The brokers disagree about their clocks or a setting that deletes data ({{ $labels.name }}). mini-kafka doctor shows the values.
   - name: mini-kafka-queues
     rules:
       - alert: MiniKafkaQueueSlow
@@ -136,3 +153,19 @@ groups:
         labels: { severity: critical }
         annotations:
           summary: The backup is late or has stopped. mini-kafka bucket describe shows the reason.
+      - alert: MiniKafkaBackupFault
+        expr: minikafka_bucket_faults > 0
+        for: 5m
+        labels: { severity: critical }
+        annotations:
+          summary: The backup needs an operator. mini-kafka doctor shows the remedy.
+      - alert: MiniKafkaBackupDamaged
+        expr: minikafka_bucket_damaged_objects > 0
+        labels: { severity: warning }
+        annotations:
+          summary: The last verification found missing or damaged objects in the bucket.
+      - alert: MiniKafkaBackupUnverified
+        expr: time() - (minikafka_bucket_verified_timestamp_seconds != 0) > 30 * 24 * 3600
+        labels: { severity: warning }
+        annotations:
+          summary: The last verification of the backup is more than 30 days old.

@@ -1,40 +1,48 @@
-# For promtool test rules. Each series is healthy for 20 minutes, and then beyond its threshold.
+# For promtool test rules. Each series is healthy for 20 minutes, and then beyond its threshold. The clock starts at 0.
 rule_files: [../../../../config/alerts.yml]
 tests:
   - interval: 1m
     input_series:
-      - { series: 'up{job="mini-kafka"}', values: 1+0x20 0+0x20 }
-      - { series: 'minikafka_topic_partitions_out_of_service{job="mini-kafka"}', values: 0+0x20 1+0x20 }
-      - { series: 'minikafka_disk_free_bytes{job="mini-kafka"}', values: 2e9+0x20 2e8+0x20 }
-      - { series: 'minikafka_disk_total_bytes{job="mini-kafka"}', values: 1e10+0x20 1e10+0x20 }
-      - { series: 'minikafka_cleaner_uncleanable_partitions{job="mini-kafka"}', values: 0+0x20 1+0x20 }
-      - { series: 'minikafka_connections_refused_total{job="mini-kafka"}', values: 7+0x20 8+1x20 }
-      - { series: 'minikafka_certificate_remaining_seconds{job="mini-kafka"}', values: 1209600+0x20 1209599+0x20 }
-      - { series: 'minikafka_group_lag_seconds{job="mini-kafka"}', values: 300+0x20 301+0x20 }
-      - { series: 'minikafka_transaction_oldest_open_seconds{job="mini-kafka"}', values: 300+0x20 301+0x20 }
-      - { series: 'minikafka_cluster_offline_partitions{job="mini-kafka"}', values: 0+0x20 1+0x20 }
-      - { series: 'minikafka_cluster_under_min_isr_partitions{job="mini-kafka"}', values: 0+0x20 1+0x20 }
-      - { series: 'minikafka_cluster_under_replicated_partitions{job="mini-kafka"}', values: 0+0x20 1+0x20 }
-      - { series: 'minikafka_cluster_active_controller{job="mini-kafka"}', values: 1+0x20 0+0x20 }
-      - { series: 'minikafka_queue_oldest_unfinished_seconds{job="mini-kafka"}', values: 900+0x20 901+0x20 }
-      - { series: 'minikafka_queue_partitions_at_limit{job="mini-kafka"}', values: 0+0x20 1+0x20 }
-      - { series: 'minikafka_queue_dead_letters_failing_partitions{job="mini-kafka"}', values: 0+0x20 1+0x20 }
-      - { series: 'minikafka_queue_failed_records_total{job="mini-kafka"}', values: 7+0x20 8+1x20 }
-      - { series: 'minikafka_mirror_failing_partitions{job="mini-kafka"}', values: 0+0x20 1+0x20 }
-      - { series: 'minikafka_mirror_lag_seconds{job="mini-kafka"}', values: 300+0x20 301+0x20 }
-      - { series: 'minikafka_mirror_last_contact_seconds{job="mini-kafka"}', values: 60+0x20 61+0x20 }
-      - { series: 'minikafka_bucket_unsaved_seconds{job="mini-kafka"}', values: 60+0x20 61+0x20 }
+      - { series: 'up{job="mini-kafka"}', values: 1+0x20 0+0x40 }
+      - { series: 'minikafka_topic_partitions_out_of_service{job="mini-kafka"}', values: 0+0x20 1+0x40 }
+      - { series: 'minikafka_disk_free_bytes{job="mini-kafka"}', values: 2e9+0x20 2e8+0x40 }
+      - { series: 'minikafka_disk_total_bytes{job="mini-kafka"}', values: 1e10+0x20 1e10+0x40 }
+      - { series: 'minikafka_log_damaged_partitions{job="mini-kafka"}', values: 0+0x20 1+0x40 }
+      - { series: 'minikafka_log_repairs_total{job="mini-kafka"}', values: 7+0x20 8+0x40 }
+      - { series: 'minikafka_cleaner_uncleanable_partitions{job="mini-kafka"}', values: 0+0x20 1+0x40 }
+      - { series: 'minikafka_connections_refused_total{job="mini-kafka"}', values: 7+0x20 8+1x40 }
+      - { series: 'minikafka_certificate_remaining_seconds{job="mini-kafka"}', values: 1209600+0x20 1209599+0x40 }
+      - { series: 'minikafka_group_lag_seconds{job="mini-kafka"}', values: 300+0x20 301+0x40 }
+      - { series: 'minikafka_transaction_oldest_open_seconds{job="mini-kafka"}', values: 300+0x20 301+0x40 }
+      - { series: 'minikafka_cluster_offline_partitions{job="mini-kafka"}', values: 0+0x20 1+0x40 }
+      - { series: 'minikafka_cluster_under_min_isr_partitions{job="mini-kafka"}', values: 0+0x20 1+0x40 }
+      - { series: 'minikafka_cluster_under_replicated_partitions{job="mini-kafka"}', values: 0+0x20 1+0x40 }
+      - { series: 'minikafka_cluster_active_controller{job="mini-kafka"}', values: 1+0x20 0+0x40 }
+      - { series: 'minikafka_cluster_retention_differences{job="mini-kafka"}', values: 0+0x20 1+0x40 }
+      - { series: 'minikafka_queue_oldest_unfinished_seconds{job="mini-kafka"}', values: 900+0x20 901+0x40 }
+      - { series: 'minikafka_queue_partitions_at_limit{job="mini-kafka"}', values: 0+0x20 1+0x40 }
+      - { series: 'minikafka_queue_dead_letters_failing_partitions{job="mini-kafka"}', values: 0+0x20 1+0x40 }
+      - { series: 'minikafka_queue_failed_records_total{job="mini-kafka"}', values: 7+0x20 8+1x40 }
+      - { series: 'minikafka_mirror_failing_partitions{job="mini-kafka"}', values: 0+0x20 1+0x40 }
+      - { series: 'minikafka_mirror_lag_seconds{job="mini-kafka"}', values: 300+0x20 301+0x40 }
+      - { series: 'minikafka_mirror_last_contact_seconds{job="mini-kafka"}', values: 60+0x20 61+0x40 }
+      - { series: 'minikafka_bucket_unsaved_seconds{job="mini-kafka"}', values: 60+0x20 61+0x40 }
+      - { series: 'minikafka_bucket_faults{job="mini-kafka"}', values: 0+0x20 1+0x40 }
+      - { series: 'minikafka_bucket_damaged_objects{job="mini-kafka"}', values: 0+0x20 1+0x40 }
+      - { series: 'minikafka_bucket_verified_timestamp_seconds{job="mini-kafka"}', values: 0+0x20 -2592000+0x40 }
     promql_expr_test:
       - expr: ALERTS
         eval_time: 20m
         exp_samples: []
       - expr: count by (alertname) (ALERTS{alertstate="firing"})
-        eval_time: 40m
+        eval_time: 60m
         exp_samples:
           - { labels: '{alertname="MiniKafkaDown"}', value: 1 }
           - { labels: '{alertname="MiniKafkaPartitionOutOfService"}', value: 1 }
           - { labels: '{alertname="MiniKafkaDiskLow"}', value: 1 }
           - { labels: '{alertname="MiniKafkaDiskAlmostFull"}', value: 1 }
+          - { labels: '{alertname="MiniKafkaLogDamaged"}', value: 1 }
+          - { labels: '{alertname="MiniKafkaLogRepaired"}', value: 1 }
           - { labels: '{alertname="MiniKafkaCompactionFailing"}', value: 1 }
           - { labels: '{alertname="MiniKafkaConnectionsRefused"}', value: 1 }
           - { labels: '{alertname="MiniKafkaCertificateExpiring"}', value: 1 }
@@ -44,6 +52,7 @@ tests:
           - { labels: '{alertname="MiniKafkaUnderMinIsr"}', value: 1 }
           - { labels: '{alertname="MiniKafkaUnderReplicated"}', value: 1 }
           - { labels: '{alertname="MiniKafkaNoController"}', value: 1 }
+          - { labels: '{alertname="MiniKafkaRetentionDiffers"}', value: 1 }
           - { labels: '{alertname="MiniKafkaQueueSlow"}', value: 1 }
           - { labels: '{alertname="MiniKafkaQueueAtLimit"}', value: 1 }
           - { labels: '{alertname="MiniKafkaDeadLettersFailing"}', value: 1 }
@@ -52,6 +61,9 @@ tests:
           - { labels: '{alertname="MiniKafkaMirrorLagging"}', value: 1 }
           - { labels: '{alertname="MiniKafkaMirrorWithoutContact"}', value: 1 }
           - { labels: '{alertname="MiniKafkaBackupLate"}', value: 1 }
+          - { labels: '{alertname="MiniKafkaBackupFault"}', value: 1 }
+          - { labels: '{alertname="MiniKafkaBackupDamaged"}', value: 1 }
+          - { labels: '{alertname="MiniKafkaBackupUnverified"}', value: 1 }
   - name: a restart of one broker of a cluster fires no alert
     interval: 1m
     input_series:
