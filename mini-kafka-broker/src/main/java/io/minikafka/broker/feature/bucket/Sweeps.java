@@ -82,11 +82,11 @@ final class Sweeps {
 
     private void sweepIfDue(Catalog catalog, long nowMs) {
         long currentMs = history.getAsLong();
-        if (currentMs != historyMs) {
+        boolean isShortened = currentMs < historyMs - historyMs / 100; // the margin for a wrong clock varies a little
+        if (running == null
+                && (nowMs >= dueMs || isShortened)
+                && !catalog.head().isTakeOver()) {
             historyMs = currentMs;
-            dueMs = Long.MIN_VALUE;
-        }
-        if (running == null && nowMs >= dueMs && !catalog.head().isTakeOver()) {
             dueMs = Long.MAX_VALUE;
             sweeper.keep(historyMs);
             running = CompletableFuture.supplyAsync(() -> sweeper.sweep(catalog, nowMs), thread)
