@@ -287,6 +287,7 @@ final class BrokerConfigTest {
         properties.putAll(Map.of("log.local.retention.ms", "1", "log.local.retention.bytes", "2"));
         properties.putAll(Map.of("remote.log.storage.system.enable", "true", "bucket.cache.bytes", "70000000"));
         properties.putAll(Map.of("bucket.url", "s3://acme/kafka", "bucket.endpoint", "http://127.0.0.1:55"));
+        properties.putAll(Map.of("bucket.encryption", "aws:kms", "bucket.kms.key.id", "alias/backup"));
         properties.putAll(Map.of("bucket.region", "moon-1", "bucket.interval.ms", "560", "bucket.history.ms", "5700"));
         properties.putAll(Map.of("bucket.verify.interval.ms", "5800", "bucket.verify.bytes.per.second", "59"));
         properties.put("delete.topic.enable", "false");

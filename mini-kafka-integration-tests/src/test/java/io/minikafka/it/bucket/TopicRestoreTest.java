@@ -10,9 +10,17 @@ import io.minikafka.it.cli.Ran;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -37,18 +45,20 @@ final class TopicRestoreTest {
 
     @Test
     void theCommandThatDeletePrintsBringsBackRecordsConfigsAndGroups() throws IOException {
-        broker.createTopic("orders", "'retention.ms':'3600000'");
+        broker.createTopic("orders", "");
         broker.produce("orders", "gone");
         broker.call("produce", ClusterNodes.records("orders", "trimmed", "a", "b"));
         succeeds("topics trim orders --before 2 --yes");
         commit("billing", "orders", 3);
         succeeds("queues create mail orders");
+succeeds("configs unset orders retention.consumed.by");
+succeeds("configs set orders retention.ms=1h");
         succeeds("queues reset mail --topic orders --to 3 --yes");
         List<JsonNode> before = broker.records("orders");
         String restore = delete("orders");
 
         assertThat(succeeds(restore + " --dry-run")).contains("would be restored", "billing, mail");
-        assertThat(succeeds("topics list")).doesNotContain("orders");
+        assertThat(succeeds("topics list").lines()).noneMatch(line -> line.startsWith("orders"));
         assertThat(succeeds(restore)).contains("was restored", "billing, mail");
 
         assertThat(broker.records("orders")).hasSize(2).isEqualTo(before);
@@ -86,7 +96,7 @@ final class TopicRestoreTest {
     }
 
     @Test
-    void transactionsStayWholeAndNewRecordsOfOldProducersAreNoDuplicates() throws IOException {
+    void transactionsStayWholeAndOpenOnesAreAborted() throws IOException {
         broker.createTopic("orders", "");
         for (String outcome : List.of("aborted", "committed", "open")) {
             String id = "transactionalId:'" + outcome + "'";
@@ -96,16 +106,24 @@ final class TopicRestoreTest {
                 broker.call("endTxn", "{" + sender + ",committed:" + outcome.equals("committed") + "}");
             }
         }
-        String idempotent = producer("");
-        send(idempotent, "orders", "plain");
-        send(idempotent, "clicks", "old");
+        broker.produce("orders", "plain");
 
         succeeds(delete("orders"));
-        succeeds(delete("clicks"));
-        send(idempotent, "clicks", "new");
+        
 
         assertThat(broker.read("orders")).containsExactly("2:committed", "5:plain");
-        assertThat(broker.read("clicks")).containsExactly("0:old", "1:new");
+        }
+
+@Test
+void theNewRecordsOfARunningProducerAreNotTakenForDuplicates() throws Exception {
+try (KafkaProducer<String, String> producer = new KafkaProducer<>(Map.of("bootstrap.servers", TestBroker.addressOf(broker.broker())), new StringSerializer(), new StringSerializer())) {
+producer.send(new ProducerRecord<>("clicks", 0, "k", "old")).get();
+
+succeeds(delete("clicks") + " --as views");
+producer.send(new ProducerRecord<>("views", 0, "k", "new")).get();
+}
+
+assertThat(broker.read("views")).containsExactly("0:old", "1:new");
     }
 
     @Test
@@ -120,7 +138,8 @@ final class TopicRestoreTest {
     }
 
     @Test
-    void anInterruptedRestoreKeepsClientsOffAndContinuesAfterARestart() throws IOException {
+    @Tag("slow")
+void anInterruptedRestoreKeepsClientsOffAndContinuesAfterARestart() throws IOException {
         fill("orders", "", 5);
         List<String> before = broker.read("orders");
         String restore = delete("orders");
@@ -147,8 +166,14 @@ final class TopicRestoreTest {
         succeeds("topics delete orders --dry-run");
         Files.move(folder.resolve("aside"), objects.get(2));
         Files.delete(objects.get(0)); // it is not needed again
-        succeeds(restore);
-        assertThat(broker.read("orders")).isEqualTo(before);
+        try (KafkaConsumer<String, String> waiting = new TieredTopic(broker).consumer()) {
+waiting.assign(List.of(new TopicPartition("orders", 0)));
+waiting.seek(new TopicPartition("orders", 0), 4);
+assertThat(waiting.poll(Duration.ofSeconds(1))).isEmpty();
+succeeds(restore);
+assertThat(TieredTopic.poll(waiting, 1).get(0)).startsWith("4v");
+}
+assertThat(broker.read("orders")).isEqualTo(before);
     }
 
     @Test
