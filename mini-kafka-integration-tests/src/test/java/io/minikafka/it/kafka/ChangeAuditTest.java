@@ -107,6 +107,7 @@ final class ChangeAuditTest extends KafkaTestBase {
             ApiMethod.LOAD_QUEUE,
             ApiMethod.MIRROR_OFFSETS,
             ApiMethod.BUCKET_STEP,
+            ApiMethod.READ_INTACT,
             ApiMethod.WRITE_QUEUE,
             ApiMethod.RESERVE_WORKER,
             ApiMethod.WRITE_DEAD_LETTER,
