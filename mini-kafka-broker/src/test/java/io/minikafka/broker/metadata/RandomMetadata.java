@@ -243,8 +243,18 @@ final class RandomMetadata {
                         new TopicMirror(text(), text(), random.nextBoolean(), stopped(), progress()))
                 .filter(set -> random.nextBoolean());
         return new TopicImage(
-                text(), text(), partitions, random.nextInt(5) - 1, configs, createdMs, mirror, random.nextInt(3),
-random.nextBoolean() ? Optional.empty() : Optional.of(new TopicRestore("saved", random.nextLong(), random.nextLong(), random.nextBoolean())));
+                text(),
+                text(),
+                partitions,
+                random.nextInt(5) - 1,
+                configs,
+                createdMs,
+                mirror,
+                random.nextInt(3),
+                random.nextBoolean()
+                        ? Optional.empty()
+                        : Optional.of(
+                                new TopicRestore("saved", random.nextLong(), random.nextLong(), random.nextBoolean())));
     }
 
     private PartitionImage partition() {

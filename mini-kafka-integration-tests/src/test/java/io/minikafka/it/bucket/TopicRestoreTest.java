@@ -51,8 +51,8 @@ final class TopicRestoreTest {
         succeeds("topics trim orders --before 2 --yes");
         commit("billing", "orders", 3);
         succeeds("queues create mail orders");
-succeeds("configs unset orders retention.consumed.by");
-succeeds("configs set orders retention.ms=1h");
+        succeeds("configs unset orders retention.consumed.by");
+        succeeds("configs set orders retention.ms=1h");
         succeeds("queues reset mail --topic orders --to 3 --yes");
         List<JsonNode> before = broker.records("orders");
         String restore = delete("orders");
@@ -80,7 +80,8 @@ succeeds("configs set orders retention.ms=1h");
         commit("billing", "orders", 1);
         String restore = delete("orders");
         broker.produce("orders", "new");
-        broker.call("consumerGroupHeartbeat", "{groupId:'billing',memberId:'m',memberEpoch:0,subscribedTopics:['other']}");
+        broker.call(
+                "consumerGroupHeartbeat", "{groupId:'billing',memberId:'m',memberEpoch:0,subscribedTopics:['other']}");
 
         fails(restore, "already exists", "--as NAME");
         fails(restore.replace("orders", "odrers"), "has no topic odrers");
@@ -109,21 +110,23 @@ succeeds("configs set orders retention.ms=1h");
         broker.produce("orders", "plain");
 
         succeeds(delete("orders"));
-        
 
         assertThat(broker.read("orders")).containsExactly("2:committed", "5:plain");
+    }
+
+    @Test
+    void theNewRecordsOfARunningProducerAreNotTakenForDuplicates() throws Exception {
+        try (KafkaProducer<String, String> producer = new KafkaProducer<>(
+                Map.of("bootstrap.servers", TestBroker.addressOf(broker.broker())),
+                new StringSerializer(),
+                new StringSerializer())) {
+            producer.send(new ProducerRecord<>("clicks", 0, "k", "old")).get();
+
+            succeeds(delete("clicks") + " --as views");
+            producer.send(new ProducerRecord<>("views", 0, "k", "new")).get();
         }
 
-@Test
-void theNewRecordsOfARunningProducerAreNotTakenForDuplicates() throws Exception {
-try (KafkaProducer<String, String> producer = new KafkaProducer<>(Map.of("bootstrap.servers", TestBroker.addressOf(broker.broker())), new StringSerializer(), new StringSerializer())) {
-producer.send(new ProducerRecord<>("clicks", 0, "k", "old")).get();
-
-succeeds(delete("clicks") + " --as views");
-producer.send(new ProducerRecord<>("views", 0, "k", "new")).get();
-}
-
-assertThat(broker.read("views")).containsExactly("0:old", "1:new");
+        assertThat(broker.read("views")).containsExactly("0:old", "1:new");
     }
 
     @Test
@@ -139,7 +142,7 @@ assertThat(broker.read("views")).containsExactly("0:old", "1:new");
 
     @Test
     @Tag("slow")
-void anInterruptedRestoreKeepsClientsOffAndContinuesAfterARestart() throws IOException {
+    void anInterruptedRestoreKeepsClientsOffAndContinuesAfterARestart() throws IOException {
         fill("orders", "", 5);
         List<String> before = broker.read("orders");
         String restore = delete("orders");
@@ -167,13 +170,13 @@ void anInterruptedRestoreKeepsClientsOffAndContinuesAfterARestart() throws IOExc
         Files.move(folder.resolve("aside"), objects.get(2));
         Files.delete(objects.get(0)); // it is not needed again
         try (KafkaConsumer<String, String> waiting = new TieredTopic(broker).consumer()) {
-waiting.assign(List.of(new TopicPartition("orders", 0)));
-waiting.seek(new TopicPartition("orders", 0), 4);
-assertThat(waiting.poll(Duration.ofSeconds(1))).isEmpty();
-succeeds(restore);
-assertThat(TieredTopic.poll(waiting, 1).get(0)).startsWith("4v");
-}
-assertThat(broker.read("orders")).isEqualTo(before);
+            waiting.assign(List.of(new TopicPartition("orders", 0)));
+            waiting.seek(new TopicPartition("orders", 0), 4);
+            assertThat(waiting.poll(Duration.ofSeconds(1))).isEmpty();
+            succeeds(restore);
+            assertThat(TieredTopic.poll(waiting, 1).get(0)).startsWith("4v");
+        }
+        assertThat(broker.read("orders")).isEqualTo(before);
     }
 
     @Test

@@ -34,8 +34,10 @@ final class RestoreParts {
 
     SavedTopic load(Bucket bucket, TopicRestore from) {
         synchronized (catalogLock) {
-            PointHead point = bucket.findHead(from.point()).filter(head -> head.timeMs() == from.timeMs()).orElseThrow(() -> Failures.lasting(bucket.url() + " no longer has the restore point of "
-                        + Instant.ofEpochMilli(from.timeMs()) + "; check bucket.url"));
+            PointHead point = bucket.findHead(from.point())
+                    .filter(head -> head.timeMs() == from.timeMs())
+                    .orElseThrow(() -> Failures.lasting(bucket.url() + " no longer has the restore point of "
+                            + Instant.ofEpochMilli(from.timeMs()) + "; check bucket.url"));
             return SavedTopic.in(Chain.load(bucket, point, downloads), from.savedName());
         }
     }
