@@ -239,6 +239,7 @@ final class ControllerService {
                     changesVoters = false;
                     if (failure == null) {
                         LOG.info("Voters are {}, were {}", next.keySet(), current.keySet());
+                        withLog.removeIf(id -> current.containsKey(id) && !next.containsKey(id)); // it deletes its log
                         changeVoters();
                     } else {
                         LOG.warn(

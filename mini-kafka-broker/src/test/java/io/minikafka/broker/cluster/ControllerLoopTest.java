@@ -27,6 +27,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.IntPredicate;
+import java.util.function.Predicate;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -45,13 +46,18 @@ final class ControllerLoopTest {
 
     /** @param append whether the entry with this number, from 1 on, is applied */
     private ControllerLoop loop(MetadataImage image, IntPredicate append) {
-        QuorumLog log = (QuorumLog) Proxy.newProxyInstance(
-                QuorumLog.class.getClassLoader(),
-                new Class<?>[] {QuorumLog.class},
-                (proxy, method, arguments) ->
-                        CompletableFuture.completedFuture(append.test(appends.incrementAndGet())));
+        QuorumLog log = log(entry -> append.test(appends.incrementAndGet()));
         return new ControllerLoop(
                 new Controller(60_000, ElectionConfig.DEFAULT), log, () -> image, BrokerClock.system(), thread);
+    }
+
+    private static QuorumLog log(Predicate<MetadataEntry> append) {
+        return (QuorumLog) Proxy.newProxyInstance(
+                QuorumLog.class.getClassLoader(),
+                new Class<?>[] {QuorumLog.class},
+                (proxy, method, arguments) -> method.getName().equals("voters")
+                        ? Map.of()
+                        : CompletableFuture.completedFuture(append.test((MetadataEntry) arguments[0])));
     }
 
     @Test
@@ -70,11 +76,10 @@ final class ControllerLoopTest {
     @Test
     void aDecisionOfSeveralEntriesIsLoggedOnce() {
         AtomicReference<MetadataImage> image = new AtomicReference<>(withManyPartitions());
-        QuorumLog log = (QuorumLog) Proxy.newProxyInstance(
-                QuorumLog.class.getClassLoader(), new Class<?>[] {QuorumLog.class}, (proxy, method, arguments) -> {
-                    image.updateAndGet(((MetadataEntry) arguments[0])::applyTo);
-                    return CompletableFuture.completedFuture(true);
-                });
+        QuorumLog log = log(entry -> {
+            image.updateAndGet(entry::applyTo);
+            return true;
+        });
         ControllerLoop loop = new ControllerLoop(
                 new Controller(60_000, ElectionConfig.DEFAULT), log, image::get, BrokerClock.system(), thread);
 

@@ -298,6 +298,10 @@ public final class MemoryQuorum implements QuorumLog.Opener, AutoCloseable {
                 if (changed.size() > 1) {
                     throw new AssertionError("more than one voter changes: " + voters + " to " + next);
                 }
+                if (changed.stream().anyMatch(voter -> next.containsKey(voter) && !logs.containsKey(voter))) {
+                    throw new BrokerException( // Ratis adds a voter only after it has caught up
+                            ErrorCode.COORDINATOR_NOT_AVAILABLE, "the new voter " + changed + " has no log");
+                }
                 Set<Integer> removed = new HashSet<>(voters.keySet());
                 removed.removeAll(next.keySet());
                 voters = Map.copyOf(next);

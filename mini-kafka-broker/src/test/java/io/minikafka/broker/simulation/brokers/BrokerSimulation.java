@@ -76,10 +76,7 @@ final class BrokerSimulation {
         try (MemoryQuorum quorum = new MemoryQuorum()) {
             SimulatedCluster cluster = new SimulatedCluster(outside, quorum, folder, journal, syncsCommits);
             cluster.found();
-            if (faults.contains(Fault.INTERRUPTED_MOVE)) { // other faults interrupt moves too
-                quorum.onDecision(
-                        (before, after) -> cluster.spawn(() -> Operations.checkMovesKeepCopies(before, after)));
-            }
+            quorum.onDecision((before, after) -> cluster.spawn(() -> Operations.checkMovesKeepCopies(before, after)));
             Clients clients = new Clients(scheduler, outside.newThread(), outside, cluster::ids);
             List<Workload> workloads = List.of(
                     new IdempotentWrites(clients),

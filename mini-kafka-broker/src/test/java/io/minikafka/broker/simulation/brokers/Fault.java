@@ -31,9 +31,6 @@ enum Fault {
     REPLACEMENT(Scope.ALONE, Operations::replace),
     MISTAKEN_REMOVAL(Scope.ALONE, Operations::removeWrongBroker);
 
-    /** The cluster does not survive these, so they run only if they are selected. */
-    private static final Set<Fault> NOT_SURVIVED = EnumSet.of(INTERRUPTED_MOVE, REPLACEMENT, MISTAKEN_REMOVAL);
-
     /** Keeps a run within what the cluster promises to survive. */
     enum Scope {
         /** Destroys no data, and may hit all brokers at the same time. */
@@ -55,7 +52,7 @@ enum Fault {
         this.action = action;
     }
 
-    /** @param names of faults, or "default" or "all", separated by commas */
+    /** @param names of faults, or "all", separated by commas */
     static Set<Fault> parse(String names) {
         Set<Fault> faults = EnumSet.noneOf(Fault.class);
         for (String name : names.split(",", -1)) {
@@ -64,7 +61,7 @@ enum Fault {
                     .toList();
             if (named.isEmpty()) {
                 throw new IllegalArgumentException(
-                        "there is no fault '" + name + "'; allowed: default, all, " + List.of(values()));
+                        "there is no fault '" + name + "'; allowed: all, " + List.of(values()));
             }
             faults.addAll(named);
         }
@@ -72,9 +69,7 @@ enum Fault {
     }
 
     private boolean isSelectedBy(String name) {
-        return name.equals(toString())
-                || name.equals("all")
-                || (name.equals("default") && !NOT_SURVIVED.contains(this));
+        return name.equals(toString()) || name.equals("all");
     }
 
     @Override

@@ -46,7 +46,7 @@ record SimulationJvm(Path folder, String faults, String classPath) {
 
     /** Uses the faults that the system property selects. */
     SimulationJvm(Path folder) {
-        this(folder, System.getProperty(FAULTS, "default"), System.getProperty("java.class.path"));
+        this(folder, System.getProperty(FAULTS, "all"), System.getProperty("java.class.path"));
     }
 
     /**
