@@ -46,11 +46,12 @@ public final class RetentionManager {
     private void applyRetention() {
         assert cleaner.inEventLoop();
         for (Partition partition : topics.partitions()) {
-            if (topics.isDeletionPaused(partition)) {
-                continue;
-            }
             try {
-                partition.records().applyRetention(() -> isLed(partition.id()));
+                if (topics.isDeletionPaused(partition)) {
+                    partition.records().applyLocalRetention(); // those records stay in the bucket
+                } else {
+                    partition.records().applyRetention(() -> isLed(partition.id()));
+                }
                 failing.remove(partition.id());
             } catch (BrokerException e) {
                 if (e.code() == ErrorCode.KAFKA_STORAGE_ERROR && failing.add(partition.id())) {

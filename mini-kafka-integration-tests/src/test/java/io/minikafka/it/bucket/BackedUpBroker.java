@@ -147,6 +147,10 @@ final class BackedUpBroker implements AutoCloseable {
                 "--data-dir",
                 folder.resolve(directory).toString()));
         settings.forEach(setting -> words.addAll(List.of("--set", setting)));
+        return restoreWithOnly(words);
+    }
+
+    static Ran restoreWithOnly(List<String> words) {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         ByteArrayOutputStream err = new ByteArrayOutputStream();
         int status = RestoreCommand.run(

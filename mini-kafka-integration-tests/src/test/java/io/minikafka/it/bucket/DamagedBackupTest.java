@@ -9,7 +9,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
-import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -56,27 +55,6 @@ final class DamagedBackupTest {
             if (damage.equals("deleted")) {
                 assertBackupIsWholeAgain(broker, "logs");
             }
-        }
-    }
-
-    @Test
-    void anInterruptedCopyContinuesWithItsRestorePointAndItsRecords() throws IOException {
-        try (BackedUpBroker broker = new BackedUpBroker(folder).start("production")) {
-            writeSegments(broker, "a", "b", "c", "d");
-            broker.save();
-            List<Path> segments = broker.objects("segments");
-            flipBit(segments.get(2));
-            assertThat(broker.restore("copy", "--copy").status()).isOne();
-            flipBit(segments.get(2));
-            broker.produce("logs", "later");
-            broker.stop();
-            flipBit(segments.get(0)); // a second download would fail
-            Path torn = folder.resolve("copy/logs-0/00000000000000000001.log");
-            Files.write(torn, Arrays.copyOf(Files.readAllBytes(torn), 100));
-
-            broker.restored("copy", "--copy");
-
-            assertThat(broker.startWithoutBucket("copy").read("logs")).containsExactly("0:a", "1:b", "2:c", "3:d");
         }
     }
 
@@ -261,7 +239,7 @@ final class DamagedBackupTest {
         eventually(() -> assertThat(broker.offset("orders", "latest")).isEqualTo(endOffset));
     }
 
-    private static void writeSegments(BackedUpBroker broker, String... values) throws IOException {
+    static void writeSegments(BackedUpBroker broker, String... values) throws IOException {
         broker.createTopic("logs", "'segment.bytes':'1024'");
         for (String value : values) {
             writeSegment(broker, value);
@@ -272,7 +250,7 @@ final class DamagedBackupTest {
         broker.produceRecord("logs", "{key:'" + "k".repeat(600) + "',value:'" + value + "'}");
     }
 
-    private static void flipBit(Path object) throws IOException {
+    static void flipBit(Path object) throws IOException {
         byte[] content = Files.readAllBytes(object);
         content[content.length / 2] ^= 1;
         Files.write(object, content);

@@ -3,9 +3,12 @@ package io.minikafka.it.bucket;
 import static io.minikafka.it.bucket.BackedUpBroker.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.minikafka.it.bucket.BackedUpBroker.Ran;
+import io.minikafka.it.cli.CliTestBase;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -40,6 +43,71 @@ final class RestoredSettingsTest {
 
             eventually(() -> assertThat(broker.offset("brief", "earliest")).isOne());
             assertThat(broker.read("orders")).containsExactly("0:old");
+        }
+    }
+
+    @Test
+    void theBrokerIdIsOneUnlessAnotherIsGiven() throws IOException {
+        backUpOldRecord("log.retention.ms=-1");
+
+        try (BackedUpBroker broker = new BackedUpBroker(folder)) {
+            String url = "--set=bucket.url=" + broker.bucket.toUri();
+            Path file = Files.writeString(folder.resolve("server.properties"), "node.id=7");
+            Ran named = BackedUpBroker.restoreWithOnly(List.of(
+                    "--copy", url, "--ignore-environment", "--data-dir=" + folder.resolve("copy"), file.toString()));
+            Ran plain = BackedUpBroker.restoreWithOnly(
+                    List.of("--take-over", url, "--ignore-environment", "--data-dir=" + folder.resolve("new")));
+
+            assertThat(named.out()).as(named.err()).contains("--broker-id 7");
+            assertThat(plain.out()).as(plain.err()).contains("--broker-id 1");
+            assertThat(broker.start("new").read("orders")).containsExactly("0:old");
+        }
+    }
+
+    @Test
+    void aPausedTieredTopicStillFreesTheDiskAndKeepsItsRecords() throws IOException {
+        try (TieredTopic topic = TieredTopic.start(folder)) {
+            BackedUpBroker broker = topic.broker();
+            alter(broker, "set:{'deletion.paused':'true'}");
+            topic.configure("'retention.ms':'1'");
+
+            topic.writeOld("a");
+            topic.writeOld("b");
+            topic.awaitRecords("0:a", "1:b");
+
+            alter(broker, "unset:['deletion.paused']");
+            eventually(() -> {
+                broker.save();
+                assertThat(broker.offset(TieredTopic.NAME, "earliest")).isEqualTo(2);
+            });
+        }
+    }
+
+    /** The record has expired by the settings on which the brokers agree. */
+    @Test
+    void thePauseHoldsOnABrokerThatJoinsAndLetsItsReplicaBeRepaired() throws IOException {
+        backUpOldRecord("log.retention.ms=-1");
+
+        try (ClusterNodes nodes = new ClusterNodes(folder, 2)) {
+            nodes.setAll("bucket.url", folder.resolve("mount/bucket").toUri().toString());
+            nodes.setAll("log.retention.ms", "1");
+            nodes.setAll("log.retention.check.interval.ms", "10");
+            assertThat(nodes.restore(1, "--take-over")).contains(RESUME);
+            String segment = "orders-0/00000000000000000000.log";
+            byte[] intact = Files.readAllBytes(nodes.data(1).resolve(segment));
+            Path replica = nodes.data(2).resolve(segment);
+            nodes.start(1, 2);
+            eventually(() -> assertThat(nodes.partition(2, "orders").get("isr")).hasSize(2));
+            eventually(() -> assertThat(replica).hasBinaryContent(intact));
+
+            byte[] damaged = intact.clone();
+            damaged[damaged.length - 2] ^= 1;
+            Files.write(replica, damaged, StandardOpenOption.WRITE);
+            CliTestBase.run("topics", "check", "orders", "--bootstrap-server", nodes.addresses());
+
+            holds(Duration.ofMillis(500), () -> assertThat(replica).hasBinaryContent(intact));
+            nodes.insist(2, "alterConfigs", "{brokers:[{unset:['deletion.paused']}]}");
+            eventually(() -> assertThat(replica).doesNotExist());
         }
     }
 

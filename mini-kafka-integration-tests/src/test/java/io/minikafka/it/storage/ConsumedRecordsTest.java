@@ -57,6 +57,19 @@ final class ConsumedRecordsTest extends BrokerTestBase {
     }
 
     @Test
+    void finishedRecordsStayWhileDeletionIsPaused() throws IOException {
+        client.call("alterConfigs", "{brokers:[{set:{'deletion.paused':'true'}}]}")
+                .result();
+        for (String group : List.of("mailers", "billers")) {
+            accept(client, group, receive(client, group, 3).values().toArray(String[]::new));
+        }
+        assertThat(startAfterDeletion()).isZero();
+
+        client.call("alterConfigs", "{brokers:[{unset:['deletion.paused']}]}").result();
+        assertThat(startAfterDeletion()).isEqualTo(3);
+    }
+
+    @Test
     void theListHasALimit() throws IOException {
         assertThat(alter("g" + ",g".repeat(100))).contains("has 101 groups; allowed: 100");
     }

@@ -237,6 +237,7 @@ final class DirectoryRestore {
                 .forEach(mirror -> terminal.out()
                         .println(
                                 "Mirror " + mirror.name() + " is paused. The bucket does not have its source config."));
+        terminal.out().println("The directory is for a broker with --broker-id " + config.brokerId() + ".");
         terminal.out()
                 .println(
                         options.has(Flag.COPY)

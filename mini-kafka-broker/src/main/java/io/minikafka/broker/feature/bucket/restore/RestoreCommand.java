@@ -3,6 +3,7 @@ package io.minikafka.broker.feature.bucket.restore;
 import io.minikafka.broker.config.BrokerConfig;
 import io.minikafka.broker.config.BucketConfig;
 import io.minikafka.broker.config.CommandLineOptions;
+import io.minikafka.broker.config.kafka.Synonyms;
 import io.minikafka.broker.feature.bucket.MeteredStore;
 import io.minikafka.broker.feature.bucket.core.BackupLimits;
 import io.minikafka.broker.feature.bucket.core.Bucket;
@@ -19,6 +20,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.stream.Stream;
 
 /** The command {@code restore}. */
 public final class RestoreCommand {
@@ -28,8 +30,8 @@ public final class RestoreCommand {
             Usage: mini-kafka broker restore --take-over [--at TIME] [--if-empty] OPTION...
                    mini-kafka broker restore --copy [--at TIME] [--topics PATTERN] [--if-empty] OPTION...
                    mini-kafka broker restore --partition TOPIC-NUMBER [--accept-loss] OPTION...
-            Restores a stopped broker from its bucket. Give the options with which the broker starts, such as --broker-id 1
-            and --set bucket.url=URL. After an interruption, repeat the command; it continues where it stopped.
+            Restores a stopped broker from its bucket. Give --set bucket.url=URL, and the broker's other options if you
+            have them. The broker id is 1 by default. After an interruption, repeat the command; it continues where it stopped.
             The saved settings that govern deletion apply again. After --copy or --at, nothing expires until you allow it.
 
               --take-over          Fills an empty data directory, which then owns the bucket. Earlier brokers can no longer
@@ -61,8 +63,7 @@ public final class RestoreCommand {
         }
         try {
             RestoreOptions options = RestoreOptions.parse(words);
-            CommandLineOptions parsed =
-                    CommandLineOptions.parse(options.brokerOptions().toArray(new String[0]));
+            CommandLineOptions parsed = parseWithId(options.brokerOptions());
             if (parsed.answer().isPresent()) {
                 terminal.out().println(parsed.answer().get());
                 return 0;
@@ -76,6 +77,15 @@ public final class RestoreCommand {
             terminal.err().println(COMMAND + ": " + (e instanceof FileSystemException ? e : e.getMessage()));
             return ExitStatus.FAILED;
         }
+    }
+
+    /** A backup does not depend on the ids of its brokers, so any id will do. */
+    private static CommandLineOptions parseWithId(List<String> words) {
+        CommandLineOptions given = CommandLineOptions.parse(words.toArray(new String[0]));
+        return Synonyms.namesOf("broker.id").stream().anyMatch(given.properties()::containsKey)
+                ? given
+                : CommandLineOptions.parse(Stream.concat(Stream.of("--set", "broker.id=1"), words.stream())
+                        .toArray(String[]::new));
     }
 
     private static void restore(RestoreOptions options, BrokerConfig config, Terminal terminal) throws IOException {

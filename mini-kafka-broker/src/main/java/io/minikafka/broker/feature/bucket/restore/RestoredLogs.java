@@ -7,6 +7,7 @@ import io.minikafka.broker.feature.bucket.core.Failures;
 import io.minikafka.broker.feature.bucket.core.LostRange;
 import io.minikafka.broker.feature.bucket.core.PartitionId;
 import io.minikafka.broker.log.FlushThreads;
+import io.minikafka.broker.log.LogCheck;
 import io.minikafka.broker.log.LogContext;
 import io.minikafka.broker.log.LogManager;
 import io.minikafka.broker.log.LogSpec;
@@ -39,6 +40,8 @@ import java.util.concurrent.TimeUnit;
  * <p>Threads: that of the command. The storage thread syncs.
  */
 final class RestoredLogs implements Download.Target, AutoCloseable {
+    private static final int CHECK_BYTES = 16 << 20;
+
     private final DataFolder folder;
     private final BrokerConfig config;
     private final RestorePlan plan;
@@ -132,13 +135,28 @@ final class RestoredLogs implements Download.Target, AutoCloseable {
         if (log.sizeInBytes() == 0
                 || log.hasLostRecords()
                 || log.outOfService().isPresent()
-                || withLosses.contains(partition.toString())) {
+                || withLosses.contains(partition.toString())
+                || !isIntact(log, plan.chain().catalog().partition(id).range().startOffset())) {
             return Optional.empty();
         }
         while (!log.knowsAllProducers()) {
             awaitStorage();
         }
         return Optional.of(log);
+    }
+
+    /** Recovery notices neither damage in what was synced, nor that somebody has deleted segments to make room. */
+    private static boolean isIntact(PartitionLog log, long startOffset) {
+        LogCheck check = new LogCheck(log);
+        long offset = log.logStartOffset();
+        while (offset < log.logEndOffset()) {
+            LogCheck.Step step = check.step(offset, CHECK_BYTES);
+            if (step.damage().isPresent()) {
+                return false;
+            }
+            offset = step.nextOffset();
+        }
+        return log.logStartOffset() <= startOffset;
     }
 
     /** That thread deletes folders, and reads the producers of a recovered log in steps. */
