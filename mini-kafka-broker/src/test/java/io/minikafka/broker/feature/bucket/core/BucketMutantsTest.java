@@ -22,25 +22,25 @@ final class BucketMutantsTest {
 
     private static List<Mutant> snapshots() {
         return List.of(
-                mutant("no hold", "Participant", "broker.holdTransactions()", "() -> true", 22),
+                mutant("no hold", "Participant", "broker.holdTransactions()", "() -> true", 56),
                 mutant(
                         "committed offsets are noted after the records",
                         "Round",
                         "take(Kind.NOTE_RECORDS);",
                         "take(Kind.NOTE_RECORDS); take(Kind.NOTE_OFFSETS);",
-                        26),
+                        32),
                 mutant(
                         "the log start offset is noted after the committed offsets",
                         "Participant",
                         "now.starts.computeIfAbsent(partition.id(), id -> unnoted(partition))",
                         "partition.start()",
-                        14),
+                        56),
                 mutant(
                         "schemas are noted before the records",
                         "Participant",
                         "partition.kind() == kind",
                         "kind != Kind.SCHEMAS && (partition.kind() == Kind.RECORDS) == (kind == Kind.RECORDS)",
-                        14));
+                        32));
     }
 
     private static List<Mutant> uploads() {
@@ -63,8 +63,8 @@ final class BucketMutantsTest {
                         "Continuation",
                         "!mayMixCompactions(byRecords, range, log)",
                         "true",
-                        40),
-                mutant("outdated remote segments stay", "PartitionUpload", "mayReplace && isTwiceTheLog()", "false", 0),
+                        52),
+                mutant("outdated remote segments stay", "PartitionUpload", "mayReplace && isTwiceTheLog()", "false", 4),
                 mutant(
                         "a log is not compared after an election",
                         "Continuation",
@@ -82,12 +82,12 @@ final class BucketMutantsTest {
     private static List<Mutant> ownership() {
         return List.of(
                 mutant("the tag of an existing restore point is not compared", "Bucket", "|| has(id)", "|| true", 0),
-                mutant("the predecessor is not checked", "Driver", "!hasPredecessor(head)", "false", 60),
-                mutant("a foreign restore point is continued", "Opener", "if (!isOwn)", "if (false)", 0),
+                mutant("the predecessor is not checked", "Driver", "!hasPredecessor(head)", "false", 208),
+                mutant("a foreign restore point is continued", "Opener", "if (!isOwn)", "if (false)", 2),
                 mutant("the sweep ignores the history", "Sweeper", " && nowMs - head.timeMs() >= historyMs", "", 2),
                 mutant("the sweep deletes named remote segments", "Sweeper", "named.contains(key)", "false", 0),
-                mutant("a stranger sweeps", "Sweeper", "!owner.tags().contains(newest.id().tag())", "false", 20),
-                mutant("a sweep leaves no notice", "TakeOver", "chosen.full() < firstKept", "false", 0));
+                mutant("a stranger sweeps", "Sweeper", "!owner.tags().contains(newest.id().tag())", "false", 24),
+                mutant("a sweep leaves no notice", "TakeOver", "chosen.full() < firstKept", "false", 2));
     }
 
     private static List<Mutant> tiering() {
@@ -103,7 +103,7 @@ final class BucketMutantsTest {
                         "Uploader",
                         "&& saved.range().source() == source",
                         "",
-                        21),
+                        59),
                 mutant(
                         "a new leader never applies local retention",
                         "Uploader",
@@ -113,28 +113,28 @@ final class BucketMutantsTest {
                 mutant(
                         "the start follows the local log",
                         "NotedStart",
-                        "OptionalLong.of(start)",
-                        "OptionalLong.empty()",
+                        "? OptionalLong.of(start)",
+                        "? OptionalLong.empty()",
                         1),
                 mutant(
                         "a deletion is not saved",
                         "NotedStart",
-                        "startOffset(), deletedBefore)",
-                        "startOffset(), 0)",
+                        "range().startOffset(), deletedBefore)",
+                        "range().startOffset(), 0)",
                         7),
                 mutant(
                         "a gap before the local log is ignored",
                         "Uploader",
                         "localStart > saved.range().segmentEnd()",
                         "false",
-                        5),
+                        15),
                 mutant(
                         "a log replaces the records before its start",
                         "Uploader",
                         "kept = old.get();",
                         "remoteStart = OptionalLong.empty();",
                         1),
-                mutant("replaced batches are restored", "Download", " && batch.nextOffset() <= upTo", "", 25));
+                mutant("replaced batches are restored", "Download", " && batch.nextOffset() <= upTo", "", 57));
     }
 
     @ParameterizedTest
