@@ -59,7 +59,7 @@ public final class OffsetsOfTopic {
         }
     }
 
-    /** @param committedProducers the pending offsets of these producer ids count as committed */
+    /** Returns the groups in the order of their ids. The pending offsets of the given producer ids count as committed. */
     public List<OfGroup> groups(Set<Long> committedProducers) {
         Map<String, Map<Integer, Offset>> byGroup = new TreeMap<>();
         Set<String> shareGroups = new HashSet<>();
