@@ -78,7 +78,7 @@ public final class ClusterClock implements BrokerClock {
     /** All replicas have the same timestamps, but not the same file times. So the file counts only if the timestamp is unusable. */
     @Override
     public long newestMs(long timestampMs, long modifiedMs) {
-        long nowMs = clients().millis();
+        long nowMs = millis();
         return timestampMs >= 0 && timestampMs <= nowMs
                 ? timestampMs
                 : Math.min(nowMs, Math.max(modifiedMs, behindUntilMs));
