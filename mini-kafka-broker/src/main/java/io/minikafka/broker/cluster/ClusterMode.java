@@ -1,5 +1,6 @@
 package io.minikafka.broker.cluster;
 
+import io.minikafka.broker.cluster.controller.ReportedDamage;
 import io.minikafka.broker.cluster.controller.StopCheck;
 import io.minikafka.broker.cluster.replica.IsrProposal;
 import io.minikafka.broker.health.FailureLog;
@@ -237,7 +238,9 @@ public final class ClusterMode implements AutoCloseable {
     public List<String> stopProblems(boolean ignoreUnavoidable) {
         List<String> problems = problems();
         CheckStop.Request request = new CheckStop.Request(context.brokerId(), ignoreUnavoidable);
-        return problems.isEmpty() ? StopCheck.problems(metadata.newest(), voter.voters(), request) : problems;
+        return problems.isEmpty()
+                ? StopCheck.problems(metadata.newest(), voter.voters(), requests.damage(), request)
+                : problems;
     }
 
     /**
@@ -415,6 +418,7 @@ public final class ClusterMode implements AutoCloseable {
         @Override
         public void answered(BrokerHeartbeat.Result answer) {
             toldTails.forEach(lostTails::remove);
+            requests.setDamage(ReportedDamage.of(answer.damaged));
             link.address().thenAccept(followed::moveTo);
             if (answer.shouldVote && !voter.hasLog()) {
                 context.controllerThread().execute(this::openLog);

@@ -1,6 +1,7 @@
 package io.minikafka.broker.cluster;
 
 import io.minikafka.broker.cluster.controller.ControllerRequest;
+import io.minikafka.broker.cluster.controller.ReportedDamage;
 import io.minikafka.broker.cluster.replica.IsrProposal;
 import io.minikafka.broker.log.EpochEnd;
 import io.minikafka.broker.metadata.BrokerImage;
@@ -63,6 +64,7 @@ public final class ClusterRequests {
     private final MetadataVoter voter;
     private final QuorumMetadata metadata;
     private final Forwarder forwarder;
+    private volatile ReportedDamage damage = ReportedDamage.NONE; // written by the thread of the heartbeats
 
     /** @param clusterId empty while this broker belongs to none */
     ClusterRequests(
@@ -101,8 +103,18 @@ public final class ClusterRequests {
                 : forwarder.ask(new DescribeCluster.Request(true)).thenApply(answer -> answer.quorum);
     }
 
+    /** As in the controller's last answer to a heartbeat. */
+    ReportedDamage damage() {
+        return damage;
+    }
+
+    void setDamage(ReportedDamage reported) {
+        damage = reported;
+    }
+
     public OperationChecks checks() {
-        return new OperationChecks(metadata::newest, () -> quorum().exceptionally(failure -> Optional.empty()));
+        return new OperationChecks(
+                metadata::newest, this::damage, () -> quorum().exceptionally(failure -> Optional.empty()));
     }
 
     /** All nodes of the cluster, as far as this one knows. */
@@ -186,9 +198,7 @@ public final class ClusterRequests {
                 Set.copyOf(request.offline),
                 logEnds,
                 Set.copyOf(request.damaged));
-        return voter.service()
-                .heartbeat(heartbeat, request.canVote, connection)
-                .thenApply(shouldVote -> new BrokerHeartbeat.Result(request.stopping, shouldVote));
+        return voter.service().heartbeat(heartbeat, request.canVote, connection);
     }
 
     public CompletableFuture<AlterPartitions.Result> alterPartitions(AlterPartitions.Request request) {

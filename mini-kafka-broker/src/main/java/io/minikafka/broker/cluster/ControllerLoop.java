@@ -4,6 +4,7 @@ import io.minikafka.broker.clock.TimerClock;
 import io.minikafka.broker.cluster.controller.Controller;
 import io.minikafka.broker.cluster.controller.ControllerRequest;
 import io.minikafka.broker.cluster.controller.Decision;
+import io.minikafka.broker.cluster.controller.ReportedDamage;
 import io.minikafka.broker.metadata.MetadataEntry;
 import io.minikafka.broker.metadata.MetadataImage;
 import io.minikafka.broker.metadata.QuorumLog;
@@ -95,6 +96,11 @@ final class ControllerLoop {
             ended = true;
             decide();
         });
+    }
+
+    /** Only on {@code thread}. */
+    ReportedDamage damage() {
+        return controller.damage();
     }
 
     /** The time since 1970. */

@@ -4,6 +4,7 @@ import io.minikafka.broker.cluster.controller.ControllerRequest;
 import io.minikafka.broker.metadata.BrokerImage;
 import io.minikafka.broker.metadata.MetadataImage;
 import io.minikafka.broker.metadata.QuorumLog;
+import io.minikafka.common.api.BrokerHeartbeat;
 import io.minikafka.common.api.QuorumState;
 import io.minikafka.common.error.BrokerException;
 import io.netty.channel.Channel;
@@ -117,11 +118,12 @@ final class ControllerService {
     }
 
     /**
-     * Returns whether the broker should be a voter.
+     * Returns the answer to a heartbeat.
      *
      * @param connection on which the heartbeat has come
      */
-    CompletableFuture<Boolean> heartbeat(ControllerRequest.Heartbeat heartbeat, boolean canVote, Channel connection) {
+    CompletableFuture<BrokerHeartbeat.Result> heartbeat(
+            ControllerRequest.Heartbeat heartbeat, boolean canVote, Channel connection) {
         CompletableFuture<ControllerLoop.Decided> decided =
                 heartbeat.stopping() ? askAndSpread(heartbeat) : loop.ask(heartbeat);
         return decided.thenApplyAsync(
@@ -133,7 +135,10 @@ final class ControllerService {
                     watch(heartbeat.id(), heartbeat.epoch(), connection);
                     expectNext(heartbeat.id(), heartbeat.epoch());
                     changeVoters();
-                    return shouldVote(heartbeat.id(), canVote);
+                    return new BrokerHeartbeat.Result(
+                            heartbeat.stopping(),
+                            shouldVote(heartbeat.id(), canVote),
+                            loop.damage().toSend());
                 },
                 thread);
     }

@@ -1,6 +1,7 @@
 package io.minikafka.broker.cluster;
 
 import io.minikafka.broker.cluster.controller.Removal;
+import io.minikafka.broker.cluster.controller.ReportedDamage;
 import io.minikafka.broker.cluster.controller.StopCheck;
 import io.minikafka.broker.metadata.MetadataImage;
 import io.minikafka.common.api.CheckRemoval;
@@ -24,24 +25,30 @@ public final class OperationChecks {
             "the cluster has no controller; start brokers until more than half of the voters run";
 
     private final Supplier<MetadataImage> image;
+    private final Supplier<ReportedDamage> damage;
     private final Supplier<CompletableFuture<Optional<QuorumState>>> quorum;
 
     /** @param quorum asks the controller; empty if none answers */
-    OperationChecks(Supplier<MetadataImage> image, Supplier<CompletableFuture<Optional<QuorumState>>> quorum) {
+    OperationChecks(
+            Supplier<MetadataImage> image,
+            Supplier<ReportedDamage> damage,
+            Supplier<CompletableFuture<Optional<QuorumState>>> quorum) {
         this.image = image;
+        this.damage = damage;
         this.quorum = quorum;
     }
 
     public CompletableFuture<CheckStop.Result> stop(CheckStop.Request request) {
         return quorum.get()
-                .thenApply(state -> state.map(known -> StopCheck.problems(current(known), voters(known), request))
+                .thenApply(state -> state.map(
+                                known -> StopCheck.problems(current(known), voters(known), damage.get(), request))
                         .orElse(List.of(NO_CONTROLLER)))
                 .thenApply(CheckStop.Result::new);
     }
 
     public CompletableFuture<CheckRemoval.Result> removal(CheckRemoval.Request request) {
         return quorum.get()
-                .thenApply(state -> state.map(known -> Removal.preview(current(known), request))
+                .thenApply(state -> state.map(known -> Removal.preview(current(known), damage.get(), request))
                         .orElseThrow(() -> new BrokerException(ErrorCode.NOT_CONTROLLER, NO_CONTROLLER)));
     }
 

@@ -152,41 +152,44 @@ public final class LogCheck {
         return new Part(true, nextOffset, batches.flip());
     }
 
-    /** Refuses a read that would meet damage, unless no other replica can repair that segment. */
-    void requireIntact(long offset, int maxBytes) {
+    /** Refuses a read that would meet damage, unless no other replica can repair that segment. Returns the checked bytes. */
+    int requireIntact(long offset, int maxBytes) {
         int index = view.indexOf(offset);
         Segment segment = view.segment(index);
         if (offset < view.logStartOffset()
                 || offset >= view.logEndOffset()
                 || log.damage().isLostBetween(segment.baseOffset(), view.endOffsetOf(index))
                 || !segment.tryRetain()) {
-            return;
+            return 0;
         }
-        Optional<Damage> damage;
+        Step step;
         try {
-            damage = firstDamage(new SegmentCheck(log, view, index, segment.channel(), maxBytes), offset, maxBytes);
+            step = upToDamage(new SegmentCheck(log, view, index, segment.channel(), maxBytes), offset, maxBytes);
         } catch (IOException e) { // the repair begins with another check, which shows whether the failure lasts
             LOG.warn("{} cannot be read: {}", segment.path(), e.toString());
-            damage = Optional.of(new Damage(offset, offset + 1, Damage.Kind.CORRUPT));
+            step = new Step(offset + 1, 0, Optional.of(new Damage(offset, offset + 1, Damage.Kind.CORRUPT)));
         } finally {
             segment.release();
         }
-        if (damage.isPresent()) {
+        if (step.damage.isPresent()) {
             requireOpen();
-            log.damage().suspect(damage.get());
-            throw log.damage().refusal(damage.get());
+            log.damage().suspect(step.damage.get());
+            throw log.damage().refusal(step.damage.get());
         }
+        return step.bytes;
     }
 
-    private static Optional<Damage> firstDamage(SegmentCheck check, long offset, int maxBytes) throws IOException {
+    private static Step upToDamage(SegmentCheck check, long offset, int maxBytes) throws IOException {
         check.seek(offset);
-        for (int bytes = 0; bytes < Math.max(1, maxBytes); ) {
+        int bytes = 0;
+        while (bytes < Math.max(1, maxBytes)) {
             Optional<SegmentCheck.Batch> batch = check.next();
             if (batch.isEmpty()) {
-                return check.damage();
+                Optional<Damage> damage = check.damage();
+                return new Step(damage.map(Damage::upTo).orElse(check.nextOffset()), bytes, damage);
             }
             bytes += batch.get().nextOffset() > offset ? batch.get().bytes() : 0;
         }
-        return Optional.empty();
+        return new Step(check.nextOffset(), bytes, Optional.empty());
     }
 }

@@ -38,7 +38,8 @@ public record LogContext(
         Runnable afterRollFlush,
         DiskStats stats,
         ReplicaGaps gaps,
-        Budget producerBudget) {
+        Budget producerBudget,
+        ReadCheckBudget readChecks) {
     private static final Logger LOG = LoggerFactory.getLogger(LogContext.class);
 
     /** Remembers on the disk that offsets of a log may be missing before {@code offset}. */
@@ -70,7 +71,8 @@ public record LogContext(
                 () -> {},
                 new DiskStats(),
                 (partition, offset) -> {},
-                ProducerStates.newBudget());
+                ProducerStates.newBudget(),
+                new ReadCheckBudget());
     }
 
     /** Runs a slow task of a log on the storage thread. Returns false if that takes no more tasks now. */
@@ -104,7 +106,8 @@ public record LogContext(
                 afterRollFlush,
                 stats,
                 gaps,
-                producerBudget);
+                producerBudget,
+                readChecks);
     }
 
     LogContext with(Runnable newAfterRollFlush, ReplicaGaps newGaps) {
@@ -118,6 +121,7 @@ public record LogContext(
                 newAfterRollFlush,
                 stats,
                 newGaps,
-                producerBudget);
+                producerBudget,
+                readChecks);
     }
 }

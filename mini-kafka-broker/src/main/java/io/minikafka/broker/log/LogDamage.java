@@ -2,6 +2,7 @@ package io.minikafka.broker.log;
 
 import io.minikafka.broker.log.segment.LogView;
 import io.minikafka.broker.log.segment.Segment;
+import io.minikafka.common.api.DamagedOffsets;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import java.io.IOException;
@@ -87,6 +88,13 @@ public final class LogDamage {
                 : all().stream().filter(damage -> !damage.isLost()).toList();
     }
 
+    /** The first damage of a replica, in words for {@code describeLogDirs}. */
+    Optional<String> loss() {
+        return isReplicated
+                ? all().stream().findFirst().map(damage -> damage + DamagedOffsets.LOSS_SUFFIX)
+                : Optional.empty();
+    }
+
     /** Retention and compaction stay before this offset, because they cannot judge records that are yet to be repaired. */
     public long cleanupLimit() {
         if (isReplicated && !areGapsKnown) {
@@ -97,22 +105,37 @@ public final class LogDamage {
     }
 
     /**
-     * Refuses a read that another replica may serve better. It checks the batches of closed segments, and the flushed ones for a follower,
-     * which reads without a limit. So readers that keep up pay nothing.
+     * Refuses a read that another replica may serve better. Readers that keep up pay nothing. For a follower, which reads without a limit
+     * and would spread damage, it checks all batches that are flushed or in closed segments. For a consumer, it checks those in closed
+     * segments within the {@link ReadCheckBudget}.
      */
     void checkRead(long offset, int maxBytes, long upToOffset) {
-        if (isReplicated && offset >= log.logStartOffset()) {
-            LogView view = log.view();
-            if (offset < view.segment(view.segmentCount() - 1).baseOffset()
-                    || (upToOffset == Long.MAX_VALUE && offset < log.recoveryPoint())) {
-                requireIntact(offset, maxBytes);
-            } else {
-                requireNonePendingFrom(offset);
-            }
+        if (!isReplicated || offset < log.logStartOffset()) {
+            return;
+        }
+        requireNonePendingFrom(offset);
+        LogView view = log.view();
+        boolean isInClosedSegment =
+                offset < view.segment(view.segmentCount() - 1).baseOffset();
+        if (upToOffset == Long.MAX_VALUE && (isInClosedSegment || offset < log.recoveryPoint())) {
+            requireIntact(offset, maxBytes);
+        } else if (isInClosedSegment) {
+            checkWithinBudget(offset, maxBytes);
         }
     }
 
-    /** The same, but checks the batches wherever they are. */
+    /** A consumer notices a wrong checksum by itself, but no gap. So its first batch is checked until all gaps are known. */
+    private void checkWithinBudget(long offset, int maxBytes) {
+        ReadCheckBudget budget = log.context.readChecks();
+        int bytesLeft = budget.bytesLeft(log.context.clock().millis());
+        if (bytesLeft > 0 || !areGapsKnown) {
+            log.requireInService();
+            budget.spend(new LogCheck(log).requireIntact(offset, Math.min(maxBytes, bytesLeft)));
+        }
+        requireNonePendingFrom(offset); // the search for gaps may just have ended
+    }
+
+    /** Refuses a read that another replica may serve better, and checks all its batches. */
     void requireIntact(long offset, int maxBytes) {
         if (isReplicated) {
             log.requireInService();

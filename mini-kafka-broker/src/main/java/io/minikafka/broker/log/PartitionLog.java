@@ -136,9 +136,9 @@ public final class PartitionLog implements AutoCloseable {
         return lostRecords;
     }
 
-    /** The first range of offsets that the files lacked when the log was opened. A check in the background finds it. */
+    /** The first range of offsets that the files lacked when the log was opened, or that a replica lacks now. */
     Optional<String> gap() {
-        return missing.found();
+        return missing.found().or(damage::loss);
     }
 
     /** Lets the next start forget the lost records, or returns false if the log is closed. Waits for the disk. */

@@ -86,6 +86,9 @@ public final class MetadataFormat {
     /** Nodes know the method {@code describeRetention}. */
     public static final int COMPARED_RETENTION = 10;
 
+    /** Brokers know the method {@code readIntact}. */
+    public static final int REPAIRS = 10;
+
     /** The first format that release 9a2d52a28 does not know. It belongs to format 5 of the data folder. */
     static final int TENTH = 10;
 

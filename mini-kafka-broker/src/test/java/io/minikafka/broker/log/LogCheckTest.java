@@ -105,6 +105,25 @@ final class LogCheckTest {
                 .containsExactly(new Damage(0, 6, Damage.Kind.CORRUPT), new Damage(12, 18, Damage.Kind.CORRUPT));
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void beyondTheBudgetOnlyTheReadsOfFollowersAreChecked(boolean isFollower) throws IOException {
+        for (int i = 0; i < 1000; i++) {
+            test.log.read(0, 1, 18).close();
+        }
+        flip(500);
+
+        test.log.read(6, 1, 18).close();
+
+        if (isFollower) {
+            assertThatThrownBy(() -> test.log.read(6, 1, Long.MAX_VALUE).close())
+                    .hasMessageContaining("corrupt");
+        } else {
+            test.clock.advanceMs(1000);
+            assertRefused(6);
+        }
+    }
+
     @Test
     void damageIsRememberedAfterARestart() throws IOException {
         flip(500);
@@ -144,6 +163,7 @@ final class LogCheckTest {
 
         test.log.trim.applyRetention(new RetentionConfig(0, 0), 18, Long.MAX_VALUE);
         assertRefused(6);
+        assertThat(test.log.gap().orElseThrow()).startsWith("offsets 6 to 11 are missing");
 
         test.log.damage().giveUp(6, 12);
         test.reopenAfterCleanStop();

@@ -89,7 +89,8 @@ final class LogManagerTest {
                         usual.afterRollFlush(),
                         usual.stats(),
                         usual.gaps(),
-                        new Budget(100)));
+                        new Budget(100),
+                        new ReadCheckBudget()));
         PartitionLog oldest = logs.openLog(ORDERS, SPEC);
         PartitionLog older = logs.openLog(EVENTS, SPEC);
         write(oldest, 50);

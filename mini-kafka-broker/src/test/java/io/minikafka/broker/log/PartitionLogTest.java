@@ -127,7 +127,8 @@ final class PartitionLogTest {
                     () -> {},
                     new DiskStats(),
                     (partition, offset) -> {},
-                    room);
+                    room,
+                    new ReadCheckBudget());
             int failures = 0;
             for (int changes = 0; changes < 10; changes++) {
                 test.disk.stopAfter(changes);

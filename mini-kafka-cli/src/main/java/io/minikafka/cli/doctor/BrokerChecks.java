@@ -15,6 +15,7 @@ import io.minikafka.cli.schemas.ParsedSchemas;
 import io.minikafka.cli.terminal.Amount;
 import io.minikafka.common.api.ApiMethod;
 import io.minikafka.common.api.ApiVersions;
+import io.minikafka.common.api.DamagedOffsets;
 import io.minikafka.common.api.DescribeQueues;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -196,6 +197,7 @@ final class BrokerChecks {
         Map<String, List<String>> partitions = new LinkedHashMap<>();
         logs.logs()
                 .forEach((id, log) -> log.loss()
+                        .filter(loss -> !loss.endsWith(DamagedOffsets.LOSS_SUFFIX)) // DamageChecks has the remedy
                         .ifPresent(loss -> partitions
                                 .computeIfAbsent(loss, first -> new ArrayList<>())
                                 .add(id.toString())));

@@ -89,6 +89,16 @@ final class RepairTest {
                     .untilAsserted(() -> assertThat(BrokerTestBase.fetchJson(client, "orders", 0, 20)
                                     .toString())
                             .contains("offsets 20 to 59 are missing on this broker"));
+            assertThat(client.call("describeLogDirs", "{topics:['orders']}")
+                            .result()
+                            .findValuesAsText("loss"))
+                    .singleElement()
+                    .asString()
+                    .startsWith("offsets 20 to 59 are missing");
+            await().atMost(LIMIT)
+                    .untilAsserted(() -> assertThat(command("cluster", "remove", "3", "--dry-run")
+                                    .err())
+                            .contains("orders-0 wait for a repair"));
             cluster.start(3);
 
             assertThat(topic.read(client)).hasSize(80).doesNotContainAnyElementsOf(VALUES.subList(20, 40));
@@ -96,7 +106,8 @@ final class RepairTest {
         topic.awaitEqualReplicas();
         await().atMost(LIMIT)
                 .untilAsserted(() -> assertThat(command("doctor").out())
-                        .contains("orders-0 on broker 1: offsets 20 to 39 are missing", "no other replica can repair"));
+                        .contains("orders-0 on broker 1: offsets 20 to 39 are missing", "no other replica can repair")
+                        .doesNotContain("Write lost records again"));
     }
 
     @Test

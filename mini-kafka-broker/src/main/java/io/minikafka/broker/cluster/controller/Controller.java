@@ -51,6 +51,10 @@ public final class Controller {
         }
     }
 
+    public ReportedDamage damage() {
+        return damaged.reported();
+    }
+
     public Decision decide(MetadataImage image, List<ControllerRequest> requests, long nowMs) {
         Draft draft = new Draft(image, nowMs);
         List<Decision.Answer> answers = new ArrayList<>();

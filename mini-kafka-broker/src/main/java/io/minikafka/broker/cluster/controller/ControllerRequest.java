@@ -135,7 +135,7 @@ public sealed interface ControllerRequest {
     record RemoveBroker(int id, boolean loseData) implements ControllerRequest {
         @Override
         public void decide(Controller controller, Draft draft) {
-            Removal.begin(id, loseData, draft);
+            Removal.begin(id, loseData, controller.damage(), draft);
         }
     }
 

@@ -4,6 +4,7 @@ import io.minikafka.broker.metadata.PartitionImage;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -14,9 +15,11 @@ import java.util.TreeMap;
  */
 final class DamagedReplicas {
     private final Map<Integer, Set<TopicPartition>> byBroker = new TreeMap<>();
+    private final Set<Integer> heard = new HashSet<>(); // a new controller knows nothing of the others
     private boolean hasChanged;
 
     void report(int broker, Set<TopicPartition> damaged) {
+        hasChanged |= heard.add(broker);
         hasChanged |= !damaged.equals(byBroker.getOrDefault(broker, Set.of()));
         if (damaged.isEmpty()) {
             byBroker.remove(broker);
@@ -28,6 +31,10 @@ final class DamagedReplicas {
     /** Whether a report has changed since {@link #replaceLeaders}. */
     boolean hasChanged() {
         return hasChanged;
+    }
+
+    ReportedDamage reported() {
+        return new ReportedDamage(new TreeMap<>(byBroker));
     }
 
     boolean has(int broker, TopicPartition partition) {
@@ -47,7 +54,8 @@ final class DamagedReplicas {
     boolean holdsMove(TopicPartition id, PartitionImage partition) {
         return !partition.removing().isEmpty()
                 && partition.isr().stream()
-                        .anyMatch(broker -> !partition.removing().contains(broker) && has(broker, id));
+                        .filter(broker -> !partition.removing().contains(broker))
+                        .anyMatch(broker -> has(broker, id) || !heard.contains(broker));
     }
 
     /** Comes last in a decision, so that it also corrects the elections of that decision. */

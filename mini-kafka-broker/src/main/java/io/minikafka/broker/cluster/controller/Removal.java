@@ -27,9 +27,9 @@ public final class Removal {
         this.hosts = staying(NodeRole::hasPartitions);
     }
 
-    static void begin(int id, boolean loseData, Draft draft) {
+    static void begin(int id, boolean loseData, ReportedDamage damage, Draft draft) {
         Removal removal = new Removal(id, draft);
-        removal.check(loseData);
+        removal.check(loseData, damage);
         draft.put(removal.broker.leave());
     }
 
@@ -38,13 +38,14 @@ public final class Removal {
      *
      * @throws BrokerException if the controller would refuse it
      */
-    public static CheckRemoval.Result preview(MetadataImage image, CheckRemoval.Request request) {
+    public static CheckRemoval.Result preview(
+            MetadataImage image, ReportedDamage damage, CheckRemoval.Request request) {
         Removal removal = new Removal(request.brokerId, new Draft(image, 0));
-        removal.check(request.loseData);
+        removal.check(request.loseData, damage);
         return removal.consequences();
     }
 
-    private void check(boolean loseData) {
+    private void check(boolean loseData, ReportedDamage damage) {
         if (broker.leaving()) {
             return;
         }
@@ -53,8 +54,21 @@ public final class Removal {
         if (draft.isActive(broker.id())) {
             requireMajority();
             requireRunningCopies();
-        } else if (!loseData) {
-            requireOtherCopies();
+        } else {
+            requireNoRepairWaits(damage);
+            if (!loseData) {
+                requireOtherCopies();
+            }
+        }
+    }
+
+    /** The move would wait for the repair, and the repair for an answer of this broker. */
+    private void requireNoRepairWaits(ReportedDamage damage) {
+        List<TopicPartition> depending = damage.dependingOn(broker.id(), draft);
+        if (!depending.isEmpty()) {
+            throw refusal("it is down, and the other in-sync replicas of " + PartitionNames.of(depending)
+                    + " wait for a repair; start it again. If its disk is lost, start it with an empty one,"
+                    + " which gives up the records that no other replica has");
         }
     }
 

@@ -1,5 +1,6 @@
 package io.minikafka.broker.cluster.controller;
 
+import io.minikafka.broker.metadata.MetadataFormat;
 import io.minikafka.broker.metadata.MetadataImage;
 import io.minikafka.broker.metadata.PartitionImage;
 import io.minikafka.broker.metadata.TopicImage;
@@ -10,7 +11,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 
-/** Finds what would be interrupted if a broker stopped now: the election of a controller, or writes with acks=all. Pure. */
+/** Finds what would be interrupted if a broker stopped now: the election of a controller, writes with acks=all, or a repair. Pure. */
 public final class StopCheck {
     private final Draft draft;
     private final int broker;
@@ -28,11 +29,13 @@ public final class StopCheck {
      * @param voters may be empty if the broker is none of them
      * @throws BrokerException if the cluster has no such broker
      */
-    public static List<String> problems(MetadataImage image, Collection<Integer> voters, CheckStop.Request request) {
+    public static List<String> problems(
+            MetadataImage image, Collection<Integer> voters, ReportedDamage damage, CheckStop.Request request) {
         StopCheck check = new StopCheck(
                 image, BrokerTable.registered(image.brokers(), request.brokerId).id());
         check.checkVoters(voters);
         check.checkPartitions();
+        check.checkRepairs(damage);
         List<String> problems = new ArrayList<>(check.avoidable);
         if (!request.ignoreUnavoidable) {
             check.unavoidable.forEach(problem -> problems.add("unavoidable: " + problem));
@@ -80,6 +83,15 @@ public final class StopCheck {
         if (!withoutSpare.isEmpty()) {
             unavoidable.add(PartitionNames.of(withoutSpare)
                     + " would refuse acks=all, because there are no more replicas than min.insync.replicas");
+        }
+    }
+
+    /** An older broker cannot serve a repair, so waiting would only hold up its upgrade. */
+    private void checkRepairs(ReportedDamage damage) {
+        List<TopicPartition> depending = damage.dependingOn(broker, draft);
+        if (!depending.isEmpty() && draft.brokers().get(broker).format() >= MetadataFormat.REPAIRS) {
+            avoidable.add(PartitionNames.of(depending)
+                    + " would refuse reads, because the other in-sync replicas wait for a repair");
         }
     }
 

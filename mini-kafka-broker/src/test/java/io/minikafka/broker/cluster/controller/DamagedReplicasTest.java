@@ -70,6 +70,16 @@ final class DamagedReplicasTest {
     }
 
     @Test
+    void aNewControllerEndsNoMoveBeforeTheRemainingReplicasHaveReported() {
+        assertThat(decide(new ControllerRequest.ReassignPartition(ORDERS, List.of(3), true))
+                        .replicas())
+                .hasSize(3);
+        assertThat(decide().replicas()).hasSize(3);
+
+        assertThat(report(3).replicas()).containsExactly(3);
+    }
+
+    @Test
     void aMoveKeepsTheIntactReplicasUntilTheRepair() {
         report(3, ORDERS);
 

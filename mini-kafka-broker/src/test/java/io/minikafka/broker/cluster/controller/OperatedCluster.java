@@ -12,6 +12,7 @@ import io.minikafka.broker.security.SecurityImage;
 import io.minikafka.common.TopicPartition;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /** A controller with the topic orders, whose brokers and replicas do only what a test says. */
 final class OperatedCluster {
@@ -37,6 +38,15 @@ final class OperatedCluster {
     private void put(int id) {
         BrokerImage broker = new BrokerImage(id, "folder", 1, "host", 9092, BrokerImage.State.ACTIVE, false);
         image = new MetadataEntry(image.version(), List.of(new MetadataChange.PutBroker(broker))).applyTo(image);
+        controller.damaged.report(id, Set.of());
+    }
+
+    /** These brokers report that their replicas of orders-0 wait for a repair. */
+    void damage(int... ids) {
+        for (int id : ids) {
+            controller.damaged.report(id, Set.of(new TopicPartition("orders", 0)));
+        }
+        settle();
     }
 
     void kill(int id) {

@@ -12,7 +12,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 final class RemovalTest {
     private static CheckRemoval.Result preview(OperatedCluster cluster, int id) {
-        return Removal.preview(cluster.image, new CheckRemoval.Request(id, false));
+        return Removal.preview(cluster.image, cluster.controller.damage(), new CheckRemoval.Request(id, false));
     }
 
     private static void assertRefused(OperatedCluster cluster, int id, String... words) {
@@ -49,6 +49,18 @@ final class RemovalTest {
         cluster.ask(new ControllerRequest.RemoveBroker(3, true));
 
         assertThat(cluster.image.brokers().get(3).leaving()).isTrue();
+    }
+
+    @Test
+    void theLastIntactReplicaHasToComeBack() {
+        OperatedCluster cluster = new OperatedCluster(4, 3, 1, 2, 3);
+        cluster.kill(3);
+        cluster.damage(1);
+        assertThat(preview(cluster, 3).movedReplicas).isEqualTo(2);
+
+        cluster.damage(2);
+
+        assertRefused(cluster, 3, "orders-0 wait for a repair");
     }
 
     @ParameterizedTest

@@ -9,7 +9,11 @@ import org.junit.jupiter.api.Test;
 
 final class StopCheckTest {
     private static List<String> problems(OperatedCluster cluster, int id, boolean ignoreUnavoidable) {
-        return StopCheck.problems(cluster.image, Set.of(1, 2, 3), new CheckStop.Request(id, ignoreUnavoidable));
+        return StopCheck.problems(
+                cluster.image,
+                Set.of(1, 2, 3),
+                cluster.controller.damage(),
+                new CheckStop.Request(id, ignoreUnavoidable));
     }
 
     @Test
@@ -35,6 +39,18 @@ final class StopCheckTest {
         cluster.catchUp();
 
         assertThat(problems(cluster, 1, false)).isEmpty();
+    }
+
+    @Test
+    void theLastIntactReplicaIsNeeded() {
+        OperatedCluster cluster = new OperatedCluster(3, 3, 1, 2, 3);
+        cluster.damage(2);
+        assertThat(problems(cluster, 1, false)).isEmpty();
+
+        cluster.damage(3);
+
+        assertThat(problems(cluster, 1, true)).singleElement().asString().startsWith("orders-0 would refuse reads");
+        assertThat(problems(cluster, 2, false)).isEmpty();
     }
 
     @Test
