@@ -15,7 +15,6 @@ import io.minikafka.broker.feature.bucket.core.PartitionId;
 import io.minikafka.broker.feature.bucket.core.SavedPartition;
 import io.minikafka.broker.feature.bucket.core.SavedRange;
 import io.minikafka.broker.feature.bucket.core.Step;
-import io.minikafka.broker.feature.bucket.core.StepResult;
 import io.minikafka.broker.feature.bucket.core.Sweeper;
 import io.minikafka.broker.feature.bucket.core.Uploader;
 import io.minikafka.broker.feature.bucket.tier.TieredPartitions;
@@ -28,18 +27,13 @@ import io.minikafka.broker.topic.Partition;
 import io.minikafka.broker.topic.config.DeletionKeys;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.error.BrokerException;
-import io.minikafka.common.error.ErrorCode;
 import io.minikafka.common.rpc.JsonObject;
-import io.netty.util.concurrent.DefaultThreadFactory;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 import java.util.stream.IntStream;
@@ -47,8 +41,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Builds the parts of the backup on one broker, and owns their threads. The threads are daemons and are never interrupted: an interrupt
- * would close the files of a log, and a hanging store must not keep the process alive.
+ * Builds the parts of the backup on one broker, and owns their threads.
  *
  * <p>Threads: any.
  */
@@ -56,28 +49,17 @@ public final class Backup implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Backup.class);
     private static final Duration LAST_ROUND = Duration.ofSeconds(10);
 
-    /** After this time a broker frees the segments that it has pinned for a driver which has not come back. */
-    private static final Duration ABANDONED_ROUND = Duration.ofSeconds(30);
-
     private final BucketConfig config;
     private final FeatureContext broker;
     private final BucketFile owner;
     private final MeteredStore store;
-    private final ScheduledThreadPoolExecutor driverThread = threads("mini-kafka-bucket", 1);
-    private final ScheduledThreadPoolExecutor stepThread = threads("mini-kafka-bucket-step", 1);
-    private final ScheduledThreadPoolExecutor sweepThread = threads("mini-kafka-bucket-sweep", 1);
-    private final ScheduledThreadPoolExecutor verifyThread = threads("mini-kafka-bucket-verify", 1);
-    private final ScheduledThreadPoolExecutor diskThread = threads("mini-kafka-bucket-disk", 1);
-    private final ScheduledThreadPoolExecutor requests =
-            threads("mini-kafka-bucket-request", BackupLimits.PARALLEL_REQUESTS);
-    private final ScheduledThreadPoolExecutor downloads =
-            threads("mini-kafka-bucket-download", BackupLimits.PARALLEL_REQUESTS);
+    private final BackupThreads threads = new BackupThreads();
     private final Follower follower;
     private final TieredPartitions tiered;
     private final Uploader uploader;
     private final RetentionGate gate;
     private final ThisBroker thisBroker;
-    private final Participant participant;
+    private final LocalSteps steps;
     private final BucketPeers peers;
     private final PendingCommits pendingCommits;
     private final SharedDirectory directory;
@@ -101,20 +83,21 @@ public final class Backup implements AutoCloseable {
                 random.nextLong(),
                 () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()),
                 broker.clock().clients());
-        this.follower = new Follower(bucket, requests);
+        this.follower = new Follower(bucket, threads.requests);
         this.emptyReplicas = new EmptyReplicas(broker, follower, owner);
-        this.tiered = new TieredPartitions(bucket, follower, broker.folder(), config.cacheBytes(), downloads);
-        this.uploader = new Uploader(bucket, requests, owner, limits, self);
+        this.tiered = new TieredPartitions(bucket, follower, broker.folder(), config.cacheBytes(), threads.downloads);
+        this.uploader = new Uploader(bucket, threads.requests, owner, limits, self);
         this.gate = new RetentionGate(broker.registry(), bucket, follower, config.interval());
         this.thisBroker = new ThisBroker(broker, emptyReplicas, tiered);
-        this.participant = new Participant(thisBroker, owner, follower, uploader);
+        Participant participant = new Participant(thisBroker, owner, follower, uploader);
+        this.steps = new LocalSteps(participant, gate, tiered, emptyReplicas, threads.step);
         this.peers = new BucketPeers(broker);
         this.pendingCommits = new PendingCommits(broker, peers);
-        this.directory = new SharedDirectory(config, bucket, broker.config().brokerId(), requests);
-        this.brokers = new ClusterBrokers(broker, peers, directory, this::take);
+        this.directory = new SharedDirectory(config, bucket, broker.config().brokerId(), threads.requests);
+        this.brokers = new ClusterBrokers(broker, peers, directory, steps::take);
         this.status = new BackupStatus(
                 config, owner, new UnsavedTime(owner, follower), broker.clock().clients());
-        this.verifications = new Verifications(bucket, follower, owner, status, config, verifyThread);
+        this.verifications = new Verifications(bucket, follower, owner, status, config, threads.verify);
         Driver driver =
                 new Driver(bucket, brokers, follower, limits, broker.clock().clients(), random);
         FullStore fullStore =
@@ -123,10 +106,10 @@ public final class Backup implements AutoCloseable {
                 new Sweeper(bucket, owner, limits.historyMs()),
                 fullStore,
                 follower,
-                sweepThread,
+                threads.sweep,
                 status,
                 limits.history());
-        this.rounds = new Rounds(driver, peers, sweeps, status, driverThread, config.interval());
+        this.rounds = new Rounds(driver, peers, sweeps, status, threads.driver, config.interval());
     }
 
     private static long historyMs(FeatureContext broker) {
@@ -139,14 +122,6 @@ public final class Backup implements AutoCloseable {
                 broker.clock().lifetimeMs(Lifetime.RESTORE_POINTS, ownMs), DeletionKeys.LONGEST_HISTORY.toMillis());
     }
 
-    private static ScheduledThreadPoolExecutor threads(String name, int count) {
-        ScheduledThreadPoolExecutor threads =
-                new ScheduledThreadPoolExecutor(count, new DefaultThreadFactory(name, true));
-        threads.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
-        threads.setRemoveOnCancelPolicy(true);
-        return threads;
-    }
-
     @SuppressWarnings("FutureReturnValueIgnored") // the periodic tasks throw nothing
     void start() {
         broker.metadata().onChange(this::metadataChanged);
@@ -154,8 +129,8 @@ public final class Backup implements AutoCloseable {
         status.storeUnsavedTime(); // it reads the stored time before the first round
         rounds.start();
         verifications.start(rounds::repair);
-        diskThread.scheduleWithFixedDelay(status::storeUnsavedTime, 1, 1, TimeUnit.SECONDS);
-        diskThread.scheduleWithFixedDelay(tiered::fitCacheToDisk, 0, 1, TimeUnit.SECONDS);
+        threads.disk.scheduleWithFixedDelay(status::storeUnsavedTime, 1, 1, TimeUnit.SECONDS);
+        threads.disk.scheduleWithFixedDelay(tiered::fitCacheToDisk, 0, 1, TimeUnit.SECONDS);
     }
 
     private void metadataChanged(MetadataImage before, MetadataImage after) {
@@ -246,48 +221,8 @@ public final class Backup implements AutoCloseable {
         if (request.string("kind").equals(PendingCommits.KIND)) {
             return pendingCommits.serve();
         }
-        return take(Step.read(request), () -> directory.requireProof(request)).thenApply(ClusterBrokers::asObject);
-    }
-
-    private CompletableFuture<StepResult> take(Step step) {
-        return take(step, () -> {});
-    }
-
-    @SuppressWarnings("FutureReturnValueIgnored") // abandon throws nothing
-    private CompletableFuture<StepResult> take(Step step, Runnable check) {
-        try {
-            if (step.kind() == Step.Kind.RELEASE) {
-                stepThread.schedule(
-                        () -> participant.abandon(step.point()), ABANDONED_ROUND.toMillis(), TimeUnit.MILLISECONDS);
-            }
-            return CompletableFuture.supplyAsync(
-                    () -> {
-                        try {
-                            check.run();
-                            return takeNow(step);
-                        } catch (BrokerException e) {
-                            gate.close();
-                            throw e;
-                        }
-                    },
-                    stepThread);
-        } catch (RejectedExecutionException e) {
-            return CompletableFuture.failedFuture(
-                    new BrokerException(ErrorCode.NETWORK_EXCEPTION, "the broker stops", e));
-        }
-    }
-
-    private StepResult takeNow(Step step) {
-        if (step.kind() == Step.Kind.HOLD) {
-            tiered.roundBegins();
-        }
-        StepResult result =
-                step.kind() == Step.Kind.UPLOAD ? gate.upload(() -> participant.take(step)) : participant.take(step);
-        if (step.kind() == Step.Kind.FOLLOW) {
-            emptyReplicas.compareWithCatalog();
-            tiered.followed();
-        }
-        return result;
+        return steps.take(Step.read(request), () -> directory.requireProof(request))
+                .thenApply(ClusterBrokers::asObject);
     }
 
     /** Completes with the time of a restore point that has everything that was acknowledged before this call. */
@@ -372,8 +307,7 @@ public final class Backup implements AutoCloseable {
             status.storeUnsavedTime();
             owner.close();
             tiered.close();
-            List.of(driverThread, stepThread, sweepThread, verifyThread, diskThread, requests, downloads)
-                    .forEach(ExecutorService::shutdown);
+            threads.shutdown();
             store.close();
         }
     }

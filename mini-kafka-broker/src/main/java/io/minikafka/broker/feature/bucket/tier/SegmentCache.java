@@ -1,8 +1,6 @@
 package io.minikafka.broker.feature.bucket.tier;
 
 import io.minikafka.broker.feature.bucket.core.BackupLimits;
-import io.minikafka.broker.feature.bucket.core.Failures;
-import io.minikafka.broker.feature.bucket.core.LostSegments;
 import io.minikafka.broker.health.OncePerMinute;
 import io.minikafka.broker.log.DetachedSegment;
 import io.minikafka.broker.topic.NotLocalException;
@@ -36,13 +34,6 @@ final class SegmentCache {
 
     private static final int MAX_WANTED = 1_000;
 
-    /** A reader that has not come back for so long has gone. */
-    private static final long IDLE_MS = 3 * Retries.INTERVAL_MS;
-
-    /** After this time in the cache, a segment may be evicted between two requests of its reader. */
-    private static final long TURN_MS = 10_000;
-
-    private static final long RECHECK_MS = 60_000;
     private static final long HANGING_MS = 30_000;
 
     private final CacheFiles files;
@@ -54,45 +45,11 @@ final class SegmentCache {
     private final Object lock = new Object();
     private final Map<SegmentId, Long> wanted = new LinkedHashMap<>(); // with the time of the last request
     private final Map<SegmentId, Long> loading = new HashMap<>(); // with the time at which the download began
-    private final Map<SegmentId, Entry> loaded = new LinkedHashMap<>(16, 0.75f, true);
-    private final Map<SegmentId, Failure> failed = new LinkedHashMap<>();
+    private final Map<SegmentId, CacheEntry> loaded = new LinkedHashMap<>(16, 0.75f, true);
+    private final Map<SegmentId, DownloadFailure> failed = new LinkedHashMap<>();
     private long bytes; // of what is loading or loaded
     private long limitBytes; // at most maxBytes, and less if the disk is needed for records
     private boolean isClosed;
-
-    private static final class Entry {
-        final DetachedSegment segment;
-        final long loadedMs;
-        long usedMs;
-        int readers;
-        boolean wasRead;
-        boolean isFinished; // whether its last reader needs nothing more of it
-
-        Entry(DetachedSegment segment, long nowMs) {
-            this.segment = segment;
-            this.loadedMs = nowMs;
-            this.usedMs = nowMs;
-        }
-
-        boolean isEvictable(long nowMs) {
-            return readers == 0
-                    && (isFinished || nowMs - usedMs > IDLE_MS || nowMs - loadedMs > TURN_MS)
-                    && !segment.isBeingSent();
-        }
-    }
-
-    private enum Cause {
-        /** Readers wait. For the other causes, they get an error. */
-        STORE,
-        OBJECT,
-        DISK
-    }
-
-    private record Failure(Cause cause, String message, long timeMs) {
-        boolean isRecent(long nowMs) {
-            return nowMs - timeMs < (cause == Cause.STORE ? Retries.INTERVAL_MS : IDLE_MS);
-        }
-    }
 
     SegmentCache(CacheFiles files, Executor downloads, Runnable onDownload, long maxBytes, LongSupplier steadyMs) {
         this.files = files;
@@ -110,7 +67,7 @@ final class SegmentCache {
      * @throws BrokerException {@link NotLocalException} until it is downloaded; KAFKA_STORAGE_ERROR if it is missing or damaged
      */
     <T> T read(SegmentId id, Function<String, BrokerException> later, Function<DetachedSegment, T> read) {
-        Entry entry = acquire(id, later);
+        CacheEntry entry = acquire(id, later);
         try {
             return read.apply(entry.segment);
         } finally {
@@ -120,37 +77,34 @@ final class SegmentCache {
         }
     }
 
-    private Entry acquire(SegmentId id, Function<String, BrokerException> later) {
+    private CacheEntry acquire(SegmentId id, Function<String, BrokerException> later) {
         synchronized (lock) {
             long nowMs = steadyMs.getAsLong();
-            Entry entry = loaded.get(id);
+            CacheEntry entry = loaded.get(id);
             if (entry != null) {
-                entry.readers++;
-                entry.wasRead = true;
-                entry.isFinished = false;
-                entry.usedMs = nowMs;
+                entry.acquire(nowMs);
                 return entry;
             }
-            Failure failure = failed.get(id);
+            DownloadFailure failure = failed.get(id);
             boolean mayLoad = !loading.containsKey(id) && (failure == null || !failure.isRecent(nowMs));
             if (mayLoad && (wanted.size() < MAX_WANTED || wanted.containsKey(id))) {
                 wanted.put(id, nowMs);
             }
             beginWanted();
-            if (failure != null && failure.cause != Cause.STORE && failure.isRecent(nowMs)) {
-                throw BrokerException.ofElement(ErrorCode.KAFKA_STORAGE_ERROR, failure.message);
+            if (failure != null && failure.failsReaders(nowMs)) {
+                throw BrokerException.ofElement(ErrorCode.KAFKA_STORAGE_ERROR, failure.message());
             }
             throw later.apply(
                     failure == null
                             ? "old records of " + id.name() + " are being downloaded from the bucket; try again"
-                            : failure.message);
+                            : failure.message());
         }
     }
 
     /** A reader needs nothing more of this segment, so it may make room at once. */
     void finish(SegmentId id) {
         synchronized (lock) {
-            Entry entry = loaded.get(id);
+            CacheEntry entry = loaded.get(id);
             if (entry != null) {
                 entry.isFinished = true;
                 beginWanted();
@@ -166,7 +120,7 @@ final class SegmentCache {
         synchronized (lock) {
             for (int i = 0; i < next.size(); i++) {
                 SegmentId id = next.get(i);
-                Entry entry = loaded.get(id);
+                CacheEntry entry = loaded.get(id);
                 if (entry != null) {
                     entry.usedMs = steadyMs.getAsLong();
                 } else if (!loading.containsKey(id)
@@ -189,7 +143,7 @@ final class SegmentCache {
     private void beginWanted() {
         for (Iterator<Map.Entry<SegmentId, Long>> all = wanted.entrySet().iterator(); all.hasNext(); all.remove()) {
             Map.Entry<SegmentId, Long> next = all.next();
-            if (steadyMs.getAsLong() - next.getValue() <= TURN_MS && !begin(next.getKey())) {
+            if (steadyMs.getAsLong() - next.getValue() <= CacheEntry.TURN_MS && !begin(next.getKey())) {
                 return;
             }
         }
@@ -220,8 +174,9 @@ final class SegmentCache {
         List<SegmentId> found = new ArrayList<>();
         long nowMs = steadyMs.getAsLong();
         long left = enoughBytes;
-        for (Iterator<Map.Entry<SegmentId, Entry>> all = loaded.entrySet().iterator(); left > 0 && all.hasNext(); ) {
-            Map.Entry<SegmentId, Entry> one = all.next();
+        for (Iterator<Map.Entry<SegmentId, CacheEntry>> all = loaded.entrySet().iterator();
+                left > 0 && all.hasNext(); ) {
+            Map.Entry<SegmentId, CacheEntry> one = all.next();
             if (one.getValue().isEvictable(nowMs)) {
                 found.add(one.getKey());
                 left -= sizeOf(one.getKey());
@@ -239,19 +194,8 @@ final class SegmentCache {
     private List<DetachedSegment> download(SegmentId id) {
         try {
             return arrived(id, files.download(id));
-        } catch (IOException e) {
-            return failed(
-                    id,
-                    Cause.DISK,
-                    "old records of " + id.name() + " cannot be written to the cache: " + e.getMessage());
-        } catch (RuntimeException | OutOfMemoryError e) { // the next attempt may succeed
-            BrokerException why = BrokerException.of(e);
-            return Failures.isDamage(why)
-                    ? failed(id, Cause.OBJECT, LostSegments.fault(id.name().toString(), id.segment(), why.getMessage()))
-                    : failed(
-                            id,
-                            Cause.STORE,
-                            "old records of " + id.name() + " cannot be downloaded: " + why.getMessage());
+        } catch (IOException | RuntimeException | OutOfMemoryError e) { // the next attempt may succeed
+            return failed(id, DownloadFailure.of(id, e, steadyMs.getAsLong()));
         }
     }
 
@@ -259,23 +203,23 @@ final class SegmentCache {
         synchronized (lock) {
             loading.remove(id);
             failed.remove(id);
-            loaded.put(id, new Entry(segment, steadyMs.getAsLong()));
+            loaded.put(id, new CacheEntry(segment, steadyMs.getAsLong()));
             beginWanted();
             return remove(isClosed ? List.of(id) : List.of());
         }
     }
 
-    private List<DetachedSegment> failed(SegmentId id, Cause cause, String message) {
-        failureLog.say(unsaid -> LOG.warn("{}{}", message, OncePerMinute.more(unsaid, "failed downloads")));
+    private List<DetachedSegment> failed(SegmentId id, DownloadFailure failure) {
+        failureLog.say(unsaid -> LOG.warn("{}{}", failure.message(), OncePerMinute.more(unsaid, "failed downloads")));
         synchronized (lock) {
             loading.remove(id);
             bytes -= sizeOf(id);
             if (failed.size() == MAX_WANTED) {
                 failed.remove(failed.keySet().iterator().next());
             }
-            failed.put(id, new Failure(cause, message, steadyMs.getAsLong()));
+            failed.put(id, failure);
             beginWanted();
-            return remove(cause == Cause.DISK ? evictable(Long.MAX_VALUE) : List.of());
+            return remove(failure.cause() == DownloadFailure.Cause.DISK ? evictable(Long.MAX_VALUE) : List.of());
         }
     }
 
@@ -302,9 +246,8 @@ final class SegmentCache {
         synchronized (lock) {
             limitBytes = Math.max(0, limit);
             dropped = new ArrayList<>(remove(evictable(bytes - limitBytes)));
-            for (Map.Entry<SegmentId, Entry> one : List.copyOf(loaded.entrySet())) {
-                Entry entry = one.getValue();
-                if (bytes > limitBytes && loaded.size() > 1 && entry.readers == 0 && !entry.segment.isBeingSent()) {
+            for (Map.Entry<SegmentId, CacheEntry> one : List.copyOf(loaded.entrySet())) {
+                if (bytes > limitBytes && loaded.size() > 1 && !one.getValue().isInUse()) {
                     dropped.addAll(remove(List.of(one.getKey())));
                 }
             }
@@ -317,10 +260,7 @@ final class SegmentCache {
         synchronized (lock) {
             long nowMs = steadyMs.getAsLong();
             failed.forEach((id, failure) -> {
-                if (failure.cause == Cause.OBJECT
-                        && nowMs - failure.timeMs > RECHECK_MS
-                        && wanted.isEmpty()
-                        && !loading.containsKey(id)) {
+                if (failure.isRecheckDue(nowMs) && wanted.isEmpty() && !loading.containsKey(id)) {
                     begin(id);
                 }
             });
@@ -333,8 +273,8 @@ final class SegmentCache {
             long nowMs = steadyMs.getAsLong();
             List<String> problems = new ArrayList<>();
             failed.forEach((id, failure) -> {
-                if (failure.cause == Cause.OBJECT || loading.getOrDefault(id, nowMs) - failure.timeMs <= IDLE_MS) {
-                    problems.add(failure.message);
+                if (failure.isFault(loading.getOrDefault(id, nowMs))) {
+                    problems.add(failure.message());
                 }
             });
             loading.forEach((id, sinceMs) -> {

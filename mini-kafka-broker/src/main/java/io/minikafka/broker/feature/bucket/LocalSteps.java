@@ -1,0 +1,83 @@
+package io.minikafka.broker.feature.bucket;
+
+import io.minikafka.broker.feature.bucket.core.Participant;
+import io.minikafka.broker.feature.bucket.core.Step;
+import io.minikafka.broker.feature.bucket.core.StepResult;
+import io.minikafka.broker.feature.bucket.tier.TieredPartitions;
+import io.minikafka.common.error.BrokerException;
+import io.minikafka.common.error.ErrorCode;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Runs this broker's steps of a round on their thread, and tells the parts that depend on them.
+ *
+ * <p>Threads: any.
+ */
+final class LocalSteps {
+    /** After this time a broker frees the segments that it has pinned for a driver which has not come back. */
+    private static final Duration ABANDONED_ROUND = Duration.ofSeconds(30);
+
+    private final Participant participant;
+    private final RetentionGate gate;
+    private final TieredPartitions tiered;
+    private final EmptyReplicas emptyReplicas;
+    private final ScheduledExecutorService thread;
+
+    LocalSteps(
+            Participant participant,
+            RetentionGate gate,
+            TieredPartitions tiered,
+            EmptyReplicas emptyReplicas,
+            ScheduledExecutorService thread) {
+        this.participant = participant;
+        this.gate = gate;
+        this.tiered = tiered;
+        this.emptyReplicas = emptyReplicas;
+        this.thread = thread;
+    }
+
+    CompletableFuture<StepResult> take(Step step) {
+        return take(step, () -> {});
+    }
+
+    @SuppressWarnings("FutureReturnValueIgnored") // abandon throws nothing
+    CompletableFuture<StepResult> take(Step step, Runnable check) {
+        try {
+            if (step.kind() == Step.Kind.RELEASE) {
+                thread.schedule(
+                        () -> participant.abandon(step.point()), ABANDONED_ROUND.toMillis(), TimeUnit.MILLISECONDS);
+            }
+            return CompletableFuture.supplyAsync(
+                    () -> {
+                        try {
+                            check.run();
+                            return takeNow(step);
+                        } catch (BrokerException e) {
+                            gate.close();
+                            throw e;
+                        }
+                    },
+                    thread);
+        } catch (RejectedExecutionException e) {
+            return CompletableFuture.failedFuture(
+                    new BrokerException(ErrorCode.NETWORK_EXCEPTION, "the broker stops", e));
+        }
+    }
+
+    private StepResult takeNow(Step step) {
+        if (step.kind() == Step.Kind.HOLD) {
+            tiered.roundBegins();
+        }
+        StepResult result =
+                step.kind() == Step.Kind.UPLOAD ? gate.upload(() -> participant.take(step)) : participant.take(step);
+        if (step.kind() == Step.Kind.FOLLOW) {
+            emptyReplicas.compareWithCatalog();
+            tiered.followed();
+        }
+        return result;
+    }
+}
