@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -43,6 +44,40 @@ final class ConsoleBucketTest extends ConsoleTestBase {
             browser.awaitText("#health + small", "backup in trouble");
             browser.screen(375, 740);
             browser.assertFitsAPhone();
+        }
+    }
+
+    @Test
+    void theTileShowsTheTimeAndTheResultOfTheLastVerification(@TempDir Path own) throws IOException {
+        try (Broker broker = TestBroker.start(
+                own.resolve("data"),
+                "bucket.url=" + own.resolve("bucket").toUri(),
+                "bucket.interval.ms=200",
+                "bucket.verify.interval.ms=1000",
+                "log.retention.check.interval.ms=20")) {
+            Rpc there = new Rpc(broker.address());
+            there.call(
+                    "createTopics",
+                    "{'topics':[{'name':'clicks','partitions':1,'configs':"
+                            + "{'remote.storage.enable':'true','local.retention.ms':'1'}}]}");
+            there.produce("clicks", 0, "[{'value':'a'}]");
+            open(broker, "overview");
+            browser.awaitText("[data-state=good] #backup + small", "no damage");
+            assertThat(browser.textOf("#backup + small")).containsPattern("verified [\\d :-]{8,}: no damage");
+            browser.await()
+                    .until(driver ->
+                            there.call("describeLogDirs", "{'topics':['clicks']}").findValues("sizeBytes").stream()
+                                    .allMatch(size -> size.asLong() == 0));
+
+            try (Stream<Path> files = Files.walk(own.resolve("bucket/segments"))) {
+                Files.write(files.filter(Files::isRegularFile).findFirst().orElseThrow(), new byte[0]);
+            }
+
+            browser.awaitText("[data-state=bad] #backup + small", ": 1 damaged");
+            browser.awaitText("#backup-problems", "offsets 0 to 0 of clicks-0 cannot be read");
+            browser.screen(375, 740);
+            browser.assertFitsAPhone();
+            browser.assertNoComplaints();
         }
     }
 
