@@ -15,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
@@ -24,6 +25,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tiered topics whose bucket or disk hangs or has lost something. No reader may skip a record. */
 @Timeout(90)
@@ -118,6 +121,36 @@ final class TieredFaultsTest {
             eventually(
                     () -> assertThat(broker.describe().get("faults").toString()).contains("tiered topics keep"));
             assertThat(topic.localBytes()).isPositive();
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void recordsThatALostRestorePointHasDeletedDoNotComeBackUnasked(boolean isNewest) throws Exception {
+        try (TieredTopic topic = TieredTopic.start(folder)) {
+            BackedUpBroker broker = topic.broker();
+            topic.writeOld("a");
+            topic.writeOld("b");
+            topic.trim(1);
+            Path deletion = Collections.max(broker.objects("restore-points"));
+            if (!isNewest) {
+                broker.produce("orders", "other");
+            }
+            broker.stop();
+            Files.delete(deletion);
+
+            broker.start("data");
+
+            assertThat(broker.ask("saveBucket", "{}").toString())
+                    .contains(deletion.getFileName().toString(), "--begin-anew", "topics trim");
+            assertThat(topic.ask("fetch", "format:'json',maxWaitMs:0,", "offset:0")
+                            .toString())
+                    .contains("OFFSET_NOT_AVAILABLE")
+                    .doesNotContain("being downloaded");
+
+            broker.call("saveBucket", "{beginAnew:true}");
+            assertThat(broker.describe().get("warnings").toString()).contains("repeat that deletion");
+            topic.awaitRecords("0:a", "1:b");
         }
     }
 

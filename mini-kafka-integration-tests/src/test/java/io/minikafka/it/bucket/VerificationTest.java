@@ -99,6 +99,22 @@ final class VerificationTest {
         }
     }
 
+    @Test
+    void theVerificationOfOneBucketDoesNotCountForAnother() throws IOException {
+        try (BackedUpBroker broker = new BackedUpBroker(folder, QUICK).start("data")) {
+            fill(broker);
+            eventually(() ->
+                    assertThat(broker.describe().get("verifiedMs").asLong()).isPositive());
+        }
+
+        try (BackedUpBroker broker = new BackedUpBroker(
+                folder, "bucket.url=" + folder.resolve("other").toUri())) {
+            broker.start("data").save();
+
+            assertThat(broker.describe().path("verifiedMs").asLong(-1)).isEqualTo(-1);
+        }
+    }
+
     private static void fill(BackedUpBroker broker) throws IOException {
         broker.save();
         broker.createTopic("orders", "'segment.bytes':'1024'");

@@ -38,8 +38,10 @@ public final class BucketFile implements OwnerFile {
     private static final String SAVED_TO = "savedTo";
     private static final String LOSSES = "acceptedLosses";
     private static final String TIERED_SINCE = "tieredSince";
+    private static final String LAST_DELETION = "lastDeletion";
     private static final String UNSAVED_SINCE = "unsavedSinceMs";
     private static final String VERIFICATION = "verification";
+    private static final String VERIFIED_IN = "verifiedIn";
     private static final JsonObject NEW =
             JsonObject.EMPTY.with(LAST, List.of()).with(ATTEMPTS, List.of()).with(LOSSES, List.of());
 
@@ -149,6 +151,16 @@ public final class BucketFile implements OwnerFile {
         change(now -> now.with(TIERED_SINCE, number));
     }
 
+    @Override
+    public long lastDeletion() {
+        return content().int64(LAST_DELETION, 0, Long.MAX_VALUE, 0);
+    }
+
+    @Override
+    public void storeLastDeletion(long number) {
+        change(now -> now.with(LAST_DELETION, number));
+    }
+
     /** Since when the backup is late; -1 if it is not. */
     long unsavedSinceMs() {
         return content().int64(UNSAVED_SINCE, -1, Long.MAX_VALUE, -1);
@@ -158,14 +170,16 @@ public final class BucketFile implements OwnerFile {
         change(now -> now.with(UNSAVED_SINCE, timeMs));
     }
 
-    /** See {@link VerificationState}. */
+    /** See {@link VerificationState}. That of another bucket does not count. */
     JsonObject verification() {
         JsonObject now = content();
-        return now.has(VERIFICATION) ? now.object(VERIFICATION) : JsonObject.EMPTY;
+        return now.has(VERIFICATION) && now.string(VERIFIED_IN, "").equals(location)
+                ? now.object(VERIFICATION)
+                : JsonObject.EMPTY;
     }
 
     void storeVerification(JsonObject state) {
-        change(now -> now.with(VERIFICATION, state));
+        change(now -> now.with(VERIFICATION, state).with(VERIFIED_IN, location));
     }
 
     /** Refuses later changes, because another process may own the directory by then. */

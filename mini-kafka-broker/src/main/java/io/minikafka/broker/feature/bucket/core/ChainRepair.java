@@ -15,6 +15,8 @@ import java.util.random.RandomGenerator;
  */
 final class ChainRepair {
     static final String COMMAND = "\"mini-kafka bucket save --begin-anew\"";
+    static final String REMEDY = "Nothing is uploaded or deleted until the objects are back. To continue with the"
+            + " tiered records of all intact objects, run " + COMMAND + ", and then repeat any recent \"topics trim\"";
 
     /** A refused rebuild is not repeated in each round, because it reads the whole chain. */
     private static final long RETRY_MS = 600_000;
@@ -37,7 +39,8 @@ final class ChainRepair {
     }
 
     /**
-     * Repairs the chain if no tiered record is missing from the result. A bucket that is still being copied must not lose the rest.
+     * Repairs the chain if the result neither lacks tiered records nor may have deleted ones.
+     * A bucket that is still being copied must not lose the rest.
      *
      * @param cause names the lost object
      * @return the rebuilt restore point; empty if no tiered partition has remote segments
@@ -48,17 +51,12 @@ final class ChainRepair {
                 && last.tiered.equals(tiered)
                 && Math.abs(clock.millis() - last.timeMs) < RETRY_MS);
         if (refusal.isEmpty()) {
-            Map<PartitionId, SavedPartition> rebuilt = rebuild.of(newest, tiered.keySet());
-            refusal = firstGap(rebuilt, tiered)
-                    .map(gap -> new Refusal(
-                            cause,
-                            tiered,
-                            cause + ", and no intact object has " + gap
-                                    + ". Nothing is uploaded or deleted until the objects are back. To continue with all other records, run "
-                                    + COMMAND,
-                            clock.millis()));
+            Rebuild.Result rebuilt = rebuild.of(newest, tiered.keySet());
+            refusal = firstGap(rebuilt.partitions(), tiered)
+                    .or(() -> uncertainty(rebuilt, tiered))
+                    .map(why -> new Refusal(cause, tiered, cause + ", and " + why + ". " + REMEDY, clock.millis()));
             if (refusal.isEmpty()) {
-                return write(newest, rebuilt, Step.Kind.REBUILD);
+                return write(newest, rebuilt.partitions(), Step.Kind.REBUILD);
             }
         }
         throw Failures.lasting(refusal.get().message);
@@ -66,14 +64,14 @@ final class ChainRepair {
 
     /** The same after an operator has accepted what is lost. */
     Optional<PointHead> withWhatRemains(PointHead newest) {
-        return write(newest, rebuild.of(newest, tieredPartitions().keySet()), Step.Kind.REBUILD_WITH_LOSS);
+        return write(newest, rebuild.of(newest, tieredPartitions().keySet()).partitions(), Step.Kind.REBUILD_WITH_LOSS);
     }
 
     /** Whether an unsaved partition has further remote segments than the catalog knows, as after the loss of the newest restore point. */
     boolean wouldExtend(Catalog catalog) {
         Map<PartitionId, String> unsaved = tieredPartitions();
         unsaved.values().retainAll(catalog.head().unsaved().keySet());
-        return rebuild.of(catalog.head(), unsaved.keySet()).entrySet().stream()
+        return rebuild.of(catalog.head(), unsaved.keySet()).partitions().entrySet().stream()
                 .anyMatch(one -> one.getValue().range().segmentEnd()
                         > catalog.partition(one.getKey()).range().segmentEnd());
     }
@@ -92,9 +90,19 @@ final class ChainRepair {
         return rebuilt.keySet().stream()
                 .flatMap(id -> rebuilt.get(id).segments().stream()
                         .filter(RebuiltPartition::isGap)
-                        .map(gap -> "offsets " + gap.firstOffset() + " to " + (gap.endOffset() - 1) + " of "
-                                + names.get(id)))
+                        .map(gap -> "no intact object has offsets " + gap.firstOffset() + " to " + (gap.endOffset() - 1)
+                                + " of " + names.get(id)))
                 .findFirst();
+    }
+
+    /** If nothing was found, the brokers know whether there should be tiered records. */
+    private static Optional<String> uncertainty(Rebuild.Result rebuilt, Map<PartitionId, String> names) {
+        int more = rebuilt.uncertain().size() - 1;
+        if (more < 0 || rebuilt.partitions().isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of("it may have deleted or added old records of "
+                + names.get(rebuilt.uncertain().get(0)) + (more > 0 ? " and " + more + " more partitions" : ""));
     }
 
     /** The restore point keeps the tag of its predecessor, so the brokers own the bucket whether or not it arrives. */

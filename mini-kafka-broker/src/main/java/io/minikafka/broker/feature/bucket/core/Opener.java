@@ -96,10 +96,12 @@ final class Opener {
         if (rebuilt.isEmpty()) {
             return Catalog.emptyAfter(newest.id());
         }
+        String result = ", so the list of tiered records was rebuilt from the remaining objects";
         notices.accept(
-                (mayBeginAnew ? "restore points are lost" : cause)
-                        + ", so the list of tiered records was rebuilt from the"
-                        + " remaining objects. If a lost restore point had deleted such records, they may be back; repeat that deletion");
+                mayBeginAnew
+                        ? "restore points are lost" + result
+                                + ". Records that they had deleted may be back; repeat that deletion"
+                        : cause + result);
         return follower.load(rebuilt.get());
     }
 

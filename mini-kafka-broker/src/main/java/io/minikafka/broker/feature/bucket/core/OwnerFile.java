@@ -30,4 +30,9 @@ public interface OwnerFile {
     long tieredSince();
 
     void storeTieredSince(long number);
+
+    /** The number of the last restore point that has deleted tiered records, which the earlier ones still name; 0 if there is none. */
+    long lastDeletion();
+
+    void storeLastDeletion(long number);
 }

@@ -96,8 +96,11 @@ public final class Participant {
         }
         if (number == 0 || step.isFull()) {
             owner.leaveChain();
+        } else {
+            requireDeletions(number);
         }
         Catalog next = step.isFull() ? follower.set(Catalog.emptyAfter(step.point())) : follower.follow(step.point());
+        noteDeletions(next);
         noteTieredPartitions(next);
         catalog = next;
         // A broker that has missed the round needs the tag to sweep, and to continue without the others.
@@ -111,8 +114,13 @@ public final class Participant {
         long number = step.point().number();
         if (step.kind() == Step.Kind.REBUILD) {
             requireTieredRecords(number - 1, number - 1);
-        } else if (number < owner.tieredSince()) {
+            requireDeletions(number - 1);
+        }
+        if (number < owner.tieredSince()) {
             owner.storeTieredSince(number);
+        }
+        if (number < owner.lastDeletion()) {
+            owner.storeLastDeletion(number);
         }
         owner.follow(step.point().tag());
         return StepResult.DONE;
@@ -128,6 +136,25 @@ public final class Participant {
                     + ". If their remote segments are intact, " + ChainRepair.COMMAND
                     + " keeps them. To give those records up, set remote.storage.enable=false and"
                     + " remote.log.delete.on.disable=true on all tiered topics");
+        }
+    }
+
+    /** A bucket that has lost its newest restore points looks whole, but may still name records that they have deleted. */
+    private void requireDeletions(long newest) {
+        if (newest < owner.lastDeletion() && broker.hasTieredTopics()) {
+            throw Failures.damaged("the bucket has lost " + ObjectKeys.point(owner.lastDeletion())
+                    + ", which has deleted tiered records. " + ChainRepair.REMEDY);
+        }
+    }
+
+    /** A leader stores this before it confirms a deletion to its client. */
+    private void noteDeletions(Catalog next) {
+        boolean deletes = tiered.stream()
+                .filter(id -> next.partition(id).range().isTiered())
+                .anyMatch(id -> next.partition(id).range().startOffset()
+                        > catalog.partition(id).range().startOffset());
+        if (deletes || next.head().number() < owner.lastDeletion()) {
+            owner.storeLastDeletion(next.head().number());
         }
     }
 

@@ -3,6 +3,7 @@ package io.minikafka.broker.feature.bucket.core;
 import io.minikafka.common.error.BrokerException;
 import java.time.InstantSource;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.NavigableSet;
@@ -25,12 +26,24 @@ final class Rebuild {
     /** Kept after a failure of the store, so that the next attempt does not download them again. */
     private final Map<String, RemoteSegment> described = new HashMap<>();
 
+    /**
+     * What a rebuild has found.
+     *
+     * @param partitions those that have remote segments
+     * @param uncertain the partitions whose start and end no restore point after the lost ones states
+     */
+    record Result(Map<PartitionId, SavedPartition> partitions, List<PartitionId> uncertain) {}
+
     /** What remains of a chain. */
     private static final class Remains {
         final Map<PartitionId, NavigableMap<Long, PartitionChange>> changes = new HashMap<>();
         final NavigableSet<Long> lost = new TreeSet<>();
         final Map<Long, Long> tags = new HashMap<>(); // by number, as the successors have them
         long unknownBefore; // 0 if the chain begins with a full restore point
+
+        boolean mayLackLastChange(PartitionId id) {
+            return !lost.isEmpty() && changes.get(id).higherKey(lost.last()) == null;
+        }
 
         boolean isLost(PointId round) {
             return (round.number() < unknownBefore || lost.contains(round.number()))
@@ -43,14 +56,15 @@ final class Rebuild {
         this.clock = clock;
     }
 
-    /** Returns those of the partitions that have remote segments. */
-    Map<PartitionId, SavedPartition> of(PointHead newest, Set<PartitionId> tiered) {
+    Result of(PointHead newest, Set<PartitionId> tiered) {
         Map<PartitionId, SavedPartition> rebuilt = new TreeMap<>();
-        if (!tiered.isEmpty()) {
-            Remains remains = read(newest, tiered);
-            tiered.forEach(id -> partition(id, remains, newest).ifPresent(saved -> rebuilt.put(id, saved)));
+        if (tiered.isEmpty()) {
+            return new Result(rebuilt, List.of());
         }
-        return rebuilt;
+        Remains remains = read(newest, tiered);
+        tiered.forEach(id -> partition(id, remains, newest).ifPresent(saved -> rebuilt.put(id, saved)));
+        return new Result(
+                rebuilt, tiered.stream().filter(remains::mayLackLastChange).toList());
     }
 
     /** The result is no longer needed. */

@@ -35,6 +35,7 @@ public final class TieredPartitions implements AutoCloseable {
 
     private static final int MAX_DELETIONS = 10_000;
     private static final int MAX_REPORTED = 10;
+    private static final long NOT_FOLLOWED = Long.MAX_VALUE;
 
     private final Follower follower;
     private final Retries retries = new Retries();
@@ -43,7 +44,9 @@ public final class TieredPartitions implements AutoCloseable {
     private final Set<Deletion> deletions = ConcurrentHashMap.newKeySet();
 
     private volatile long round; // counts the rounds; written by the thread of the participant
-    private volatile boolean isStale; // set by the metadata thread, and cleared by that of the participant
+
+    /** The number of the restore point that this broker has agreed to. The participant writes it, and the metadata thread resets it. */
+    private volatile long followed = NOT_FOLLOWED;
 
     private record Deletion(
             Partition partition, int leaderEpoch, long offset, long round, CompletableFuture<Void> saved) {}
@@ -70,17 +73,22 @@ public final class TieredPartitions implements AutoCloseable {
         SavedPartition saved = catalog.orElse(Catalog.EMPTY).partition(idOf(replica));
         long start = Math.min(localStart, Math.max(deletedBefore, saved.range().startOffset()));
         // This broker may have missed the restore points with which an earlier leader began to delete local segments.
-        boolean isKnown = catalog.isPresent() && !isStale && (start == localStart || saved.hasTieredRecordsFrom(start));
+        boolean isKnown = catalog.filter(this::isCurrent).isPresent()
+                && (start == localStart || saved.hasTieredRecordsFrom(start));
         Function<String, BrokerException> later = why -> retries.later(replica, why);
         return isKnown
                 ? new SavedLog(replica, saved, start, localStart, cache, later)
                 : new UnknownLog(replica, start, localStart, later);
     }
 
+    /** The driver loads a catalog before its broker has checked it. An earlier one may have deleted records. */
+    private boolean isCurrent(Catalog catalog) {
+        return catalog.head().number() >= followed;
+    }
+
     /** See {@link Tier#mayHaveOldRecords}. */
     public boolean mayHaveOldRecords(TopicImage topic) {
-        return isStale
-                || follower.catalog().isEmpty()
+        return follower.catalog().filter(this::isCurrent).isEmpty()
                 || IntStream.range(0, topic.partitionCount())
                         .anyMatch(partition -> saved(new PartitionId(topic.topicId(), partition))
                                 .hasTieredRecordsFrom(0));
@@ -127,12 +135,12 @@ public final class TieredPartitions implements AutoCloseable {
 
     /** This broker is fenced, and misses restore points. It serves no old records until it has followed the driver again. */
     public void fenced() {
-        isStale = true;
+        followed = NOT_FOLLOWED;
     }
 
     /** The catalog may have changed. On the thread of the participant. */
     public void followed() {
-        isStale = false;
+        followed = follower.catalog().orElseThrow().head().number();
         deletions.forEach(this::check);
         cache.retain(this::isInCatalog);
         cache.recheckUnreadable();

@@ -34,7 +34,7 @@ final class BucketSimulationTest {
     @Test
     void aFewSeedsReachEveryResultOfDamage() {
         Set<DamageSimulation.Result> reached = new HashSet<>();
-        for (long seed = 0; seed < 8; seed++) {
+        for (long seed = 0; seed < 18; seed++) {
             DamageSimulation simulation = new DamageSimulation(seed);
             simulation.run();
             reached.addAll(simulation.reached);

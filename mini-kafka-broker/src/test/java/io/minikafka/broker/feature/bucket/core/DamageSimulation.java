@@ -22,10 +22,12 @@ final class DamageSimulation {
     private final QuietCluster quiet;
     private final SimWorld world;
     private final SimCluster cluster;
+    private boolean hasAskedOperator; // since the last damage
 
     enum Result {
         UPLOADED_AGAIN,
         REBUILT,
+        REBUILT_ON_REQUEST,
         NAMED_AS_LOST
     }
 
@@ -90,6 +92,7 @@ final class DamageSimulation {
     }
 
     private void damageAndRepair(Catalog before, String key) {
+        hasAskedOperator = false;
         byte[] intact = quiet.objects.remove(key);
         if (world.oneIn(3)) {
             quiet.objects.put(key, Arrays.copyOf(intact, world.random.nextInt(intact.length)));
@@ -118,9 +121,18 @@ final class DamageSimulation {
                 .findPoint(before.head().number() + 1)
                 .filter(RestorePoint::isRebuilt)
                 .isPresent()) {
-            reached.add(Result.REBUILT);
+            reached.add(hasAskedOperator ? Result.REBUILT_ON_REQUEST : Result.REBUILT);
         }
+        // The log of a new leader may lack a deletion that no client has seen confirmed.
+        long start = Math.min(tieredStart(before), cluster.tiering.topic().log().start);
+        world.check(
+                hasAskedOperator || tieredStart(comeToRest().catalog()) >= start,
+                () -> "deleted records are back after the loss of " + key);
         quiet.restore();
+    }
+
+    private long tieredStart(Catalog catalog) {
+        return catalog.partition(cluster.tiering.topic().id).range().startOffset();
     }
 
     private boolean isOnlyInBucket(Catalog catalog, String key) {
@@ -146,13 +158,17 @@ final class DamageSimulation {
             cluster.acceptLosses();
             try {
                 Driver.Outcome outcome = quiet.round();
-
+                quiet.driver().mayBeginAnew(false);
                 if (!outcome.hasWritten() && outcome.catalog().head().isComplete()) {
                     return outcome;
                 }
                 last = outcome.catalog().head().toString();
             } catch (BrokerException e) {
                 last = e.getMessage();
+                if (last.contains("it may have deleted")) {
+                    hasAskedOperator = true;
+                    quiet.driver().mayBeginAnew(true);
+                }
             }
         }
         throw world.fail("the rounds do not come to rest: " + last, null);

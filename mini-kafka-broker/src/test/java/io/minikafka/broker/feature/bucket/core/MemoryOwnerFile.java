@@ -15,6 +15,7 @@ final class MemoryOwnerFile implements OwnerFile {
     private final Deque<Long> attempts = new ArrayDeque<>();
     private Set<Long> last = Set.of();
     private long tieredSince;
+    private long lastDeletion;
     private boolean hasChain;
 
     MemoryOwnerFile copy() {
@@ -23,6 +24,7 @@ final class MemoryOwnerFile implements OwnerFile {
         copy.last = last;
         copy.hasChain = hasChain;
         copy.tieredSince = tieredSince;
+        copy.lastDeletion = lastDeletion;
         return copy;
     }
 
@@ -76,5 +78,15 @@ final class MemoryOwnerFile implements OwnerFile {
     @Override
     public void storeTieredSince(long number) {
         tieredSince = number;
+    }
+
+    @Override
+    public long lastDeletion() {
+        return lastDeletion;
+    }
+
+    @Override
+    public void storeLastDeletion(long number) {
+        lastDeletion = number;
     }
 }
