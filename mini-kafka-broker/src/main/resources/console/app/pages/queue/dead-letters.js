@@ -39,7 +39,7 @@ export function deadLetters(groupId, maySettle, signal) {
     let shown = [];
     const stateOf = (/** @type {StreamRecord} */ r) => {
         const position = backlog()?.positions.find((p) => p.partition === r.partition);
-        return !position ? 'unknown' : isSettled(position, r.offset) ? 'settled' : 'waiting';
+        return !position ? 'unknown' : isSettled(position, r.offset) ? 'settled' : 'pending';
     };
     /** @type {import('../../api.js').Call[]} */
     let calls = [];
@@ -100,7 +100,7 @@ export function deadLetters(groupId, maySettle, signal) {
             letters.root.hidden = own.length === 0;
             letters.update(shown = own);
             setText(note, own.length > 0
-                ? `The newest in ${topic}${older.length > 0 ? ', and the oldest that wait' : ''}. A settled one has been retried or discarded.`
+                ? `The newest in ${topic}${older.length > 0 ? ', and the oldest pending ones' : ''}. A settled one has been retried or discarded.`
                 : `This queue has none in ${browser.hasMore ? `the last ${READ} records of ` : ''}${topic}.`);
         }
         box.works();
@@ -111,7 +111,7 @@ export function deadLetters(groupId, maySettle, signal) {
     async function oldestWaiting(name) {
         const cursors = (backlog()?.firstWaiting ?? []).map((cursor) => ({ ...cursor }));
         const found = cursors.length > 0 && await readLetters(groupId, name, cursors, signal);
-        return (found || []).filter((r) => stateOf(r) === 'waiting').slice(0, SHOWN);
+        return (found || []).filter((r) => stateOf(r) === 'pending').slice(0, SHOWN);
     }
 
     return {
@@ -139,7 +139,7 @@ function key({ partition, offset }) {
 function stateBadge(cell, state) {
     const badge = /** @type {HTMLElement} */ (cell.firstElementChild);
     setText(badge, state);
-    badge.dataset.kind = state === 'waiting' ? 'warn' : 'plain';
+    badge.dataset.kind = state === 'pending' ? 'warn' : 'plain';
 }
 
 /**

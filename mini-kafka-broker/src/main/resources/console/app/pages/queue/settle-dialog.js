@@ -103,7 +103,7 @@ function discardEffect({ topic }) {
  */
 function retryEffect(plan, accepted) {
     const { topic, steps, readers, unchecked } = plan;
-    if (steps.length === 0) return h('p', {}, `No dead letter of this queue waits in ${topic}.`);
+    if (steps.length === 0) return h('p', {}, `No dead letter of this queue is pending in ${topic}.`);
     const copies = steps.filter((step) => step.copy).length;
     const targets = named(targetsOf(plan));
     return [
@@ -111,7 +111,7 @@ function retryEffect(plan, accepted) {
             'A copy is a new record in the original partition, without a delay.'),
         copies < steps.length && h('p', { class: 'hint' }, `${counted(steps.length - copies, 'dead letter')} will be skipped for good: `
             + 'without a copy of the record, or from a partition that the queue does not read.'),
-        plan.hasMore && h('p', { class: 'hint' }, 'More may be waiting than the console reads at once. Redrive again afterwards, or use ',
+        plan.hasMore && h('p', { class: 'hint' }, 'More may be pending than the console reads at once. Redrive again afterwards, or use ',
             h('code', {}, 'mini-kafka queues redrive'), '.'),
         copies > 0 && plan.readsAborted && h('small', {},
             'If this is interrupted, workers can get a record twice, because share.isolation.level of the queue is not read_committed.'),

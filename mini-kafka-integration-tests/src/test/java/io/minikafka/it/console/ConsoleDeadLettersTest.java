@@ -304,7 +304,7 @@ final class ConsoleDeadLettersTest {
 
         browser.press("#redrive");
         browser.awaitText("#effect", "19 dead letters will be copied");
-        browser.awaitText("#effect", "More may be waiting");
+        browser.awaitText("#effect", "More may be pending");
         submit();
 
         assertThat(position("coders", "videos")).isEqualTo("19 settled:23");

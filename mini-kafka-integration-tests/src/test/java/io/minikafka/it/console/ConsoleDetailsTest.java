@@ -69,7 +69,7 @@ final class ConsoleDetailsTest extends ConsoleTestBase {
                     Map.of("name", "standby", "source", TestBroker.addressOf(source), "topicPattern", ".*prints"));
             open("queues/printers");
             browser.awaitText("#no-jobs a[href='#/mirrors/standby']", "standby");
-            browser.awaitText("#dead-letters tbody .badge", "waiting");
+            browser.awaitText("#dead-letters tbody .badge", "pending");
             assertThat(browser.textOf("#dead-letters td[data-title=Place]")).isEqualTo("0:1");
             assertThat(shown(QUEUE_ACTIONS)).isEmpty();
 

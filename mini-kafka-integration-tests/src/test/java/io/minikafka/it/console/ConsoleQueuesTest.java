@@ -124,7 +124,7 @@ final class ConsoleQueuesTest extends ConsoleTestBase {
                 "welcome eve");
         assertThat(browser.all("#dead-letters tbody tr")).hasSize(1);
         browser.awaitText("#dead", "1");
-        awaitCells("#dead-letters tbody tr", List.of("State"), "waiting");
+        awaitCells("#dead-letters tbody tr", List.of("State"), "pending");
 
         rpc.call(
                 "offsetCommit",
