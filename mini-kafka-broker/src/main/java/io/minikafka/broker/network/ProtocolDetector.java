@@ -29,6 +29,9 @@ import java.util.function.Function;
  * without a certificate, in their own protocol, so that the client can show the reason.
  *
  * <p>Threads: the channel's event loop; {@link #ended} is for any thread, and the accepting one asks whether it is used.
+ *
+ * <p>A refusal is one that the client can report: the alert handshake_failure if TLS is off, a GOAWAY for HTTP/2 on a single
+ * broker (a cluster reserves HTTP/2 for Raft), and otherwise PARSE_ERROR.
  */
 final class ProtocolDetector extends ByteToMessageDecoder implements ServedConnection {
     /** A record with an alert: fatal, handshake_failure. */

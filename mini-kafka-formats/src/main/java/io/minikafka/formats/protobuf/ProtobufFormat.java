@@ -16,7 +16,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
 
-/** Reads a schema that is {@code .proto} text, or a {@code FileDescriptorProto} in base64. */
+/**
+ * Reads a schema that is {@code .proto} text, or a {@code FileDescriptorProto} in base64.
+ *
+ * <p>An imported file may have defects that protoc rejects. These do not affect records or compatibility checks: an unknown or
+ * invalid option that does not determine the encoding, an import without a reference, a built-in or referenced type without an
+ * import, an enum that does not start at 0 (an absent field shows its first value), a value name in two enums, and the use of a
+ * reserved name or number. Fields with the same JSON name keep the names of the file. {@code format=serialized} omits options and
+ * imports that cannot be resolved.
+ */
 public final class ProtobufFormat implements Format {
     private static final long ELEMENT_BYTES = 640;
     private static final long BYTES_OF_A_NAME_CHAR = 3;

@@ -9,7 +9,14 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
-/** The problems that one sync with a source has found, and what it has learned about topics and groups. On the mirror thread. */
+/**
+ * The problems that one sync with a source has found, and what it has learned about topics and groups. On the mirror thread.
+ *
+ * <p>The number of jobs that a queue may repeat is an upper bound, as of the last sync. It can include aborted records and
+ * markers, and unfinished records if the source reports no lag. Apache Kafka's start offset lags by one acknowledgement, and is
+ * missing if its share coordinator fails to read it; all records of a partition without one count. The number is unknown before
+ * the first sync, if a partition is offline or stopped, and if the source has deleted a topic of the queue.
+ */
 final class SyncProblems {
     /** The errors that do not end by themselves. */
     private static final Set<ErrorCode> LASTING = Set.of(
