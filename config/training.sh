@@ -1,6 +1,27 @@
 #!/bin/sh
 # Checks and makes the archives that speed up starts. This is a part of the launcher, which calls train in a process of its own.
 # The work is done in a temporary folder, so that the installation can be rebuilt or deleted meanwhile.
+#
+# A training runs a temporary broker on a free loopback port, without TLS, queues or clusters. It works in TMPDIR, or else in .build,
+# and kills a step that takes more than 10 minutes. It is repeated when the jar, Java or broker-jvm.options changes.
+#
+# MINI_KAFKA_TRAINING selects when it runs:
+#   background  The default: after 5 seconds, at the lowest priority. It can outlive the command. It stops when a benchmark runs
+#               or .build/trainer is deleted, and is skipped for an hour after a failure. It does not run under a cgroup limit
+#               below 1 GiB of memory or 2 CPUs, or if the launcher is process 1.
+#   foreground  Before the command, with a log in .build/training.log. It waits for another foreground training. This is the default
+#               for "broker --version" and for benchmark runs. If it fails, "mini-kafka --version" exits with status 1.
+#   off         Never. Existing archives are still used, as they are if .build is not writable.
+#
+# The systemd unit sets MINI_KAFKA_CACHE to /var/cache/mini-kafka. The container image gets its archives when it is built.
+#
+# To use an archive with java -jar, run "mini-kafka broker --version" after each upgrade, and pass the file in .build:
+#   Java 17 to 24      -XX:SharedArchiveFile=FILE  (.jsa: parsed classes)
+#   Java 25 and newer  -XX:AOTCache=FILE           (.aot: linked classes and compiler profiles)
+#
+# Java ignores an archive that is incompatible with its options, as with some agents or ZGC, and then starts more slowly.
+# The launcher omits its archive if you pass a cache option yourself, such as -Xshare:off or -XX:AOTCache.
+#
 # shellcheck disable=SC2154 # the launcher sets the other variables
 
 # Sets $archive to the archive of a module's jar for this Java, or to nothing. It more than halves the start time.

@@ -3,5 +3,7 @@
  *
  * <p>Threads: any thread may call the methods, which do not wait. One daemon thread, the event loop, sends and retries
  * requests and completes the futures.
+ *
+ * <p>{@code AdminCalls} implements the methods.
  */
 package io.minikafka.admin;

@@ -76,14 +76,15 @@ final class CodeNamesTest {
 
     @Test
     void eachLimitNamesItsClassAndItsTest() throws IOException {
-        String page = Papers.read("docs/internals/overload.md");
+        String text = Papers.read("mini-kafka-broker/src/main/java/io/minikafka/broker/overload/package-info.java");
+        String index = text.substring(text.indexOf("</ul>"))
+                .replaceAll("\\s+\\*\\s+", " ")
+                .replaceAll("\\{@code ([^}]*)}", "`$1`");
 
-        List<String> rows = page.substring(page.indexOf("\n## "))
-                .lines()
-                .filter(line -> line.startsWith("| ") && !line.endsWith("| class | test |"))
-                .toList();
-
-        assertThat(rows).isNotEmpty().allMatch(row -> row.matches(".*\\| `[A-Z][^|]*` \\| `[^|]*Test` \\|"));
+        assertThat(find(Pattern.compile("<li>([^<]*) "), index))
+                .isNotEmpty()
+                .allMatch(limit -> limit.matches(".*: `[A-Z][^:]*` \\(`[^:]*Test`\\)"));
+        assertThat(find(IN_TEXT, index)).isSubsetOf(SOURCES.keySet());
     }
 
     private static List<String> find(Pattern name, String text) {

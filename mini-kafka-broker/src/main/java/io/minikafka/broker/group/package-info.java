@@ -7,5 +7,9 @@
  * is immutable: an event computes the next state,
  * the difference is written to the {@link io.minikafka.broker.coordinator.ShardLog}, and only then the next state counts and the
  * request is answered.
+ *
+ * <p>Long jobs run in steps, with requests in between. Loading processes about a megabyte per step, as compaction does,
+ * and the groups of a partition are served as soon as it is loaded. Offset expiry runs every 10 minutes, and processes
+ * about 1,000 offsets per step.
  */
 package io.minikafka.broker.group;

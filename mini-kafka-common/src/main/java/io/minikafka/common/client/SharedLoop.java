@@ -25,6 +25,13 @@ import org.slf4j.LoggerFactory;
  * <p>Threads: the holder of {@code state} is on the event loop. The holder of {@code turns} waits in the selector and handles what
  * it finds; it takes {@code state} second, and releases it for the wait. No wakeup is lost, because a thread announces its wait in
  * a volatile field before it checks for work, and other threads publish work before they read that field.
+ *
+ * <p>Virtual threads never take the lock. With a Netty version before 4.2.7, only the client's thread uses the sockets.
+ * If the selector fails or keeps returning early, the loop replaces it and closes its connections, and the client
+ * reconnects.
+ *
+ * <p>The client's thread always creates sockets and TLS engines. A {@code poll} that runs the loop serves all
+ * connections, so it can run steps of a TLS handshake or a SCRAM login.
  */
 final class SharedLoop extends SingleThreadIoEventLoop implements ClientLoop {
     private static final Logger LOG = LoggerFactory.getLogger(SharedLoop.class);
