@@ -66,6 +66,8 @@ public final class JavaProcess implements AutoCloseable {
         command.addAll(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-ea",
+                // It asserts that no listener closes the channel during a flush. HTTP/2 may do so, and no byte is lost.
+                "-da:org.apache.ratis.thirdparty.io.netty.channel.ChannelOutboundBuffer",
                 "-Xmx64m",
                 "-XX:+UseSerialGC",
                 "-XX:TieredStopAtLevel=1",
