@@ -126,9 +126,11 @@ public final class Dispatcher {
     }
 
     public <Q extends ApiRequest<R>, R extends ApiMessage> Dispatcher with(ApiMethod method, Handler<Q, R> handler) {
-        Map<ApiMethod, Handler<?, ?>> more = new EnumMap<>(handlers);
-        more.put(method, handler);
-        handlers = more;
+        synchronized (features) { // a request may add those of a feature while the broker starts
+            Map<ApiMethod, Handler<?, ?>> more = new EnumMap<>(handlers);
+            more.put(method, handler);
+            handlers = more;
+        }
         return this;
     }
 
