@@ -199,6 +199,18 @@ final class SecureClusterTest {
     }
 
     @Test
+    void theBrokersCompareTheirRetentionAndOnlyAnAdministratorSeesIt() throws Exception {
+        for (int id : IDS) {
+            await().atMost(LIMIT).untilAsserted(() -> {
+                JsonNode result = rpc(id, admin, "describeRetention", "{}").path("result");
+                assertThat(result.path("nodes")).hasSameSizeAs(IDS);
+                assertThat(result.path("differences")).isEmpty();
+            });
+        }
+        assertThat(rpc(1, ann, "describeRetention", "{}").toString()).contains("CLUSTER_AUTHORIZATION_FAILED");
+    }
+
+    @Test
     void eachBrokerShowsAndDecodesOnlyTheSchemasOfHerTopics() throws Exception {
         for (String subject : List.of("hers-value", "secret-value")) {
             String schema = subject.startsWith("hers") ? "int" : "long";
