@@ -73,7 +73,9 @@ public final class LogLoader {
         SegmentSwap.recover(files, folder, partition);
         List<Segment> segments = new ArrayList<>();
         try {
-            long startOffset = LogStart.load(files, folder, partition);
+            long startOffset = checkpoints.replicated()
+                    ? LogStart.loadChecked(files, folder, partition)
+                    : LogStart.load(files, folder, partition);
             findSegments(segments, listFiles(startOffset, checkpoints));
             removeBefore(startOffset, segments);
             if (segments.isEmpty()) {

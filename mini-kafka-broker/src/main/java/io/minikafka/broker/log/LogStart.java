@@ -40,7 +40,25 @@ final class LogStart {
         }
     }
 
+    /**
+     * The same for a replica. The file has no checksum, and followers would adopt a start that damage has raised. So it counts only up to
+     * the {@link StartMark}, which always moves first.
+     */
+    static long loadChecked(FileSystem files, Path folder, TopicPartition partition) throws IOException {
+        long stored = load(files, folder, partition);
+        long marked = stored == 0 ? 0 : StartMark.find(files.list(folder)).orElse(stored);
+        if (stored <= marked) {
+            return stored;
+        }
+        LOG.warn("{}: {} has offset {}, but the log begins at {}; it is corrected", partition, FILE, stored, marked);
+        files.freeRoom(() -> store(files, folder, marked));
+        return marked;
+    }
+
     static void store(FileSystem files, Path folder, long offset) throws IOException {
+        if (StartMark.find(files.list(folder)).isPresent()) {
+            StartMark.set(files, folder, offset);
+        }
         files.replace(folder.resolve(FILE), CheckpointText.of(List.of(Long.toString(offset))));
         files.syncFolder(folder.getParent()); // a new folder could be lost with all that is in it
     }

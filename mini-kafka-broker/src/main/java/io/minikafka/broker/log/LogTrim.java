@@ -47,12 +47,15 @@ final class LogTrim {
     void applyRetention(RetentionConfig config, long highWatermark, long limit) {
         long nowMs = log.nowMs();
         try {
-            long upTo = retention.deletableUpTo(
+            LogView view = log.view();
+            long due = retention.deletableUpTo(
                     config,
-                    log.view(),
+                    view,
                     log.activeTimestamp(),
                     nowMs,
                     Math.min(highWatermark, log.damage().cleanupLimit()));
+            long upTo =
+                    limit == Long.MAX_VALUE && log.damage().isReplicated() ? checked(config, view, due, nowMs) : due;
             files.freeRoom(() -> log.rollIf(active -> upTo >= log.logEndOffset() || active.isTooOld(nowMs), nowMs));
             if (Math.min(upTo, limit) > log.logStartOffset()) {
                 keepEpochsBefore(upTo, limit < Long.MAX_VALUE);
@@ -64,6 +67,34 @@ final class LogTrim {
             throw PartitionLog.storageError(
                     "deleting old segments of " + log.partition() + " in " + log.folder(), log.reportFailure(e));
         }
+    }
+
+    /**
+     * Lowers {@code due} to the first segment that looks old only because it is damaged. The followers would delete their intact copies
+     * too. It reads only segments whose files are too young to expire.
+     */
+    private long checked(RetentionConfig config, LogView view, long due, long nowMs) throws IOException {
+        if (due == view.logStartOffset()) {
+            return due;
+        }
+        RetentionConfig bySize = new RetentionConfig(RetentionConfig.UNLIMITED, config.retentionBytes());
+        long upTo = retention.deletableUpTo(bySize, view, log.activeTimestamp(), nowMs, due);
+        for (int i = view.indexOf(upTo); upTo < due; i++) {
+            long end = view.endOffsetOf(i);
+            if (!retention.isFileTooOld(config, view.segment(i), nowMs) && needsRepair(upTo, end)) {
+                break;
+            }
+            upTo = end;
+        }
+        return upTo;
+    }
+
+    private boolean needsRepair(long from, long upTo) {
+        LogCheck check = new LogCheck(log);
+        for (long offset = from; offset < upTo; ) {
+            offset = check.step(offset, Integer.MAX_VALUE).nextOffset();
+        }
+        return log.damage().cleanupLimit() < upTo;
     }
 
     /** Whether {@link #applyRetention} would delete records. On any thread. */
@@ -102,6 +133,7 @@ final class LogTrim {
             isStartUnstored = true;
             change(offset, () -> store(log.logStartOffset()));
             isStartUnstored = false;
+            markStartSoon();
         }
     }
 
@@ -148,9 +180,9 @@ final class LogTrim {
         markStartSoon();
     }
 
-    /** Writes the first mark once the log has a closed segment. Does not wait. */
+    /** Writes the first mark once the log has a closed segment, or its start has moved. Does not wait. */
     void markStartSoon() {
-        if (marksStart && markedStart < 0 && log.segmentCount() > 1) {
+        if (marksStart && markedStart < 0 && (log.segmentCount() > 1 || log.logStartOffset() > 0)) {
             context.onStorageThread(log.partition(), () -> {
                 try {
                     log.whileOpen(this::markStart);

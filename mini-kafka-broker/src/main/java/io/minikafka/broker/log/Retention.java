@@ -5,6 +5,7 @@ import io.minikafka.broker.log.segment.LogView;
 import io.minikafka.broker.log.segment.RetentionConfig;
 import io.minikafka.broker.log.segment.Segment;
 import io.minikafka.broker.storage.FileSystem;
+import io.minikafka.common.record.RecordBatch;
 import java.io.IOException;
 
 /** Decides which segments retention deletes. Threads: any. */
@@ -47,12 +48,21 @@ final class Retention {
         return upTo;
     }
 
+    /** Whether the segment would also expire if its records had no timestamps. */
+    boolean isFileTooOld(RetentionConfig config, Segment segment, long nowMs) throws IOException {
+        return hasExpired(config, segment, RecordBatch.NO_TIMESTAMP, nowMs);
+    }
+
     private boolean isTooOld(RetentionConfig config, Segment segment, long endOffset, Long activeTimestamp, long nowMs)
             throws IOException {
         if (config.retentionMs() < 0) {
             return false;
         }
         long timestamp = activeTimestamp != null ? activeTimestamp : segment.maxTimestamp(endOffset);
+        return hasExpired(config, segment, timestamp, nowMs);
+    }
+
+    private boolean hasExpired(RetentionConfig config, Segment segment, long timestamp, long nowMs) throws IOException {
         long newest = clock.newestMs(timestamp, files.lastModifiedMs(segment.path()));
         return nowMs - clock.toBrokerTime(newest) > config.retentionMs();
     }

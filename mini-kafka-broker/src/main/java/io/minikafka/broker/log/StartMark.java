@@ -12,7 +12,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The empty file {@code start-OFFSET.tmp} of a replica with closed segments. It distinguishes lost first segments from those that retention
+ * The empty file {@code start-OFFSET.tmp} of a replica. It distinguishes lost first segments from those that retention
  * has deleted. Renaming it takes no disk space. Releases that would not keep it up to date delete it because of its suffix.
  *
  * <p>Threads: the one that changes the files of the log.

@@ -148,6 +148,36 @@ final class LogCheckTest {
         assertThat(test.log.damage().pending()).containsExactly(new Damage(0, 6, Damage.Kind.MISSING));
     }
 
+    @ParameterizedTest
+    @ValueSource(longs = {2, 19}) // the second one leaves a single segment
+    void aChangedBitInTheStoredStartDeletesNothing(long start) throws IOException {
+        test.log.append(batch(test.clock.millis(), "a=9", "b=9"), 2);
+        test.log.deleteRecordsBefore(start);
+        test.reopenAfterCleanStop();
+        byte[] stored = Files.readAllBytes(test.folder.resolve(LogStart.FILE));
+        stored["0\n1\n".length()] ^= 4;
+        Files.write(test.folder.resolve(LogStart.FILE), stored);
+
+        assertThat(test.reopenAfterCleanStop().logStartOffset()).isEqualTo(start);
+        assertThat(LogStart.load(test.files, test.folder, TestLog.PARTITION)).isEqualTo(start);
+    }
+
+    @Test
+    void aSegmentThatDamageMakesLookOldDoesNotExpire() throws IOException {
+        int batchBytes = (int) Files.size(segment(6)) / 3;
+        byte[] bytes = Files.readAllBytes(segment(6));
+        for (int at = 0; at < bytes.length; at += batchBytes) {
+            ByteBuffer.wrap(bytes).putLong(at + RecordBatch.MAX_TIMESTAMP_AT, 1);
+        }
+        Files.write(segment(6), bytes, StandardOpenOption.WRITE);
+        test.reopenAfterCleanStop();
+
+        test.log.trim.applyRetention(new RetentionConfig(150_000, -1), 18, Long.MAX_VALUE);
+
+        assertThat(test.log.logStartOffset()).isEqualTo(6);
+        assertThat(test.log.damage().pending()).containsExactly(new Damage(6, 12, Damage.Kind.CORRUPT));
+    }
+
     @Test
     void whatRetentionHasDeletedIsNotMissing() throws IOException {
         test.log.trim.applyRetention(new RetentionConfig(0, 0), 12, Long.MAX_VALUE);
