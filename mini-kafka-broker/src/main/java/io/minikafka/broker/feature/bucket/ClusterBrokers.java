@@ -20,6 +20,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
@@ -86,7 +87,9 @@ final class ClusterBrokers implements Brokers {
             viewed = image;
         }
         // Without a controller, brokers become unreachable although the image stays the same.
-        return new View(peers.participants(), viewedJson, partitions);
+        Set<Integer> running = peers.participants();
+        boolean hasAll = !metadata.isCluster() || running.containsAll(metadata.brokers().keySet());
+        return new View(running, hasAll, viewedJson, partitions);
     }
 
     private void add(TopicImage topic) {

@@ -24,7 +24,8 @@ public final class Failures {
     /** A lasting failure, which only its text tells from the others. */
     static BrokerException full(String url, String cause) {
         return lasting(url + IS_FULL + cause + "). Give it more room, or delete topics or records and lower"
-                + " bucket.history.ms. A running broker then frees what has been deleted for that long");
+                + " bucket.history.ms. What has been deleted for that long is freed while all brokers run,"
+ + " unless deletion.paused is set or a topic is being restored");
     }
 
     public static boolean isFull(BrokerException failure) {

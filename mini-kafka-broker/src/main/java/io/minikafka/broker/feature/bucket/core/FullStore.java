@@ -17,6 +17,7 @@ import java.util.stream.Collectors;
 /**
  * Frees a store that has no room for another round. The {@link Sweeper} cannot do that alone, because it needs a newer restore point.
  * This deletes the uploads of failed rounds at once, and the records that the brokers have deleted after the length of the history.
+ * It needs all brokers, because those that it cannot reach may run a round of their own, or may have paused deletion.
  *
  * <p>Threads: that of the driver, between its rounds.
  */
@@ -56,18 +57,26 @@ public final class FullStore {
      * @param catalog the state that the failed round has continued
      */
     public boolean free(Catalog catalog) {
+        Brokers.View view = brokers.view(0);
+        if (!view.hasAllBrokers()) {
+            return false;
+        }
         PointId newest = catalog.head().id();
         if (bucket.newestNumber() != newest.number() || (newest.number() > 0 && !bucket.has(newest))) {
             throw Failures.repeat("restore point " + newest.number() + " is no longer the newest");
         }
-        List<String> uploads = new ArrayList<>();
+        Set<String> uploads = new HashSet<>();
         list(newest.number() + 1, newest.number() + 1, uploads::add);
-        Starts now = noteStarts(catalog);
-        deleteUnclaimed(uploads, now);
+        // A rebuilt catalog may have remote segments of lost restore points with higher numbers than its own.
+        catalog.partitions().forEach((id, saved) -> saved.segments().stream()
+                .filter(segment -> segment.round().number() > newest.number())
+                .forEach(segment -> uploads.remove(segment.object(id).key())));
+        Starts now = noteStarts(catalog, view);
+        deleteUnclaimed(uploads, view, now);
         if (earlier == null || !earlier.newest.equals(newest)) {
             earlier = now;
         }
-        if (now.timeMs - earlier.timeMs < history.getAsLong()
+        if (!hasExpired(now)
                 || catalog.metadata().isEmpty()) {
             return false;
         }
@@ -76,9 +85,13 @@ public final class FullStore {
         return hasDeleted;
     }
 
+    /** The history grows when deletion is paused, or when the restore of a topic begins. */
+    private boolean hasExpired(Starts now) {
+        return now.timeMs - earlier.timeMs >= history.getAsLong();
+    }
+
     /** This also ends any other round, so a tag of the objects that were listed before is claimed now or never. */
-    private Starts noteStarts(Catalog catalog) {
-        Brokers.View view = brokers.view(0);
+    private Starts noteStarts(Catalog catalog, Brokers.View view) {
         if (!catalog.metadata().isEmpty()) {
             Round.askAll(
                     brokers,
@@ -99,9 +112,9 @@ public final class FullStore {
     }
 
     /** A restore point can appear only if the brokers have claimed its tag. */
-    private void deleteUnclaimed(List<String> uploads, Starts now) {
+    private void deleteUnclaimed(Set<String> uploads, Brokers.View view, Starts now) {
         Set<String> claimed =
-                Round.askAll(brokers, brokers.view(0).running(), Step.of(Step.Kind.TAGS, now.newest)).stream()
+                Round.askAll(brokers, view.running(), Step.of(Step.Kind.TAGS, now.newest)).stream()
                         .flatMap(result -> result.tags().stream())
                         .map(tag -> new PointId(now.newest.number() + 1, tag).toString())
                         .collect(Collectors.toSet());
@@ -121,7 +134,7 @@ public final class FullStore {
         KeySet needed = keys.build();
         AtomicBoolean hasDeleted = new AtomicBoolean();
         list(0, now.newest.number(), key -> {
-            if (!needed.contains(key) && delete(key, now)) {
+            if (!needed.contains(key) && hasExpired(now) && delete(key, now)) {
                 hasDeleted.set(true);
             }
         });

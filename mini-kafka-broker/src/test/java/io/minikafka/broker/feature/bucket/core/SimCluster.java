@@ -106,7 +106,7 @@ final class SimCluster {
                         name, OptionalInt.of(partition.epoch), partition.isTierable() && tiering.isEnabled)));
         String metadata =
                 "{\"scratch\":\"" + partitions.get(SCRATCH).id.topicId() + "\",\"tiered\":" + tiering.isEnabled + "}";
-        return new Brokers.View(new TreeSet<>(running), metadata, assignments);
+        return new Brokers.View(new TreeSet<>(running), running.containsAll(IDS), metadata, assignments);
     }
 
     /** Returns the id of a topic according to the metadata of a restore point. */
