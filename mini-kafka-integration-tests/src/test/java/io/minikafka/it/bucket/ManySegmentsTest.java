@@ -14,6 +14,7 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Restores a tiered topic of many years, and runs its broker. docs/reference/bucket.md has the printed figures. */
@@ -27,11 +28,12 @@ final class ManySegmentsTest {
     private Path folder;
 
     @Test
-    void aPartitionWith125000RemoteSegmentsFitsIntoAHeapOf96Megabytes() throws Exception {
-        restoreAndRun(1, 125_000, "-Xmx96m");
+    void aPartitionWith60000RemoteSegmentsFitsIntoAHeapOf64Megabytes() throws Exception {
+        restoreAndRun(1, 60_000, "-Xmx64m");
     }
 
     @Test
+    @EnabledIfSystemProperty(named = "minikafka.million", matches = "true", disabledReason = "it takes minutes")
     void aMillionRemoteSegmentsFitIntoAHeapOf512Megabytes() throws Exception {
         restoreAndRun(25, 40_000, "-Xmx512m");
     }

@@ -7,6 +7,7 @@ import io.minikafka.broker.feature.bucket.store.StoreFullException;
 import java.io.IOException;
 import java.util.List;
 import java.util.Set;
+import java.util.function.LongSupplier;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -80,6 +81,30 @@ final class FullStoreTest {
         freeAfterHistory();
 
         assertThat(quiet.restore().topics.get(SimCluster.ARCHIVE).batches).hasSize(2);
+    }
+
+    @Test
+    void nothingIsDeletedWhileAnAbsentBrokerMayRunItsOwnRound() {
+        upload(SimCluster.ORDERS, 1);
+        quiet.cluster.createScratchAgain();
+        quiet.cluster.fence(2);
+        Set<String> before = Set.copyOf(quiet.objects.keySet());
+
+        freeAfterHistory();
+
+        assertThat(quiet.objects.keySet()).isEqualTo(before);
+    }
+
+    @Test
+    void aLongerHistoryStopsTheDeletionAtOnce() {
+        quiet.cluster.createScratchAgain();
+        int before = quiet.objects.size();
+        LongSupplier pausedAfterOne = () -> quiet.objects.size() < before ? Long.MAX_VALUE : 0;
+
+        new FullStore(quiet.bucket, quiet.cluster.brokers.get(1), pausedAfterOne, world.clock, world.random)
+                .free(catalog);
+
+        assertThat(quiet.objects).hasSize(before - 1);
     }
 
     @Test

@@ -95,6 +95,25 @@ final class RebuildTest {
         assertEverythingIsRestored();
     }
 
+    @Test
+    void aFullStoreKeepsAnAdoptedRemoteSegmentThatHasTheNextNumber() {
+        quiet.round();
+        losePoints(4, 10);
+        quiet.driver().checkNewest();
+        assertThatThrownBy(quiet::round).hasMessageContaining("--begin-anew");
+        quiet.driver().mayBeginAnew(true);
+        Catalog catalog = quiet.round().catalog();
+        assertThat(catalog.head().number()).isEqualTo(5);
+        for (MemoryOwnerFile owner : quiet.cluster.owners.values()) { // as if the lost round were long ago
+            LongStream.range(0, 16).forEach(tag -> owner.claim(catalog.head().id().tag(), tag));
+        }
+
+        new FullStore(quiet.bucket, quiet.cluster.brokers.get(1), () -> SimWorld.HISTORY_MS, quiet.world.clock, quiet.world.random)
+                .free(catalog);
+
+        assertEverythingIsRestored();
+    }
+
     private void losePoints(long first, long last) {
         LongStream.rangeClosed(first, last).mapToObj(ObjectKeys::point).forEach(quiet.objects::remove);
     }
