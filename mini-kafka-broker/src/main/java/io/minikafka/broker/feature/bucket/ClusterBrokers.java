@@ -88,7 +88,8 @@ final class ClusterBrokers implements Brokers {
         }
         // Without a controller, brokers become unreachable although the image stays the same.
         Set<Integer> running = peers.participants();
-        boolean hasAll = !metadata.isCluster() || running.containsAll(metadata.brokers().keySet());
+        boolean hasAll =
+                !metadata.isCluster() || running.containsAll(metadata.brokers().keySet());
         return new View(running, hasAll, viewedJson, partitions);
     }
 

@@ -21,7 +21,8 @@ public interface Brokers {
      * @param hasAllBrokers whether the cluster has no others
      * @param metadata what a restore needs, as JSON
      */
-    record View(Set<Integer> running, boolean hasAllBrokers, String metadata, Map<PartitionId, Assignment> partitions) {}
+    record View(
+            Set<Integer> running, boolean hasAllBrokers, String metadata, Map<PartitionId, Assignment> partitions) {}
 
     /** A partition in the metadata. {@code leaderEpoch} is empty on a single broker, whose partitions have no other leader. */
     record Assignment(String name, OptionalInt leaderEpoch, boolean isTiered) {}

@@ -25,7 +25,7 @@ public final class Failures {
     static BrokerException full(String url, String cause) {
         return lasting(url + IS_FULL + cause + "). Give it more room, or delete topics or records and lower"
                 + " bucket.history.ms. What has been deleted for that long is freed while all brokers run,"
- + " unless deletion.paused is set or a topic is being restored");
+                + " unless deletion.paused is set or a topic is being restored");
     }
 
     public static boolean isFull(BrokerException failure) {

@@ -68,16 +68,16 @@ public final class FullStore {
         Set<String> uploads = new HashSet<>();
         list(newest.number() + 1, newest.number() + 1, uploads::add);
         // A rebuilt catalog may have remote segments of lost restore points with higher numbers than its own.
-        catalog.partitions().forEach((id, saved) -> saved.segments().stream()
-                .filter(segment -> segment.round().number() > newest.number())
-                .forEach(segment -> uploads.remove(segment.object(id).key())));
+        catalog.partitions()
+                .forEach((id, saved) -> saved.segments().stream()
+                        .filter(segment -> segment.round().number() > newest.number())
+                        .forEach(segment -> uploads.remove(segment.object(id).key())));
         Starts now = noteStarts(catalog, view);
         deleteUnclaimed(uploads, view, now);
         if (earlier == null || !earlier.newest.equals(newest)) {
             earlier = now;
         }
-        if (!hasExpired(now)
-                || catalog.metadata().isEmpty()) {
+        if (!hasExpired(now) || catalog.metadata().isEmpty()) {
             return false;
         }
         boolean hasDeleted = deleteExpired(catalog, now);
@@ -113,11 +113,10 @@ public final class FullStore {
 
     /** A restore point can appear only if the brokers have claimed its tag. */
     private void deleteUnclaimed(Set<String> uploads, Brokers.View view, Starts now) {
-        Set<String> claimed =
-                Round.askAll(brokers, view.running(), Step.of(Step.Kind.TAGS, now.newest)).stream()
-                        .flatMap(result -> result.tags().stream())
-                        .map(tag -> new PointId(now.newest.number() + 1, tag).toString())
-                        .collect(Collectors.toSet());
+        Set<String> claimed = Round.askAll(brokers, view.running(), Step.of(Step.Kind.TAGS, now.newest)).stream()
+                .flatMap(result -> result.tags().stream())
+                .map(tag -> new PointId(now.newest.number() + 1, tag).toString())
+                .collect(Collectors.toSet());
         uploads.stream()
                 .filter(key -> claimed.stream().noneMatch(key::contains))
                 .forEach(key -> delete(key, now));

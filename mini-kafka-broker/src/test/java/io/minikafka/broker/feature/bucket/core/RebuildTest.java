@@ -105,10 +105,16 @@ final class RebuildTest {
         Catalog catalog = quiet.round().catalog();
         assertThat(catalog.head().number()).isEqualTo(5);
         for (MemoryOwnerFile owner : quiet.cluster.owners.values()) { // as if the lost round were long ago
-            LongStream.range(0, 16).forEach(tag -> owner.claim(catalog.head().id().tag(), tag));
+            LongStream.range(0, 16)
+                    .forEach(tag -> owner.claim(catalog.head().id().tag(), tag));
         }
 
-        new FullStore(quiet.bucket, quiet.cluster.brokers.get(1), () -> SimWorld.HISTORY_MS, quiet.world.clock, quiet.world.random)
+        new FullStore(
+                        quiet.bucket,
+                        quiet.cluster.brokers.get(1),
+                        () -> SimWorld.HISTORY_MS,
+                        quiet.world.clock,
+                        quiet.world.random)
                 .free(catalog);
 
         assertEverythingIsRestored();
