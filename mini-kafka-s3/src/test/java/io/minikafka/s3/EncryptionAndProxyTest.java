@@ -6,14 +6,22 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.minikafka.broker.config.BucketConfig;
 import io.minikafka.broker.feature.bucket.store.ObjectStore;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.Socket;
 import java.net.URI;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.FutureTask;
+import javax.net.ssl.HttpsURLConnection;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLSocketFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import software.amazon.awssdk.regions.Region;
@@ -67,6 +75,40 @@ final class EncryptionAndProxyTest {
                     message);
 
             assertThat(proxy.requests.get(0).line()).startsWith("CONNECT " + server.address());
+        }
+    }
+
+    @Test
+    void anUploadPassesThroughAProxyThatDemandsALogin(@TempDir Path folder) throws Exception {
+        SSLContext tls = SlowServerTest.selfSigned(folder.resolve("keys.p12"));
+        SSLSocketFactory before = HttpsURLConnection.getDefaultSSLSocketFactory();
+        HttpsURLConnection.setDefaultSSLSocketFactory(tls.getSocketFactory());
+        server.close();
+        server = MockS3.start(tls.getServerSocketFactory(), script);
+        try (MockS3 proxy = MockS3.start(this::tunnel)) {
+            put("https", Map.of("HTTPS_PROXY", "http://me:dummy@" + proxy.address()));
+
+            assertThat(proxy.requests.get(1).headers().get("Proxy-Authorization"))
+                    .contains("username=\"me\"");
+            assertThat(server.requests.get(0).headers()).doesNotContainKey("Proxy-Authorization");
+        } finally {
+            HttpsURLConnection.setDefaultSSLSocketFactory(before);
+        }
+    }
+
+    /** It asks for Digest, because Java needs a property for Basic. */
+    private void tunnel(MockS3.Exchange client) throws IOException {
+        if (!client.headers().containsKey("Proxy-Authorization")) {
+            client.respond(407, "", "Proxy-Authenticate: Digest realm=\"r\", nonce=\"n\", algorithm=SHA-256\r\n");
+            return;
+        }
+        try (Socket store = new Socket(
+                InetAddress.getLoopbackAddress(),
+                URI.create("//" + server.address()).getPort())) {
+            client.write("HTTP/1.1 200 OK\r\n\r\n");
+            new Thread(new FutureTask<>(() -> client.socket().getInputStream().transferTo(store.getOutputStream())))
+                    .start();
+            store.getInputStream().transferTo(client.socket().getOutputStream());
         }
     }
 

@@ -122,7 +122,7 @@ final class SlowServerTest {
         assertThatThrownBy(request).isExactlyInstanceOf(IOException.class).hasMessageContaining("no progress for 2 s");
     }
 
-    private static SSLContext selfSigned(Path file) throws Exception {
+    static SSLContext selfSigned(Path file) throws Exception {
         List<String> command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "keytool").toString(), "-keystore", file.toString()));
         command.addAll(

@@ -257,7 +257,7 @@ public final class Partition {
         }
     }
 
-    private void requireRestored() {
+    void requireRestored() {
         TopicRestore now = restore;
         if (now != null) {
             throw notRestored(now);
@@ -480,6 +480,7 @@ public final class Partition {
 
     /** The offset before which a reader gets records. */
     public long readableOffset(IsolationLevel isolation) {
+        requireRestored();
         return isolation == IsolationLevel.READ_COMMITTED ? lastStableOffset() : highWatermark();
     }
 

@@ -66,6 +66,7 @@ public final class PartitionRecords {
 
     /** The log start offset for a reader that begins there. Throws {@link NotLocalException} while it is not known. */
     public long earliestOffset() {
+        partition.requireRestored();
         if (!isTiered()) {
             return localStart();
         }
@@ -131,6 +132,7 @@ public final class PartitionRecords {
 
     /** See {@link PartitionLog#latestRecord}. It may throw {@link NotLocalException}. */
     public Optional<TimestampOffset> latestRecord(InflateBudget budget) {
+        partition.requireRestored();
         Supplier<Optional<TimestampOffset>> local =
                 () -> partition.log().latestRecord(partition.highWatermark(), budget);
         if (!isTiered()) {

@@ -61,6 +61,11 @@ public final class TopicsRestore implements Callable<Integer> {
             description = "Restores the rest if objects are lost, or if a partition has only an earlier state.")
     private boolean acceptIncomplete;
 
+    @Option(
+            names = "--accept-new-readers",
+            description = "Restores although the ACLs let users read the topic who could not at that time.")
+    private boolean acceptNewReaders;
+
     @Option(names = "--dry-run", description = "Shows the size and the groups, and changes nothing.")
     private boolean dryRun;
 
@@ -73,7 +78,8 @@ public final class TopicsRestore implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        RestoreTopic.Request request = new RestoreTopic.Request(topic, atMs(), newName, acceptIncomplete, dryRun);
+        RestoreTopic.Request request =
+                new RestoreTopic.Request(topic, atMs(), newName, acceptIncomplete, acceptNewReaders, dryRun);
         Progress progress = new Progress(streams);
         DescribeTopicRestore.Result result;
         try (Session session = new Session(common)) {
@@ -116,7 +122,8 @@ public final class TopicsRestore implements Callable<Integer> {
                 return now;
             }
             if (now.timeMs >= 0) { // the next broker has to continue with the same restore point
-                request = new RestoreTopic.Request(topic, now.timeMs, newName, acceptIncomplete, dryRun);
+                request = new RestoreTopic.Request(
+                        topic, now.timeMs, newName, acceptIncomplete, acceptNewReaders, dryRun);
             }
             Stream.concat(
                             now.todo.stream(),

@@ -4,13 +4,17 @@ import static io.minikafka.it.bucket.BackedUpBroker.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.minikafka.broker.feature.bucket.core.ObjectKeys;
+import io.minikafka.broker.feature.bucket.core.PointHead;
 import io.minikafka.it.cli.CliTestBase;
 import io.minikafka.it.cli.Ran;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.time.Instant;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -53,7 +57,8 @@ final class ClusterTopicRestoreTest {
         List<String> groups = List.of("a", "b");
         groups.forEach(group -> succeeds("groups reset-offsets " + group + " --topic orders --to 2 --yes"));
         List<String> before = succeeds("consume orders --json").lines().toList();
-        String restore = "topics restore orders --at " + Instant.ofEpochMilli(nodes.save(1));
+        long savedMs = nodes.save(1);
+        String restore = "topics restore orders --at " + Instant.ofEpochMilli(savedMs);
         succeeds("topics delete orders --yes");
         List<Path> lost;
         try (Stream<Path> all = Files.walk(folder.resolve("bucket/segments"))) {
@@ -65,11 +70,23 @@ final class ClusterTopicRestoreTest {
         }
 
         assertThat(run(restore).err()).contains("offsets 3 to 3 of orders-");
-        nodes.stop(1);
         for (Path object : lost) {
-            Files.move(folder.resolve("aside-" + lost.indexOf(object)), object);
+            Files.createSymbolicLink(object, object); // an error of the store, which the restore waits out
         }
-        assertThat(succeeds(restore)).contains("3 partitions", "groups a, b");
+        CompletableFuture<String> command =
+                CompletableFuture.supplyAsync(() -> succeeds(restore), task -> new Thread(task).start());
+        JsonNode id = nodes.insist(1, "restoreTopic", "{topic:'orders',atMs:" + savedMs + "}")
+                .get("restoreId");
+        eventually(() -> assertThat(nodes.insist(1, "describeTopicRestore", "{restoreId:" + id + "}")
+                        .get("waitingFor")
+                        .asText())
+                .contains("segments/"));
+        nodes.stop(1); // the driver
+        assertThat(command).isNotDone();
+        for (Path object : lost) {
+            Files.move(folder.resolve("aside-" + lost.indexOf(object)), object, StandardCopyOption.ATOMIC_MOVE);
+        }
+        assertThat(command.join()).contains("3 partitions", "groups a, b");
 
         assertThat(succeeds("consume orders --json").lines()).hasSize(12).containsExactlyInAnyOrderElementsOf(before);
         assertThat(nodes.partition(2, "orders").get("replicas")).hasSize(3);
@@ -79,7 +96,8 @@ final class ClusterTopicRestoreTest {
     }
 
     @Test
-    void aTransactionThatLackedOnlyItsMarkerIsCommitted() {
+    void aTransactionThatLackedOnlyItsMarkerIsCommittedUnlessTheLogsMayBeOfDifferentMoments() throws IOException {
+        nodes.createTopic("other", "1", "");
         nodes.createTopic("orders", "1,3", "'min.insync.replicas':'2'");
         JsonNode producer = nodes.insist(1, "initProducerId", "{forward:true,transactionalId:'t'}");
         String sender = "{forward:true,transactionalId:'t',producerId:%s,producerEpoch:%s,"
@@ -99,12 +117,31 @@ final class ClusterTopicRestoreTest {
 
         succeeds("topics restore orders --at latest --as copy");
 
-        assertThat(nodes.insist(
-                                1,
-                                "fetch",
-                                "{forward:true,format:'json',isolationLevel:'read_committed',partitions:[{topic:'copy',partition:0,offset:0}]}")
-                        .findValuesAsText("value"))
-                .containsExactly("paid");
+        assertThat(committedValues("copy")).containsExactly("paid");
+
+        savedChange();
+        long lost = savedChange().number();
+        Instant at = Instant.ofEpochMilli(savedChange().timeMs());
+        Files.delete(folder.resolve("bucket").resolve(ObjectKeys.point(lost)));
+        succeeds("topics restore orders --as unsure --accept-incomplete --at " + at);
+        assertThat(committedValues("unsure")).isEmpty();
+    }
+
+    private PointHead savedChange() throws IOException {
+        nodes.produce(1, "other", "v");
+        long changedMs = System.currentTimeMillis();
+        eventually(
+                () -> assertThat(nodes.describe(1).get("savedUpToMs").asLong()).isGreaterThan(changedMs));
+        return nodes.newestPoint();
+    }
+
+    private List<String> committedValues(String topic) {
+        return nodes.insist(
+                        1,
+                        "fetch",
+                        "{forward:true,format:'json',isolationLevel:'read_committed',partitions:[{topic:'" + topic
+                                + "',partition:0,offset:0}]}")
+                .findValuesAsText("value");
     }
 
     private Ran run(String command) {

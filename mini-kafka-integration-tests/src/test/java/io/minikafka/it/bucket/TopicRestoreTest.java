@@ -165,6 +165,13 @@ final class TopicRestoreTest {
         assertThat(broker.ask("fetch", "{format:'json',partitions:[{topic:'orders',partition:0,offset:0}]}")
                         .toString())
                 .contains("until its restore is finished");
+        for (String time : List.of("'earliest'", "'latest'", "" + startedMs)) {
+            assertThat(broker.ask("listOffsets", "{partitions:[{topic:'orders',partition:0,timestamp:" + time + "}]}")
+                            .toString())
+                    .contains("until its restore is finished");
+        }
+        assertThat(succeeds("topics list")).contains("orders");
+        succeeds("topics describe orders");
         assertThat(run("doctor").out()).contains("topics restore orders --at");
         succeeds("topics delete orders --dry-run");
         Files.move(folder.resolve("aside"), objects.get(2));
@@ -189,6 +196,26 @@ final class TopicRestoreTest {
         TieredTopic topic = new TieredTopic(broker);
         assertThat(topic.localBytes()).isLessThan(12_000);
         topic.awaitRecords(before);
+    }
+
+    @Test
+    @Tag("slow")
+    void aLongAbortedTransactionOfATieredTopicStaysHidden() throws IOException {
+        fill(TieredTopic.NAME, "," + TieredTopic.CONFIGS, 1);
+        String sender = "transactionalId:'t'," + producer("transactionalId:'t'");
+        send(sender, TieredTopic.NAME, "aborted");
+        for (int i = 0; i < 40; i++) {
+            broker.produce(TieredTopic.NAME, "v".repeat(900));
+            if (i == 20) {
+                broker.call("endTxn", "{" + sender + ",committed:false}");
+            }
+        }
+        String[] before = broker.read(TieredTopic.NAME).toArray(String[]::new);
+
+        succeeds(delete(TieredTopic.NAME));
+
+        assertThat(before).hasSize(41);
+        new TieredTopic(broker).awaitRecords(before);
     }
 
     @Test

@@ -63,11 +63,17 @@ public final class BucketPeers {
         this.peers = broker.newBulkPeers();
     }
 
-    /** Forwards {@code describeBucket} and {@code saveBucket} to the driver, unless the client has named a broker. */
+    /** Forwards a request about the bucket to the driver, unless the client has named a broker. */
     static Optional<Forwarded> route(Brokers brokers, ApiMethod method, JsonObject params, OptionalInt named) {
         OptionalInt target = named.isPresent() ? named : driverOf(brokers.metadata());
         if (target.isEmpty() || target.getAsInt() == brokers.self()) {
             return Optional.empty();
+        }
+        boolean isRestore = method == ApiMethod.RESTORE_TOPIC || method == ApiMethod.DESCRIBE_TOPIC_RESTORE;
+        if (isRestore
+                && brokers.metadata().brokers().values().stream()
+                        .anyMatch(broker -> broker.format() < MetadataFormat.RESTORED_TOPICS)) {
+            return Optional.empty(); // the driver may not know the method, and this broker says what to upgrade
         }
         int waitMs = method == ApiMethod.SAVE_BUCKET ? params.int32("timeoutMs", 1, MAX_SAVE_MS, DEFAULT_SAVE_MS) : 0;
         return Optional.of((client, waits) ->

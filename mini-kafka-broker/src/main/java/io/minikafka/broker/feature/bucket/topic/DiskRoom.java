@@ -4,8 +4,10 @@ import io.minikafka.broker.feature.bucket.core.Failures;
 import io.minikafka.broker.feature.bucket.core.SavedPartition;
 import io.minikafka.broker.feature.bucket.core.SavedRange;
 import io.minikafka.broker.storage.DataFolder;
+import io.minikafka.broker.storage.FileSystem;
 import io.minikafka.broker.topic.Partition;
 import io.minikafka.broker.topic.PartitionRecords;
+import io.minikafka.common.DiskHeadroom;
 import java.io.IOException;
 import java.util.HashSet;
 import java.util.List;
@@ -38,10 +40,16 @@ final class DiskRoom {
                 .filter(replica -> !replica.records().hasLocalRetention())
                 .mapToLong(replica -> missingBytes(saved, replica))
                 .sum();
+        require(needed);
+    }
+
+    /** Also before each append, because producers, other restores and recent tiered records take space meanwhile. */
+    void require(long needed) {
         long usable = usableBytes();
         if (needed > usable) {
             throw Failures.lasting("the records take " + needed + " more bytes on broker "
-                    + parts.broker.config().brokerId() + ", but its disk has only " + usable + " free");
+                    + parts.broker.config().brokerId() + ", but its disk has only " + usable
+                    + " to spare beside the room for producers");
         }
     }
 
@@ -85,10 +93,14 @@ final class DiskRoom {
         return uploaded.endOffset() >= log.endOffset() && !records.isLocalRetentionDue(uploaded.segmentEnd());
     }
 
+    /** Producers are refused at one {@link DiskHeadroom}, and the cache of tiered topics shrinks at two. */
     private long usableBytes() {
         DataFolder folder = parts.broker.folder();
         try {
-            return folder.files().diskSpace(folder.path()).usableBytes();
+            FileSystem.DiskSpace space = folder.files().diskSpace(folder.path());
+            return space.totalBytes() > 0
+                    ? Math.max(0, space.usableBytes() - DiskHeadroom.of(space.totalBytes()) * 3 / 2)
+                    : Long.MAX_VALUE;
         } catch (IOException e) {
             throw Failures.lasting("the free space of " + folder.path() + " cannot be read: " + e.getMessage());
         }

@@ -172,6 +172,7 @@ final class LeaderCopy {
 
         @Override
         public void append(PartitionId id, ByteBuffer batches) {
+            room.require(batches.remaining());
             logs.get(id.partition()).append(batches);
             room.appended(logs.get(id.partition()), batches.remaining());
         }

@@ -50,7 +50,13 @@ final class RestoreRun {
     private final Set<String> losses = new LinkedHashSet<>();
 
     /** What the client has asked for. {@code name} is that of the new topic. */
-    record Order(String savedName, String name, long atMs, boolean acceptsIncomplete, boolean isDryRun) {}
+    record Order(
+            String savedName,
+            String name,
+            long atMs,
+            boolean acceptsIncomplete,
+            boolean acceptsNewReaders,
+            boolean isDryRun) {}
 
     private record Groups(List<String> restored, List<String> todo) {}
 
@@ -67,7 +73,7 @@ final class RestoreRun {
         try {
             restore();
             status.ended.complete("");
-        } catch (RuntimeException e) {
+        } catch (RuntimeException | OutOfMemoryError e) { // otherwise the command would wait for ever
             String failure = BrokerException.of(e).getMessage()
                     + metadata.image()
                             .topic(order.name)
@@ -87,6 +93,12 @@ final class RestoreRun {
         TopicRestore from = existing.isPresent() ? toRepeat(existing.get(), bucket) : choose(bucket);
         SavedTopic saved = parts.load(bucket, from);
         status.found(saved);
+        if (!order.acceptsNewReaders && !from.isFinished()) {
+            NewReaders.requireNone(parts.broker, saved, order.name);
+        }
+        if (order.acceptsIncomplete && existing.isPresent()) {
+            losses.add("if an earlier run has left out lost offsets, the logs of the brokers name them");
+        }
         SavedCoordinators coordinators = readCoordinators(saved, bucket);
         TopicImage topic = existing.orElseGet(() -> create(saved.topic(), from));
         report(restoreGroups(saved, coordinators, topic, TopicChanges.Mode.VALIDATE), List.of());
@@ -119,7 +131,11 @@ final class RestoreRun {
                 .filter(earlier -> earlier.timeMs() == order.atMs
                         || earlier.point() == choose(bucket).point())
                 .orElseThrow(() -> Failures.lasting("topic " + order.name
-                        + " already exists, and is not overwritten; choose another name with --as NAME"));
+                        + " already exists, and is not overwritten; choose another name with --as NAME"
+                        + existing.restore()
+                                .filter(TopicRestore::isFinished)
+                                .map(earlier -> ". It was restored by \"" + earlier.command(order.name) + "\"")
+                                .orElse("")));
     }
 
     private SavedCoordinators readCoordinators(SavedTopic saved, Bucket bucket) {

@@ -34,7 +34,12 @@ record SavedCoordinators(List<OffsetsOfTopic.OfGroup> groups, Set<Long> committe
         saved.partitionsOf(TopicNames.CONSUMER_OFFSETS).forEach(id -> readers.put(id, offsets::replay));
         saved.partitionsOf(TopicNames.TRANSACTION_STATE).forEach(id -> readers.put(id, commits::replay));
         new Download(bucket, saved.chain(), downloads, new Replay(readers)).run(readers.keySet());
-        return new SavedCoordinators(offsets.groups(commits.producerIds()), commits.producerIds());
+        // If the logs are of different moments, an open transaction may be another one of the same producer, which was
+        // aborted.
+        Set<Long> committed =
+                saved.chain().isWhole() && saved.unsavedPartitions().isEmpty() ? commits.producerIds() : Set.of();
+        boolean hasForeignProducers = saved.topic().mirror().isPresent();
+        return new SavedCoordinators(offsets.groups(committed), hasForeignProducers ? Set.of() : committed);
     }
 
     private record Replay(Map<PartitionId, BiConsumer<byte[], byte[]>> readers) implements Download.Target {

@@ -63,8 +63,8 @@ public final class TopicRestores implements AutoCloseable {
         String name = request.newName.isEmpty() ? request.topic : request.newName;
         TopicName.check(request.topic);
         TopicName.check(name);
-        RestoreRun.Order order =
-                new RestoreRun.Order(request.topic, name, request.atMs, request.acceptIncomplete, request.dryRun);
+        RestoreRun.Order order = new RestoreRun.Order(
+                request.topic, name, request.atMs, request.acceptIncomplete, request.acceptNewReaders, request.dryRun);
         synchronized (runs) {
             return runs.values().stream()
                     .filter(run -> run.order.equals(order) && !run.status.ended.isDone())
