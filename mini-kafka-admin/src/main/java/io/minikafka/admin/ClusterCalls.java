@@ -44,7 +44,8 @@ final class ClusterCalls {
     }
 
     CompletableFuture<Void> unregister(int brokerId) {
-        return calls.call("removing broker " + brokerId, new RemoveBroker.Request(brokerId))
+        return calls.call(
+                        "removing broker " + brokerId, new RemoveBroker.Request(brokerId).withRequireOtherCopies(true))
                 .thenApply(result -> null);
     }
 }

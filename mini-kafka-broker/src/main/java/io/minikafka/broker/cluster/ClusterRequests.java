@@ -1,6 +1,7 @@
 package io.minikafka.broker.cluster;
 
 import io.minikafka.broker.cluster.controller.ControllerRequest;
+import io.minikafka.broker.cluster.controller.DataLoss;
 import io.minikafka.broker.cluster.controller.ReportedDamage;
 import io.minikafka.broker.cluster.replica.IsrProposal;
 import io.minikafka.broker.log.EpochEnd;
@@ -315,7 +316,7 @@ public final class ClusterRequests {
             return forwarder.ask(request.withForwarded(true));
         }
         return voter.service()
-                .askAfterHeartbeats(new ControllerRequest.RemoveBroker(request.brokerId, request.loseData))
+                .askAfterHeartbeats(new ControllerRequest.RemoveBroker(request.brokerId, DataLoss.of(request)))
                 .thenApply(decided -> new RemoveBroker.Result());
     }
 

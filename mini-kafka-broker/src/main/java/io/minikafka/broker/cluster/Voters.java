@@ -86,11 +86,10 @@ final class Voters {
     }
 
     private static boolean keepMajority(Set<Integer> voters, int removed, Set<Integer> ready) {
-        return 2
-                        * voters.stream()
-                                .filter(id -> id != removed && ready.contains(id))
-                                .count()
-                > voters.size() - 1;
+        long running = voters.stream()
+                .filter(id -> id != removed && ready.contains(id))
+                .count();
+        return 2 * running > voters.size() - 1;
     }
 
     private static boolean runs(BrokerImage broker) {

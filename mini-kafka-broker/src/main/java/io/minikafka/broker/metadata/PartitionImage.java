@@ -15,6 +15,7 @@ import java.util.List;
  * @param leaderEpoch rises with each election, and when replicas leave
  * @param partitionEpoch rises with each change
  * @param lossyEpoch the leader epoch of the last election that may have lost committed records, or -1
+ * @param ownFactor the replication factor of this partition, if it differs from that of its topic; otherwise {@link #AS_TOPIC}
  */
 public record PartitionImage(
         List<Integer> replicas,
@@ -26,8 +27,10 @@ public record PartitionImage(
         int leader,
         int leaderEpoch,
         int partitionEpoch,
-        int lossyEpoch) {
+        int lossyEpoch,
+        int ownFactor) {
     public static final int NO_LEADER = -1;
+    public static final int AS_TOPIC = 0;
 
     /** The partition of a broker without a cluster. Nothing is stored about it, and its leader epoch is 0. */
     static final PartitionImage WITHOUT_CLUSTER =
@@ -42,7 +45,7 @@ public record PartitionImage(
     /** The same in another leader epoch. */
     public PartitionImage inEpoch(int newEpoch) {
         return new PartitionImage(
-                replicas, adding, removing, isr, elr, lastIsr, leader, newEpoch, partitionEpoch, lossyEpoch);
+                replicas, adding, removing, isr, elr, lastIsr, leader, newEpoch, partitionEpoch, lossyEpoch, ownFactor);
     }
 
     /**
@@ -57,6 +60,11 @@ public record PartitionImage(
                     "a partition is assigned to the brokers " + brokers + "; allowed: one or more different ones");
         }
         return create(brokers);
+    }
+
+    /** The replication factor that applies to this partition. */
+    public int factor(int ofTopic) {
+        return ownFactor == AS_TOPIC ? ofTopic : ownFactor;
     }
 
     /** Whether replicas are being added or removed. */
@@ -74,6 +82,21 @@ public record PartitionImage(
     /** Whether the broker is a new replica that has not caught up yet. */
     public boolean isMovingTo(int broker) {
         return adding.contains(broker) && !isr.contains(broker);
+    }
+
+    /** A partition with the replication factor of its topic. */
+    public PartitionImage(
+            List<Integer> replicas,
+            List<Integer> adding,
+            List<Integer> removing,
+            List<Integer> isr,
+            List<Integer> elr,
+            List<Integer> lastIsr,
+            int leader,
+            int leaderEpoch,
+            int partitionEpoch,
+            int lossyEpoch) {
+        this(replicas, adding, removing, isr, elr, lastIsr, leader, leaderEpoch, partitionEpoch, lossyEpoch, AS_TOPIC);
     }
 
     public PartitionImage {

@@ -55,7 +55,8 @@ final class TopicJson {
                 in.int32("leader", PartitionImage.NO_LEADER, Integer.MAX_VALUE),
                 in.int32("leaderEpoch", 0, Integer.MAX_VALUE),
                 in.int32("partitionEpoch", 0, Integer.MAX_VALUE),
-                in.int32("lossyEpoch", -1, Integer.MAX_VALUE, -1));
+                in.int32("lossyEpoch", -1, Integer.MAX_VALUE, -1),
+                in.int32("ownFactor", 0, Integer.MAX_VALUE, PartitionImage.AS_TOPIC));
     }
 
     private static List<Integer> brokers(JsonObject in, String name) {
@@ -111,6 +112,9 @@ final class TopicJson {
         writeUnlessEmpty(out, "removing", partition.removing());
         writeUnlessEmpty(out, "elr", partition.elr());
         writeUnlessEmpty(out, "lastIsr", partition.lastIsr());
+        if (partition.ownFactor() != PartitionImage.AS_TOPIC) {
+            out.writeNumberField("ownFactor", partition.ownFactor());
+        }
         if (partition.lossyEpoch() >= 0) {
             out.writeNumberField("lossyEpoch", partition.lossyEpoch());
         }

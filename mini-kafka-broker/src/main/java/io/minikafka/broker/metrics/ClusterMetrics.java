@@ -44,7 +44,9 @@ public record ClusterMetrics(int brokerId, MetadataStore metadata, IsrChangeCoun
                 "Partitions that this broker leads and that have replicas outside the ISR, or fewer than their"
                         + " topic's explicit replication factor",
                 (topic, partition) -> partition.isr().size()
-                        < Math.max(replicas(partition), topic.isInternal() ? 0 : topic.replicationFactor()));
+                        < Math.max(
+                                replicas(partition),
+                                topic.isInternal() ? 0 : partition.factor(topic.replicationFactor())));
         led(
                 meters,
                 "under.min.isr.partitions",

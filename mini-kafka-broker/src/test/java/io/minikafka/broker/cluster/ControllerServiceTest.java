@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import io.minikafka.broker.clock.BrokerClock;
 import io.minikafka.broker.cluster.controller.Controller;
 import io.minikafka.broker.cluster.controller.ControllerRequest;
+import io.minikafka.broker.cluster.controller.DataLoss;
 import io.minikafka.broker.cluster.controller.ElectionConfig;
 import io.minikafka.broker.connection.TestShares;
 import io.minikafka.broker.metadata.BrokerImage;
@@ -63,7 +64,8 @@ final class ControllerServiceTest {
     void aRemovalDoesNotCountOnABrokerThatHasJustFailed() {
         ControllerService service = service(broker(1, 1), broker(2, 2), Duration.ofMillis(SESSION_MS));
 
-        CompletableFuture<?> removal = service.askAfterHeartbeats(new ControllerRequest.RemoveBroker(1, false));
+        CompletableFuture<?> removal =
+                service.askAfterHeartbeats(new ControllerRequest.RemoveBroker(1, DataLoss.REFUSED));
         beat(service, 1);
         service.ask(new ControllerRequest.BrokerGone(2, 1)).join();
         beat(service, 1);

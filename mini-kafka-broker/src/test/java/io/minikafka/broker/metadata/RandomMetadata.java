@@ -268,7 +268,8 @@ final class RandomMetadata {
                 random.nextBoolean() ? PartitionImage.NO_LEADER : id(),
                 id(),
                 id(),
-                random.nextInt(3) - 1);
+                random.nextInt(3) - 1,
+                random.nextInt(3));
     }
 
     private BrokerImage broker() {

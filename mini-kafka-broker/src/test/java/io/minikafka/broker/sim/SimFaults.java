@@ -3,6 +3,7 @@ package io.minikafka.broker.sim;
 import io.minikafka.broker.cluster.controller.ControllerRequest.ElectUnclean;
 import io.minikafka.broker.cluster.controller.ControllerRequest.ReassignPartition;
 import io.minikafka.broker.cluster.controller.ControllerRequest.RemoveBroker;
+import io.minikafka.broker.cluster.controller.DataLoss;
 import io.minikafka.common.TopicPartition;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -55,7 +56,7 @@ final class SimFaults {
             case 11 -> move(broker);
             default -> {
                 if (world.chance(3)) {
-                    broker.askController(new RemoveBroker(broker.id, true), (refusal, version) -> {});
+                    broker.askController(new RemoveBroker(broker.id, DataLoss.ACCEPTED), (refusal, version) -> {});
                 } else if (losesPower) {
                     somePartition(broker)
                             .ifPresent(id -> broker.askController(new ElectUnclean(id), (refusal, version) -> {}));

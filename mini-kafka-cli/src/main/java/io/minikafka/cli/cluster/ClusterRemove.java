@@ -83,7 +83,7 @@ public final class ClusterRemove implements Callable<Integer> {
                 return ExitCode.OK;
             }
             consent.ask(streams, "Remove broker " + broker + (lost.isEmpty() ? "?" : " and lose " + names(lost) + "?"));
-            session.call(new RemoveBroker.Request(broker).withLoseData(loseData));
+            session.call(new RemoveBroker.Request(broker).withLoseData(loseData).withRequireOtherCopies(!loseData));
             try (Session others = new Session(common.at(view.addressesWithout(broker)))) { // a removed broker ends
                 await(others, lost.stream().map(Replicated::id).collect(Collectors.toSet()));
             }

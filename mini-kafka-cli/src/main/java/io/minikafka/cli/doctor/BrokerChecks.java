@@ -161,7 +161,8 @@ final class BrokerChecks {
                         "fewer replicas than asked for: " + String.join(", ", fewer),
                         broker.methods.contains(ApiMethod.DESCRIBE_CLUSTER.wireName())
                                         && ClusterView.find(session).isPresent()
-                                ? "add brokers until there are that many; the topics then regain their replicas"
+                                ? "add brokers until there are that many; the topics then regain their replicas,"
+                                        + " except for partitions that were moved to fewer brokers on request"
                                 : "a single broker has one copy, so a lost disk loses the records: back up its folder, or make a cluster of"
                                         + " three brokers (docs/operate/cluster.md)"));
     }

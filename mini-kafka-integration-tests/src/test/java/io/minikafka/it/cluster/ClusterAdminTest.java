@@ -229,6 +229,16 @@ final class ClusterAdminTest {
     }
 
     @Test
+    void aDeadBrokerWithTheLastReplicaStays() throws Exception {
+        create(4);
+        cluster.stop(4);
+        cluster.awaitState(4, BrokerImage.State.FENCED);
+
+        assertThatThrownBy(() -> admin.unregisterBroker(4).all().get())
+                .hasMessageContainingAll("only complete replica of orders-0", "cluster remove 4 --lose-data");
+    }
+
+    @Test
     void aDeadBrokerLeavesToo() throws Exception {
         create(4, 1, 2);
         cluster.stop(4);

@@ -111,6 +111,31 @@ final class RepairTest {
     }
 
     @Test
+    void aRepairStopsWaitingForABrokerThatIsRemovedWithItsRecords() throws IOException {
+        DamagedTopic topic = new DamagedTopic(folder, "orders");
+        try (RawClient client = connect()) {
+            topic.write(client);
+        }
+        for (int broker = 3; broker >= 1; broker--) {
+            cluster.stop(broker);
+        }
+        topic.deleteWithIndexes(1, 20);
+        topic.deleteWithIndexes(2, 20);
+        cluster.start(1, 2);
+        await().atMost(LIMIT)
+                .untilAsserted(() -> assertThat(command("cluster", "remove", "3", "--lose-data", "--dry-run")
+                                .err())
+                        .contains("orders-0 are damaged"));
+
+        assertThat(command("cluster", "remove", "3", "--lose-data", "--yes").out())
+                .contains("does not belong");
+
+        try (RawClient client = connect()) {
+            assertThat(topic.read(client)).hasSize(80).doesNotContainAnyElementsOf(VALUES.subList(20, 40));
+        }
+    }
+
+    @Test
     void anAbortedTransactionStaysHiddenAfterItsMarkerIsCopiedAgain() throws Exception {
         DamagedTopic topic = new DamagedTopic(folder, "orders");
         try (RawClient client = connect()) {

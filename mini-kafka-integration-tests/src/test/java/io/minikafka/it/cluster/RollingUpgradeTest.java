@@ -30,6 +30,10 @@ final class RollingUpgradeTest {
 
     private static final int PARTITIONS = 3;
 
+    private final List<String> old = List.of(
+            "-jar",
+            Path.of(System.getProperty(RELEASE), "mini-kafka-broker.jar").toString());
+    private final List<String> current = BrokerProcess.classPathAndMain();
     private final List<String> written = new ArrayList<>();
 
     @TempDir
@@ -37,10 +41,6 @@ final class RollingUpgradeTest {
 
     @Test
     void clientsWorkInEachMixOfReleasesAndABrokerCanReturnToTheOldOne() throws Exception {
-        List<String> old = List.of(
-                "-jar",
-                Path.of(System.getProperty(RELEASE), "mini-kafka-broker.jar").toString());
-        List<String> current = BrokerProcess.classPathAndMain();
         try (ProcessCluster cluster = new ProcessCluster(folder)) {
             cluster.start(old, 1, 2, 3);
             cluster.ok(1, "topics create orders -r 3 -p " + PARTITIONS);
@@ -57,6 +57,29 @@ final class RollingUpgradeTest {
 
             assertThat(cluster.ok(2, "consume orders").lines()).containsExactlyInAnyOrderElementsOf(written);
             eventually().untilAsserted(() -> cluster.ok(2, "cluster can-stop 1"));
+        }
+    }
+
+    /** The old broker drops {@code loseData} when it forwards the request, and reads a partition with a factor of its own. */
+    @Test
+    void aDeadBrokerWithTheLastReplicaIsRemovedThroughAnOldBroker() throws Exception {
+        try (ProcessCluster cluster = new ProcessCluster(folder)) {
+            cluster.start(current, 1, 2, 3);
+            cluster.start(old, 4);
+            cluster.ok(1, "topics create orders -r 2 -p 2");
+            cluster.ok(1, "cluster move orders-0 --to 3");
+            eventually()
+                    .untilAsserted(() -> assertThat(
+                                    cluster.run(1, "cluster can-stop 3", "").out())
+                            .contains("unavoidable: orders-0")
+                            .doesNotContain("no controller"));
+            cluster.stop(3);
+            eventually()
+                    .untilAsserted(() -> assertThat(cluster.run(4, "cluster remove 3 --dry-run", "")
+                                    .err())
+                            .contains("is dead and has the only complete replica of orders-0"));
+
+            assertThat(cluster.ok(4, "cluster remove 3 --lose-data -y")).contains("does not belong");
         }
     }
 

@@ -130,12 +130,12 @@ public sealed interface ControllerRequest {
     /**
      * The replicas of a broker move away. Then it is no part of the cluster any more.
      *
-     * @param loseData whether it may be down with the only complete replica of a partition
+     * @param loss whether it may be down with the only complete replica of a partition
      */
-    record RemoveBroker(int id, boolean loseData) implements ControllerRequest {
+    record RemoveBroker(int id, DataLoss loss) implements ControllerRequest {
         @Override
         public void decide(Controller controller, Draft draft) {
-            Removal.begin(id, loseData, controller.damage(), draft);
+            Removal.begin(id, loss, controller.damage(), draft);
         }
     }
 

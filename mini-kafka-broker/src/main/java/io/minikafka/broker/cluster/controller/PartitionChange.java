@@ -19,6 +19,7 @@ final class PartitionChange {
     private int leader;
     private int leaderEpoch;
     private int lossyEpoch;
+    private int ownFactor;
 
     PartitionChange(TopicImage topic, PartitionImage before) {
         this.topic = topic;
@@ -32,6 +33,7 @@ final class PartitionChange {
         leader = before.leader();
         leaderEpoch = before.leaderEpoch();
         lossyEpoch = before.lossyEpoch();
+        ownFactor = before.ownFactor();
     }
 
     /**
@@ -96,6 +98,20 @@ final class PartitionChange {
         elr = List.of();
         lead(newLeader);
         lossyEpoch = leaderEpoch;
+    }
+
+    void setOwnFactor(int factor) {
+        ownFactor = factor;
+    }
+
+    /** Drops a replica that is down without waiting for a successor. New replicas that are in sync count as old ones from now on. */
+    void giveUp(int broker) {
+        replicas = without(replicas, broker);
+        adding = adding.stream().filter(id -> id != broker && !isr.contains(id)).toList();
+        // If it was part of a move's target, no old replica may be deleted in its favour.
+        removing = removing.contains(broker) ? without(removing, broker) : List.of();
+        removeFromIsr(broker);
+        lead(leader);
     }
 
     /** A move that is under way gets a new target. Its new replicas stay until it ends, even if the target lacks them. */
@@ -164,7 +180,8 @@ final class PartitionChange {
                 leader,
                 leaderEpoch,
                 before.partitionEpoch() + 1,
-                lossyEpoch);
+                lossyEpoch,
+                ownFactor);
     }
 
     private static List<Integer> with(List<Integer> members, int broker) {

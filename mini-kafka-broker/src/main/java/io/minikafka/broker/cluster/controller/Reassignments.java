@@ -60,12 +60,15 @@ final class Reassignments {
             takeBack(id, partition, draft);
         }
         if (!target.isEmpty()) {
-            if (mayResize
-                    && target.size()
-                            < Math.max(planned, draft.partition(id).replicas().size())) {
-                ReplicationFactors.lower(id, target.size(), draft);
-            }
             draft.change(id, change -> change.beginMove(target));
+        }
+        int replicas = draft.partition(id).target().size();
+        // Cancelling the controller's own move chooses nothing.
+        if (replicas != planned && (!target.isEmpty() || partition.ownFactor() != PartitionImage.AS_TOPIC)) {
+            ReplicationFactors.choose(id, replicas, draft);
+        }
+        if (!draft.partition(id).isMoving()) {
+            ReplicationFactors.merge(id, draft);
         }
     }
 
@@ -76,7 +79,6 @@ final class Reassignments {
                     id + " must go on to move: only " + partition.isr() + " have all of its records");
         }
         draft.change(id, PartitionChange::cancelMove);
-        ReplicationFactors.raise(id, draft);
     }
 
     /** Lets the first replica lead now. */
@@ -108,7 +110,7 @@ final class Reassignments {
         PartitionChange change = new PartitionChange(draft.withSharedDefaults(id.topic()), draft.partition(id));
         if (change.endMove(draft::isActive)) {
             draft.change(id, moved -> moved.endMove(draft::isActive));
-            ReplicationFactors.raise(id, draft);
+            ReplicationFactors.merge(id, draft);
         }
     }
 
@@ -145,6 +147,7 @@ final class Reassignments {
             if (target.size() >= wanted) { // otherwise some brokers are not there yet
                 boolean grows = target.size() > partition.replicas().size();
                 List<Integer> ordered = grows ? Placement.withLeader(target, preferred) : target;
+                ReplicationFactors.remember(id, draft);
                 draft.change(id, change -> change.beginMove(ordered));
                 copying++;
             }

@@ -27,10 +27,14 @@ public final class Removal {
         this.hosts = staying(NodeRole::hasPartitions);
     }
 
-    static void begin(int id, boolean loseData, ReportedDamage damage, Draft draft) {
+    static void begin(int id, DataLoss loss, ReportedDamage damage, Draft draft) {
         Removal removal = new Removal(id, draft);
-        removal.check(loseData, damage);
+        removal.check(loss, damage);
         draft.put(removal.broker.leave());
+        for (TopicPartition partition : removal.waitingRepairs(damage)) {
+            ReplicationFactors.remember(partition, draft);
+            draft.change(partition, change -> change.giveUp(id));
+        }
     }
 
     /**
@@ -41,11 +45,16 @@ public final class Removal {
     public static CheckRemoval.Result preview(
             MetadataImage image, ReportedDamage damage, CheckRemoval.Request request) {
         Removal removal = new Removal(request.brokerId, new Draft(image, 0));
-        removal.check(request.loseData, damage);
-        return removal.consequences();
+        removal.check(request.loseData ? DataLoss.ACCEPTED : DataLoss.REFUSED, damage);
+        return removal.consequences(damage);
     }
 
-    private void check(boolean loseData, ReportedDamage damage) {
+    private void check(DataLoss loss, ReportedDamage damage) {
+        List<TopicPartition> waiting = waitingRepairs(damage);
+        if (loss != DataLoss.ACCEPTED && !waiting.isEmpty()) {
+            throw refusedLoss("it is down, and the other in-sync replicas of " + PartitionNames.of(waiting)
+                    + " wait for a repair");
+        }
         if (broker.leaving()) {
             return;
         }
@@ -54,22 +63,14 @@ public final class Removal {
         if (draft.isActive(broker.id())) {
             requireMajority();
             requireRunningCopies();
-        } else {
-            requireNoRepairWaits(damage);
-            if (!loseData) {
-                requireOtherCopies();
-            }
+        } else if (loss == DataLoss.REFUSED) {
+            requireOtherCopies();
         }
     }
 
-    /** The move would wait for the repair, and the repair for an answer of this broker. */
-    private void requireNoRepairWaits(ReportedDamage damage) {
-        List<TopicPartition> depending = damage.dependingOn(broker.id(), draft);
-        if (!depending.isEmpty()) {
-            throw refusal("it is down, and the other in-sync replicas of " + PartitionNames.of(depending)
-                    + " wait for a repair; start it again. If its disk is lost, start it with an empty one,"
-                    + " which gives up the records that no other replica has");
-        }
+    /** The moves of these partitions would wait for a repair, and the repair for an answer of this broker. */
+    private List<TopicPartition> waitingRepairs(ReportedDamage damage) {
+        return draft.isActive(broker.id()) ? List.of() : damage.dependingOn(broker.id(), draft);
     }
 
     private void requireAnother(Predicate<NodeRole> role, String name) {
@@ -106,9 +107,7 @@ public final class Removal {
                     && complete.stream().noneMatch(replica -> hosts.contains(replica) || draft.isActive(replica));
         });
         if (!lost.isEmpty()) {
-            throw refusal("it is down and has the only complete replica of " + PartitionNames.of(lost)
-                    + "; start it again, or give up these records with \"mini-kafka cluster remove " + broker.id()
-                    + " --lose-data\"");
+            throw refusedLoss("it is down and has the only complete replica of " + PartitionNames.of(lost));
         }
     }
 
@@ -118,13 +117,18 @@ public final class Removal {
         return complete.isEmpty() ? partition.lastIsr() : complete;
     }
 
-    private CheckRemoval.Result consequences() {
+    private CheckRemoval.Result consequences(ReportedDamage damage) {
         List<TopicPartition> dropped = ownPartitions(id -> {
             PartitionImage partition = draft.partition(id);
             List<Integer> kept = kept(partition);
             return wanted(id) <= kept.size() && kept.stream().noneMatch(partition.adding()::contains);
         });
         List<String> warnings = new ArrayList<>();
+        List<TopicPartition> waiting = waitingRepairs(damage);
+        if (!waiting.isEmpty()) {
+            warnings.add("the other in-sync replicas of " + PartitionNames.of(waiting)
+                    + " are damaged; the records that none of them has are lost");
+        }
         if (!dropped.isEmpty()) {
             warnings.add("no other broker takes its replicas of " + PartitionNames.of(dropped)
                     + "; until a broker joins, these partitions have fewer copies, and acks=all may wait for only one");
@@ -168,6 +172,12 @@ public final class Removal {
 
     private String remedy(List<Integer> needed) {
         return "; first start or remove the brokers that are down: " + down(needed);
+    }
+
+    private BrokerException refusedLoss(String reason) {
+        return refusal(
+                reason + "; start it again, or give up the records that only it has with \"mini-kafka cluster remove "
+                        + broker.id() + " --lose-data\"");
     }
 
     private BrokerException refusal(String reason) {

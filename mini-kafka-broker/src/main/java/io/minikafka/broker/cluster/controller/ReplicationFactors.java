@@ -3,39 +3,60 @@ package io.minikafka.broker.cluster.controller;
 import io.minikafka.broker.metadata.PartitionImage;
 import io.minikafka.broker.metadata.TopicImage;
 import io.minikafka.common.TopicPartition;
+import java.util.stream.IntStream;
 
 /**
- * The replication factor of a topic is the least number of replicas that the controller gives each partition, as far as there
- * are brokers. Only an administrator's reassignment changes it, so a topic regains the replicas that a removal has dropped.
+ * A replication factor is the least number of replicas that the controller gives a partition, as far as there are brokers. So a
+ * partition regains the replicas that a removal has dropped. An administrator's reassignment changes the factor of that partition
+ * only. The topic takes it over when all of its partitions have the same.
  */
 final class ReplicationFactors {
     private ReplicationFactors() {}
 
     /** @param brokers how many brokers accept replicas */
     static int wantedReplicas(TopicImage topic, PartitionImage partition, int brokers) {
-        return Math.min(brokers, Math.max(factor(topic), partition.target().size()));
+        return Math.min(
+                brokers,
+                Math.max(partition.factor(factor(topic)), partition.target().size()));
     }
 
-    /** Lowers the factor before a partition gets fewer replicas on request. Otherwise the controller would add them again. */
-    static void lower(TopicPartition id, int replicas, Draft draft) {
-        TopicImage topic = draft.topics().get(id.topic());
-        if (replicas < Math.min(factor(topic), Placement.staying(draft))) {
-            draft.put(topic.withReplicationFactor(replicas));
+    /** Records an administrator's choice. A partition that is on all brokers has not been given fewer replicas by choice. */
+    static void choose(TopicPartition id, int replicas, Draft draft) {
+        int least =
+                replicas < Placement.staying(draft) ? 1 : factor(draft.topics().get(id.topic()));
+        draft.change(id, change -> change.setOwnFactor(Math.max(least, replicas)));
+    }
+
+    /** Call before replicas are dropped. Earlier releases added replicas on request without raising a factor. */
+    static void remember(TopicPartition id, Draft draft) {
+        PartitionImage partition = draft.partition(id);
+        int replicas = partition.target().size();
+        if (replicas > partition.factor(factor(draft.topics().get(id.topic())))) {
+            draft.change(id, change -> change.setOwnFactor(replicas));
         }
     }
 
-    /** Raises the factor after a move has ended or was cancelled, if all partitions of the topic have more replicas now. */
-    static void raise(TopicPartition id, Draft draft) {
+    /** After a move, a partition keeps a factor of its own only if it differs from the rest of the topic. */
+    static void merge(TopicPartition id, Draft draft) {
         TopicImage topic = draft.topics().get(id.topic());
-        int fewest = draft.partition(id).replicas().size();
-        for (int number = topic.partitionCount() - 1; number >= 0 && fewest > factor(topic); number--) {
-            PartitionImage other = draft.partition(new TopicPartition(id.topic(), number));
-            int beforeMove = other.replicas().size() - other.adding().size();
-            fewest = Math.min(fewest, Math.min(beforeMove, other.target().size()));
+        int own = draft.partition(id).ownFactor();
+        if (own == factor(topic)) {
+            followTopic(id, draft);
+        } else if (own != PartitionImage.AS_TOPIC && allRestWith(own, topic, draft)) {
+            draft.put(topic.withReplicationFactor(own));
+            topic.partitions().forEach(each -> followTopic(each, draft));
         }
-        if (fewest > factor(topic)) {
-            draft.put(topic.withReplicationFactor(fewest));
-        }
+    }
+
+    /** Starts with the last partition, because moves end in ascending order. */
+    private static boolean allRestWith(int factor, TopicImage topic, Draft draft) {
+        return IntStream.iterate(topic.partitionCount() - 1, number -> number >= 0, number -> number - 1)
+                .mapToObj(number -> draft.partition(new TopicPartition(topic.name(), number)))
+                .allMatch(partition -> partition.ownFactor() == factor && !partition.isMoving());
+    }
+
+    private static void followTopic(TopicPartition id, Draft draft) {
+        draft.change(id, change -> change.setOwnFactor(PartitionImage.AS_TOPIC));
     }
 
     private static int factor(TopicImage topic) {

@@ -59,7 +59,7 @@ final class ClusterChangesApi {
                         UnregisterBrokerRequest::new,
                         (request, call) -> call.ask(
                                 ApiMethod.REMOVE_BROKER,
-                                new RemoveBroker.Request(request.brokerId),
+                                new RemoveBroker.Request(request.brokerId).withRequireOtherCopies(true),
                                 removed -> new UnregisterBrokerResponse()),
                         (request, call, failure) -> {
                             UnregisterBrokerResponse answer = new UnregisterBrokerResponse();

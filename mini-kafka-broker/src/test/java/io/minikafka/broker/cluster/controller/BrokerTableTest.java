@@ -65,9 +65,9 @@ final class BrokerTableTest {
 
     @Test
     void theLastNodeOfARoleStays() {
-        assertThat(refusalWithRoles(new ControllerRequest.RemoveBroker(1, false)))
+        assertThat(refusalWithRoles(new ControllerRequest.RemoveBroker(1, DataLoss.REFUSED)))
                 .contains("no other controller stays");
-        assertThat(refusalWithRoles(new ControllerRequest.RemoveBroker(2, false)))
+        assertThat(refusalWithRoles(new ControllerRequest.RemoveBroker(2, DataLoss.REFUSED)))
                 .contains("no other broker stays");
     }
 

@@ -54,7 +54,7 @@ final class OperatedCluster {
     }
 
     void remove(int id) {
-        ask(new ControllerRequest.RemoveBroker(id, false));
+        ask(new ControllerRequest.RemoveBroker(id, DataLoss.REFUSED));
     }
 
     void move(int number, Integer... target) {

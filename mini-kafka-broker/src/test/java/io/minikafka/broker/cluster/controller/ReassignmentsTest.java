@@ -36,6 +36,34 @@ final class ReassignmentsTest {
         assertThat(cluster.replicas(1)).containsExactly(1, 2, 3);
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {3, Placement.FOLLOWS_CLUSTER, 2}) // with 2, an earlier release has added the third replicas
+    void shrinkingOnePartitionLetsTheOthersRegainTheirReplicas(int factor) {
+        OperatedCluster cluster = new OperatedCluster(3, factor, 1, 2, 3);
+        cluster.move(0, 1);
+        cluster.kill(3);
+        cluster.remove(3);
+
+        cluster.start(4);
+
+        assertThat(cluster.replicas(0)).containsExactly(1);
+        assertThat(cluster.replicas(1)).containsExactlyInAnyOrder(1, 2, 4);
+        assertThat(cluster.image.existing("orders").replicationFactor()).isEqualTo(factor);
+    }
+
+    @Test
+    void theFactorFallsWithTheLastPartition() {
+        OperatedCluster cluster = new OperatedCluster(3, 3, 1, 2, 3);
+        cluster.move(0, 1);
+        cluster.move(0, 1, 2, 3);
+        cluster.move(0);
+
+        cluster.move(1, 2);
+
+        assertThat(cluster.replicas(0)).containsExactly(1);
+        assertThat(cluster.image.existing("orders").replicationFactor()).isEqualTo(1);
+    }
+
     @Test
     void theFactorRisesWithTheLastPartitionAndSurvivesACancelledMove() {
         OperatedCluster cluster = new OperatedCluster(4, 2, 1, 2);

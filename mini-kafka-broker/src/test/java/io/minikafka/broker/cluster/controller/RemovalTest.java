@@ -46,9 +46,35 @@ final class RemovalTest {
         cluster.kill(3);
         assertRefused(cluster, 3, "only complete replica of orders-0", "--lose-data");
 
-        cluster.ask(new ControllerRequest.RemoveBroker(3, true));
+        cluster.ask(new ControllerRequest.RemoveBroker(3, DataLoss.ACCEPTED));
 
         assertThat(cluster.image.brokers().get(3).leaving()).isTrue();
+    }
+
+    @Test
+    void theRequestOfAnEarlierReleaseStartsTheRemovalAndKeepsTheLastReplica() {
+        OperatedCluster cluster = new OperatedCluster(3, 1, 3);
+        cluster.kill(3);
+
+        cluster.ask(new ControllerRequest.RemoveBroker(3, DataLoss.UNSTATED));
+
+        assertThat(cluster.replicas(0)).hasSize(2).contains(3);
+    }
+
+    @Test
+    void aRemovalThatWaitsForARepairEndsOnRequest() {
+        OperatedCluster cluster = new OperatedCluster(4, 3, 1, 2, 3);
+        cluster.kill(3);
+        cluster.remove(3);
+        cluster.damage(1, 2);
+        assertThatThrownBy(() -> cluster.ask(new ControllerRequest.RemoveBroker(3, DataLoss.UNSTATED)))
+                .hasMessageContaining("--lose-data");
+
+        cluster.ask(new ControllerRequest.RemoveBroker(3, DataLoss.ACCEPTED));
+        cluster.catchUp();
+
+        assertThat(cluster.replicas(0)).containsExactlyInAnyOrder(1, 2, 4);
+        assertThat(cluster.image.brokers()).containsOnlyKeys(1, 2, 4);
     }
 
     @Test
