@@ -69,6 +69,13 @@ final class S3RestoreTest {
                     .noneMatch(
                             request -> IntStream.range(0, FAILING).anyMatch(offset -> isForSegment(request, offset)));
             assertRestored(SEGMENTS);
+
+            attempts.clear();
+            proxy.inject(request -> attempts.merge(request, 1, Integer::sum) == 1 ? Fault.SLOW_DOWN : Fault.NONE);
+            try (BrokerProcess verify = launch(proxy.endpoint(), "unused", "verify-bucket")) {
+                assertThat(verify.awaitEnd()).as(verify::err).isZero();
+                assertThat(verify.err()).contains("Verifying", "Waiting up to");
+            }
         }
     }
 
