@@ -39,6 +39,9 @@
             <source>../README.md</source>
         </file>
         <file>
+            <source>../CHANGELOG.md</source>
+        </file>
+        <file>
             <source>../docs/internals/file-formats.md</source>
             <outputDirectory>docs/internals</outputDirectory>
         </file>

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("quick")
 final class LinksTest {
@@ -58,6 +59,7 @@ final class LinksTest {
 
     @ParameterizedTest
     @MethodSource("io.minikafka.docs.Papers#all")
+    @ValueSource(strings = {"CHANGELOG.md", "CONTRIBUTING.md"})
     void linksLeadToWhatIsThere(String paper) throws IOException {
         Matcher link = LINK.matcher(Papers.read(paper));
         while (link.find()) {

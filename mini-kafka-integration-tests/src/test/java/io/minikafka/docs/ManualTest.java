@@ -11,12 +11,12 @@ import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The pages for users stay free of what only contributors need. */
+/** The pages for users stay free of what only contributors need, and history stays in the changelog. */
 final class ManualTest {
 
     private static final Set<String> WITH_BUILD_COMMANDS =
             Set.of("README.md", "docs/install.md", "docs/reference/benchmarks.md");
-    private static final String RELEASES = "docs/operate/upgrading.md";
+    private static final String WITH_TABLE_OF_FORMATS = "docs/reference/stability.md";
 
     static Stream<String> forUsers() throws IOException {
         return Papers.all().stream().filter(page -> !page.startsWith("docs/internals/"));
@@ -24,24 +24,33 @@ final class ManualTest {
 
     @ParameterizedTest
     @MethodSource("forUsers")
-    void aPageForUsersNamesNoTestClassCommitOrBuildCommand(String page) throws IOException {
+    void aPageForUsersNamesNoTestClassOrBuildCommand(String page) throws IOException {
         String visible = Papers.read(page).replaceAll("(?s)<!--.*?-->", "");
         String prose = visible.replaceAll("(?s)```.*?```", "");
 
         assertThat(find("(?<![@\\w.])(?!MiniKafkaTest)[A-Z]\\w+Test\\b", prose))
                 .as("test classes in %s", page)
                 .isEmpty();
-        if (!page.equals(RELEASES)) {
-            assertThat(find("\\b[0-9a-f]{7,}\\b", Papers.read(RELEASES)))
-                    .as("the commits of releases, which %s has to name by date", page)
-                    .isNotEmpty()
-                    .noneMatch(visible::contains);
-        }
         if (!WITH_BUILD_COMMANDS.contains(page)) {
             assertThat(find("\\bmvn .*", visible))
                     .as("build commands in %s", page)
                     .isEmpty();
         }
+    }
+
+    @ParameterizedTest
+    @MethodSource("io.minikafka.docs.Papers#all")
+    void onlyTheTableOfFormatsNamesARelease(String page) throws IOException {
+        String headings = String.join("\n", find("(?m)^## .*", Papers.read("CHANGELOG.md")));
+        String text = Papers.read(page).replaceAll("measured .*?on [\\d-]{10}", "");
+        if (page.equals(WITH_TABLE_OF_FORMATS)) {
+            text = text.replaceFirst("(?s)\\| Release \\|.*?\n\n", "");
+        }
+
+        assertThat(find("\\d{4}-\\d\\d-\\d\\d|\\b[0-9a-f]{7}", headings))
+                .as("the dates and commits of releases, which belong in CHANGELOG.md and not in %s", page)
+                .isNotEmpty()
+                .noneMatch(text::contains);
     }
 
     @ParameterizedTest

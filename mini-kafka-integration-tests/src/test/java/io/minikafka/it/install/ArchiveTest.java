@@ -219,10 +219,10 @@ final class ArchiveTest {
         }
     }
 
-    /** The README and the pages at any depth of docs, relative to the root. */
+    /** The README, the changelog and the pages at any depth of docs, relative to the root. */
     private static List<Path> pages(Path root) throws IOException {
         try (Stream<Path> docs = Files.walk(root.resolve("docs"))) {
-            return Stream.concat(Stream.of(root.resolve("README.md")), docs)
+            return Stream.concat(Stream.of(root.resolve("README.md"), root.resolve("CHANGELOG.md")), docs)
                     .filter(file -> file.toString().endsWith(".md"))
                     .map(root::relativize)
                     .toList();
