@@ -34,23 +34,23 @@ final class TransactionMutantsTest {
                         "if (!isCurrent) {",
                         "if (false) {",
                         1),
-                new Mutant("no guard", LOG + "ProducerRules.java", "&& brought.number() == guard", "", 160),
+                new Mutant("no guard", LOG + "producer/ProducerRules.java", "&& brought.number() == guard", "", 160),
                 new Mutant(
                         "a guard without epoch",
                         List.of(
                                 new Edit(
-                                        LOG + "ProducerStates.java",
+                                        LOG + "producer/ProducerStates.java",
                                         "state.get().isOpen() && state.get().epoch() == epoch",
                                         "state.get().isOpen()"),
                                 new Edit(
-                                        LOG + "ProducerRules.java",
+                                        LOG + "producer/ProducerRules.java",
                                         "if (open && batch.producerEpoch() > state.get().epoch()) {",
                                         "if (false) {")),
                         16,
                         1),
                 new Mutant(
                         "a repeated marker is refused",
-                        LOG + "ProducerRules.java",
+                        LOG + "producer/ProducerRules.java",
                         "        return known.isOpen();\n",
                         """
                                 if (!known.isOpen()) {
@@ -65,37 +65,37 @@ final class TransactionMutantsTest {
                         2),
                 new Mutant(
                         "a late marker is accepted",
-                        LOG + "ProducerRules.java",
+                        LOG + "producer/ProducerRules.java",
                         "|| (known.isOpen() && isRepeated(marker, known))",
                         "",
                         27),
                 new Mutant(
                         "producers with an open transaction expire",
-                        LOG + "ProducerState.java",
+                        LOG + "producer/ProducerState.java",
                         "durationMs && !isOpen()",
                         "durationMs",
                         8),
                 new Mutant(
                         "the last stable offset ignores the high watermark",
-                        LOG + "OpenTransactions.java",
+                        LOG + "segment/OpenTransactions.java",
                         "if (transaction.markerOffset() >= highWatermark) {\n                return Math.min(",
                         "if (!transaction.isEnded()) {\n                return Math.min(",
                         65),
                 new Mutant(
                         "compaction replaces records by aborted ones",
-                        LOG + "Compaction.java",
+                        LOG + "cleaner/Compaction.java",
                         "!transactions.isAborted(batch.get())",
                         "(!transactions.isAborted(batch.get()) || true)",
                         350),
                 new Mutant(
                         "compaction removes a marker before its records",
-                        LOG + "CompactionFilter.java",
+                        LOG + "cleaner/CompactionFilter.java",
                         "transactions.hasBatches(marker) || isLastOfProducer(marker)",
                         "isLastOfProducer(marker)",
                         250),
                 new Mutant(
                         "compaction knows the aborted transactions of the cleaned part only",
-                        LOG + "Compaction.java",
+                        LOG + "cleaner/Compaction.java",
                         "RecordBatch batch = source.next().orElseThrow();\n",
                         """
                         RecordBatch batch = source.next().orElseThrow();
@@ -112,7 +112,7 @@ final class TransactionMutantsTest {
                         2),
                 new Mutant(
                         "compaction begins a segment again with what is left of its aborted transactions",
-                        LOG + "Compaction.java",
+                        LOG + "cleaner/Compaction.java",
                         "        transactions.beginAgain();\n",
                         "",
                         50),
