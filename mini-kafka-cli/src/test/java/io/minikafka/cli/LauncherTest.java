@@ -38,6 +38,11 @@ final class LauncherTest extends LauncherFixture {
         assertThat(ended.err()).isEmpty();
     }
 
+    @Test
+    void itStaysShort() {
+        assertThat(SCRIPT.toFile()).size().isLessThanOrEqualTo(12_000);
+    }
+
     static Stream<String> commandsOfTheHelp() {
         return Commands.NAMES.stream().filter(name -> !name.startsWith("demo-"));
     }
