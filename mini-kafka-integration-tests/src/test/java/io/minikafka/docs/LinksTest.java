@@ -43,8 +43,10 @@ final class LinksTest {
                 new ArrayList<>(Stream.of("mini-kafka", "mini-kafka-distribution/mini-kafka.cmd", "config", "scripts")
                         .map(Papers::file)
                         .toList());
-        try (Stream<Path> modules = Files.list(Papers.file("."))) {
-            modules.map(module -> module.resolve("src/main"))
+        try (Stream<Path> modules = Files.list(Papers.file("."));
+                Stream<Path> inDev = Files.list(Papers.file("dev"))) {
+            Stream.concat(modules, inDev)
+                    .map(module -> module.resolve("src/main"))
                     .filter(Files::isDirectory)
                     .forEach(roots::add);
         }
