@@ -1,6 +1,6 @@
 #!/bin/sh
 # Copies the data folder of a broker, which may go on running: backup.sh DATA_FOLDER NEW_FOLDER
-# docs/operate/durability.md says what the copy contains.
+# docs/operate/backup.md says what the copy contains.
 set -eu
 
 fail() {
@@ -14,7 +14,7 @@ target=${2%/}
 copy=$target.partial
 [ -f "$data/meta.json" ] || fail "$data is not the data folder of a broker: it has no meta.json"
 ! grep -Eq '"inCluster" *: *true|"formatVersion" *: *2[^0-9]' "$data/meta.json" ||
-    fail "$data belongs to a broker of a cluster; \"Back up a cluster\" in docs/operate/durability.md says how to copy it"
+    fail "$data belongs to a broker of a cluster; \"Back up a cluster\" in docs/operate/backup.md says how to copy it"
 [ ! -e "$target" ] || fail "$target exists already"
 [ ! -e "$copy" ] || fail "$copy exists already; delete it if it is the rest of a backup that was killed"
 data=$(realpath "$data") # find does not follow a link

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Restores a tiered topic of many years, and runs its broker. docs/reference/bucket.md has the printed figures. */
+/** Restores a tiered topic of many years, and runs its broker. docs/internals/bucket.md has the printed figures. */
 @Tag("process")
 @Timeout(value = 15, unit = TimeUnit.MINUTES)
 final class ManySegmentsTest {

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What docs/operate/durability.md promises of {@code config/backup.sh}. */
+/** What docs/operate/backup.md promises of {@code config/backup.sh}. */
 @Timeout(value = 180, unit = TimeUnit.SECONDS)
 @Tag("process")
 final class BackupTest {

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Counts the requests of the driver. docs/reference/bucket.md has the printed figures. */
+/** Counts the requests of the driver. docs/internals/bucket.md has the printed figures. */
 final class LongHistoryTest {
     private record Costs(long roundOfStranger, long thousandRounds, long sweep, long save) {}
 
