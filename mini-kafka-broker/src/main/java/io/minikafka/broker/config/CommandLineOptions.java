@@ -204,6 +204,9 @@ public record CommandLineOptions(
         if (word.equals(DAEMON)) {
             return "; the broker stays in the foreground, and docs/operate/running.md says how to run it as a service";
         }
+        if (word.matches("(s3|file):/.*")) {
+            return "; use " + SET + " bucket.url=" + word;
+        }
         String setting = word.replaceFirst("^-+", "").replaceFirst("=.*", "").replace('-', '.');
         if (BrokerConfig.KEYS.stream().anyMatch(key -> key.name().equals(setting))
                 || KafkaTable.broker().find(setting).isPresent()) {

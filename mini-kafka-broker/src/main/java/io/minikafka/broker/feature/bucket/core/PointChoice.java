@@ -65,8 +65,12 @@ public record PointChoice(long atMs, boolean acceptsIncomplete) {
     }
 
     private BrokerException noneIn(Bucket bucket) {
-        return Failures.lasting(bucket.url() + " has no restore point"
-                + (atMs == Long.MAX_VALUE ? " whose upload was finished" : " up to " + time(atMs)));
+        return Failures.lasting(
+                bucket.url() + " has no restore point"
+                        + (atMs == Long.MAX_VALUE
+                                ? " whose upload was finished. Check the URL, and that its volume is mounted"
+                                : " up to " + time(atMs)
+                                        + ". Check the URL, or choose a later time; mini-kafka bucket describe shows how far back the backup reaches"));
     }
 
     /** Names the partitions that have an earlier state, with the reasons. */

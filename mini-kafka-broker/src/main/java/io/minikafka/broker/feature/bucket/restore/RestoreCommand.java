@@ -71,12 +71,17 @@ public final class RestoreCommand {
             restore(options, parsed.config(), terminal);
             return 0;
         } catch (ConfigException e) {
-            terminal.err().println(COMMAND + ": " + e.getMessage());
+            problemsOf(e).forEach(line -> terminal.err().println(COMMAND + ": " + line));
             return ExitStatus.USAGE;
         } catch (IOException | BrokerException e) {
             terminal.err().println(COMMAND + ": " + (e instanceof FileSystemException ? e : e.getMessage()));
             return ExitStatus.FAILED;
         }
+    }
+
+    /** Beside a wrong option, the parser names all that a start would need. A command on the bucket needs no id. */
+    static Stream<String> problemsOf(ConfigException refusal) {
+        return refusal.getMessage().lines().filter(line -> !line.startsWith("broker.id is missing"));
     }
 
     /** A backup does not depend on the ids of its brokers, so any id will do. */

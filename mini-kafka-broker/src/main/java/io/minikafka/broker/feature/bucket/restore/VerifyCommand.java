@@ -12,7 +12,9 @@ import io.minikafka.common.config.ConfigException;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.text.StandardStreams;
 import io.netty.util.concurrent.DefaultThreadFactory;
+import java.io.File;
 import java.io.PrintStream;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -64,11 +66,7 @@ public final class VerifyCommand {
                                     "name the bucket as s3://BUCKET/PREFIX or file:///DIRECTORY, or give the broker's settings with --config FILE"));
             return verify(settings, options, terminal) ? 0 : ExitStatus.FAILED;
         } catch (ConfigException e) {
-            // Beside a wrong option, the parser names all that a start would need.
-            e.getMessage()
-                    .lines()
-                    .filter(line -> !line.startsWith("broker.id is missing"))
-                    .forEach(line -> err.println(NAME + ": " + line));
+            RestoreCommand.problemsOf(e).forEach(line -> err.println(NAME + ": " + line));
             return ExitStatus.USAGE;
         } catch (BrokerException e) {
             err.println(NAME + ": " + e.getMessage());
@@ -78,11 +76,19 @@ public final class VerifyCommand {
 
     /** A verification reads what a copy would, and goes on after a loss so that it can name them all. */
     private static RestoreOptions asCopy(List<String> words) {
+        if (!words.isEmpty() && new File(words.get(0)).isDirectory()) {
+            throw new ConfigException(words.get(0) + " is a directory; give its URL: "
+                    + Path.of(words.get(0)).toAbsolutePath().normalize().toUri());
+        }
         List<String> all = new ArrayList<>(List.of(Flag.COPY.toString(), Flag.ACCEPT_INCOMPLETE.toString()));
         for (String word : words) {
             if (word.startsWith("--partition")
                     || Stream.of(Flag.values()).map(Flag::toString).anyMatch(word::equals)) {
                 throw new ConfigException(word + " is an option of mini-kafka broker restore; see --help");
+            }
+            if (word.matches("(-b|--bootstrap-server|--context|--command-config)(=.*)?")) {
+                throw new ConfigException(word + " is not an option, because this command asks no broker; give the"
+                        + " bucket's URL, which mini-kafka bucket describe shows");
             }
             all.addAll(word.matches("\\w{2,}:/.*") ? List.of("--set", "bucket.url=" + word) : List.of(word));
         }
