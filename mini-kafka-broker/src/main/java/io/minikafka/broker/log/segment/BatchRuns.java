@@ -31,7 +31,11 @@ public final class BatchRuns {
         this.start = start;
     }
 
-    /** @param lowest no batch after the damage has a lower offset */
+    /**
+     * Finds the runs of intact batches in a segment.
+     *
+     * @param lowest no batch after the damage has a lower offset
+     */
     public static BatchRuns in(Segment segment, Found start, long lowest) throws IOException {
         BatchRuns all = new BatchRuns(start);
         int bytes = segment.sealedBytes();

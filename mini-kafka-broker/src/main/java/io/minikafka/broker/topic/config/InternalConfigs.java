@@ -84,7 +84,7 @@ public record InternalConfigs(Map<String, Map<String, String>> configs) {
                 : ALTERABLE;
     }
 
-    /** @throws BrokerException INVALID_CONFIG if one of the settings may not be altered */
+    /** Throws a {@link BrokerException} with INVALID_CONFIG if one of the settings may not be altered. */
     public void check(TopicImage topic, Set<String> settings) {
         for (String setting : settings) {
             if (!isAlterable(topic, setting)) {

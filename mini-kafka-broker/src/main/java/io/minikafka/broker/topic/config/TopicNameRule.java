@@ -68,7 +68,7 @@ public final class TopicNameRule {
         });
     }
 
-    /** @throws BrokerException INVALID_TOPIC_EXCEPTION that names the rule, the part that does not fit, and an example */
+    /** Throws a {@link BrokerException} with INVALID_TOPIC_EXCEPTION that names the rule, the part that does not fit, and an example. */
     public void check(String name) {
         if (template.isEmpty() || STREAMS.matcher(name).matches()) {
             return;
