@@ -14,6 +14,7 @@ import io.minikafka.common.api.DescribeCluster;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -67,10 +68,16 @@ public final class ClusterDescribe implements Callable<Integer> {
                 "without a leader",
                 view.partitions().stream()
                         .filter(partition -> !partition.hasLeader())
-                        .toList());
+                        .toList(),
+                Replicated::shown);
         name(
                 "with replicas that are behind",
-                view.partitions().stream().filter(Replicated::isBehind).toList());
+                view.partitions().stream().filter(Replicated::isBehind).toList(),
+                Replicated::shown);
+        name(
+                "being moved",
+                view.partitions().stream().filter(Replicated::isMoving).toList(),
+                partition -> partition.id() + " to " + partition.target());
     }
 
     /** The column of racks is only there if a broker has one. */
@@ -99,12 +106,11 @@ public final class ClusterDescribe implements Callable<Integer> {
         return table;
     }
 
-    private void name(String problem, List<Replicated> partitions) {
+    private void name(String state, List<Replicated> partitions, Function<Replicated, String> text) {
         if (!partitions.isEmpty()) {
-            String names =
-                    partitions.stream().limit(MOST_NAMES).map(Replicated::shown).collect(Collectors.joining(", "));
+            String names = partitions.stream().limit(MOST_NAMES).map(text).collect(Collectors.joining(", "));
             streams.out()
-                    .line(Amount.count(partitions.size(), "partition") + " " + problem + ": " + names
+                    .line(Amount.count(partitions.size(), "partition") + " " + state + ": " + names
                             + (partitions.size() > MOST_NAMES ? ", …" : ""));
         }
     }

@@ -27,6 +27,10 @@ public record ClusterView(DescribeCluster.Result cluster, List<Replicated> parti
             return state.isr.size() < state.replicas.size();
         }
 
+        boolean isMoving() {
+            return !state.special.adding.isEmpty() || !state.special.removing.isEmpty();
+        }
+
         /** The replicas that it has when its move has ended. */
         List<Integer> target() {
             return state.replicas.stream()

@@ -53,7 +53,7 @@ final class BrokerChecks {
             findings.addAll(new ClusterChecks(session).findings(described));
         }
         if (broker.methods.contains(ApiMethod.DESCRIBE_RETENTION.wireName())) { // not in older brokers
-            findings.addAll(RetentionCheck.findings(session));
+            RetentionCheck.addTo(findings, session);
         }
         // Before the checks that fail as a whole if a partition is out of service, because this one names the remedy.
         if (broker.methods.contains(ApiMethod.DESCRIBE_BUCKET.wireName())) { // not in older brokers

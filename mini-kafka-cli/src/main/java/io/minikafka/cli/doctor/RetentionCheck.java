@@ -10,18 +10,23 @@ import java.util.List;
 /** Names the clocks and the settings that delete data, if they differ between brokers. Finds nothing where there is no cluster. */
 final class RetentionCheck {
     private static final String CHECK = "retention";
+    private static final String CLOCK = "clock";
 
     private RetentionCheck() {}
 
-    static List<Finding> findings(Session session) {
+    static void addTo(List<Finding> findings, Session session) {
         try {
-            return session.call(new DescribeRetention.Request()).differences.stream()
-                    .map(difference -> Finding.warn(CHECK, difference.message, difference.remedy))
-                    .toList();
+            session.call(new DescribeRetention.Request()).differences.forEach(difference -> {
+                if (difference.name.equals(CLOCK)) {
+                    // A broker with a wrong clock answers with the majority's time, so it has passed that check.
+                    findings.removeIf(earlier -> earlier.check().equals(CLOCK) && earlier.level() == Finding.Level.OK);
+                }
+                findings.add(Finding.warn(CHECK, difference.message, difference.remedy));
+            });
         } catch (CliException e) {
-            return e.getCause() instanceof BrokerException refusal && refusal.code() == ErrorCode.UNSUPPORTED_VERSION
-                    ? List.of()
-                    : List.of(Finding.warn(CHECK, "the brokers cannot be compared: " + e.getMessage(), e.next()));
+            if (!(e.getCause() instanceof BrokerException refusal) || refusal.code() != ErrorCode.UNSUPPORTED_VERSION) {
+                findings.add(Finding.warn(CHECK, "the brokers cannot be compared: " + e.getMessage(), e.next()));
+            }
         }
     }
 }

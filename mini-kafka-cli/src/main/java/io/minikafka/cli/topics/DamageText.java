@@ -18,7 +18,9 @@ public final class DamageText {
         }
         String givingUp = damage.partition.topic().startsWith("__")
                 ? "mini-kafka broker accept-loss gives them up"
-                : "mini-kafka topics trim deletes the partition's records up to there";
+                : "mini-kafka topics trim " + damage.partition.topic() + " -p " + damage.partition.partition()
+                        + " --before " + (damage.lastOffset + 1)
+                        + " deletes them and all earlier records of the partition";
         return "no other replica can repair these records. Stop the broker, put the file back from a backup, start it and run"
                 + " mini-kafka topics check. Without a backup, " + givingUp;
     }

@@ -86,6 +86,23 @@ final class ClusterCommandsTest extends CliTestBase {
     }
 
     @Test
+    void aMoveThatWaitsForABrokerIsShown() {
+        try (TestCluster three = TestCluster.start(folder.resolve("waiting"), 3)) {
+            Topics.Spec spec = new Topics.Spec("waiting", 1, 2, Map.of(), List.of(List.of(1, 2)), Optional.empty());
+            three.broker(1).state().topics().create(Access.BROKER, spec).join();
+            three.stop(3);
+            three.awaitState(3, BrokerImage.State.FENCED);
+
+            ok(ask(three, "cluster", "move", "waiting-0", "--to", "1,3"));
+
+            await().atMost(Duration.ofSeconds(60))
+                    .untilAsserted(
+                            () -> assertThat(ask(three, "cluster", "describe").out())
+                                    .containsPattern("being moved: .*waiting-0 to \\[1, 3]"));
+        }
+    }
+
+    @Test
     void whatCannotBeDoneIsExplained() {
         assertFails(ask("cluster", "remove", "9"), ExitCode.NOT_FOUND, "cluster remove: the cluster has no broker 9");
         assertFails(

@@ -130,7 +130,8 @@ final class WrongRetentionTest extends CliTestBase {
                                     "--bootstrap-server",
                                     addresses())
                             .out())
-                    .contains(message);
+                    .contains(message)
+                    .doesNotContain("\"check\":\"clock\",\"level\":\"ok\"");
             try (RawHttp http = connect()) {
                 assertThat(http.get("/metrics").body())
                         .contains("minikafka_cluster_retention_differences{name=\"" + name + "\"} 1");

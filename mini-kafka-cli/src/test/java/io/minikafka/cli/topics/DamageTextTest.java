@@ -1,0 +1,16 @@
+package io.minikafka.cli.topics;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.minikafka.common.TopicPartition;
+import io.minikafka.common.api.DamagedOffsets;
+import org.junit.jupiter.api.Test;
+
+final class DamageTextTest {
+    @Test
+    void theAdvisedTrimCoversTheDamageAndSparesOtherPartitions() {
+        DamagedOffsets damage = new DamagedOffsets(new TopicPartition("orders", 2), 20, 39, "corrupt", "20.log", false);
+
+        assertThat(DamageText.remedy(damage)).contains("topics trim orders -p 2 --before 40 ", "all earlier records");
+    }
+}
