@@ -71,6 +71,31 @@ final class RepairTest {
     }
 
     @Test
+    void theAdvisedTrimEndsDamageThatAllReplicasHave() throws IOException {
+        DamagedTopic topic = new DamagedTopic(folder, "orders");
+        try (RawClient client = connect()) {
+            topic.write(client);
+        }
+        for (int broker = 1; broker <= 3; broker++) {
+            topic.flip(broker, 20, 100);
+        }
+        command("topics", "check", "orders");
+        await().atMost(LIMIT)
+                .untilAsserted(() -> assertThat(command("doctor").out())
+                        .contains("topics trim orders -p 0 --before 25")
+                        .doesNotContain("is copying"));
+
+        assertThat(command("topics", "trim", "orders", "-p", "0", "--before", "25", "--yes")
+                        .status())
+                .isZero();
+
+        await().atMost(LIMIT)
+                .untilAsserted(() ->
+                        assertThat(command("topics", "check", "orders").out()).startsWith("no damage in 3 replicas"));
+        assertThat(command("consume", "orders").out().lines()).isEqualTo(VALUES.subList(25, 100));
+    }
+
+    @Test
     void recordsAreSkippedOnlyWhenAllReplicasHaveSaidThatTheyLackThem() throws IOException {
         DamagedTopic topic = new DamagedTopic(folder, "orders");
         try (RawClient client = connect()) {

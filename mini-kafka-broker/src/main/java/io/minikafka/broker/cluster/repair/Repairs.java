@@ -27,7 +27,8 @@ public final class Repairs {
     /** Somebody may put a lost segment back on another broker. */
     private static final long LOST_RETRY_NANOS = TimeUnit.MINUTES.toNanos(10);
 
-    private record Place(TopicPartition partition, Damage damage) {}
+    /** A trim past the damage makes it a new place, which is tried at once. */
+    private record Place(TopicPartition partition, Damage damage, boolean isTrimmed) {}
 
     private record Retry(long dueNanos, long pauseNanos, String reason) {}
 
@@ -54,7 +55,10 @@ public final class Repairs {
         for (Partition replica : registry.partitions()) {
             LogDamage known = replica.log().damage();
             if (!known.all().isEmpty() && known.isReplicated() && !replica.isOutOfService()) {
-                known.all().forEach(damage -> damaged.put(new Place(replica.id(), damage), replica));
+                long start = replica.log().logStartOffset();
+                known.all()
+                        .forEach(damage ->
+                                damaged.put(new Place(replica.id(), damage, damage.upTo() <= start), replica));
             }
         }
         retries.keySet().retainAll(damaged.keySet());

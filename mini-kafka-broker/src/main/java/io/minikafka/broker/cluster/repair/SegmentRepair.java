@@ -78,6 +78,9 @@ final class SegmentRepair {
         if (offset < damage.upTo()) {
             askOthers(damage.upTo(), this::probed);
         } else {
+            if (all.stream().noneMatch(other -> other.from() < endOffset && other.upTo() > offset)) {
+                log.damage().expectRepair(damage); // a trim has given up all that was lost, so a leader hands over
+            }
             beginCopy();
         }
     }
@@ -167,11 +170,15 @@ final class SegmentRepair {
     private void install() throws IOException {
         copy.finish(offset);
         then(copy.flushLog().thenCompose(flushed -> context.replicas().install(copy)), installed -> {
-            LOG.info(
-                    "{}: offsets {} to {} are repaired",
-                    replica.id(),
-                    Math.max(damage.from(), copy.baseOffset()),
-                    Math.min(offset, Math.max(lacksUpTo, damage.upTo())) - 1);
+            if (damage.upTo() <= copy.baseOffset()) {
+                LOG.info("{}: the corrupt bytes before offset {} are removed", replica.id(), copy.baseOffset());
+            } else {
+                LOG.info(
+                        "{}: offsets {} to {} are repaired",
+                        replica.id(),
+                        Math.max(damage.from(), copy.baseOffset()),
+                        Math.min(offset, Math.max(lacksUpTo, damage.upTo())) - 1);
+            }
             outcome.complete(Outcome.REPAIRED);
         });
     }
