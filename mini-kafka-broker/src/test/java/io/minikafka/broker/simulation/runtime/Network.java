@@ -109,7 +109,7 @@ public final class Network {
         if (cuts.stream().anyMatch(cut -> cut.separates(from, to))) {
             wire.later(RETRANSMISSION_MS, () -> arrive(from, to, arrival));
         } else {
-            wire.execute(arrival);
+            arrival.run();
         }
     }
 

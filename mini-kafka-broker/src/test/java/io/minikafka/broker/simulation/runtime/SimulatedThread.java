@@ -13,6 +13,7 @@ import io.netty.util.concurrent.FastThreadLocal;
 import io.netty.util.concurrent.Future;
 import io.netty.util.concurrent.ImmediateEventExecutor;
 import io.netty.util.concurrent.Promise;
+import io.netty.util.concurrent.ScheduledFuture;
 import io.netty.util.concurrent.Ticker;
 import java.util.ArrayDeque;
 import java.util.Collection;
@@ -52,9 +53,8 @@ public final class SimulatedThread extends AbstractScheduledEventExecutor implem
         this.process = process;
     }
 
-    /** Unlike {@code schedule}, this lets an exception of the task fail the simulation. */
     public void later(long delayMs, Runnable task) {
-        schedule(() -> execute(task), delayMs, TimeUnit.MILLISECONDS);
+        schedule(task, delayMs, TimeUnit.MILLISECONDS);
     }
 
     SimulatedProcess process() {
@@ -93,24 +93,29 @@ public final class SimulatedThread extends AbstractScheduledEventExecutor implem
 
     void runTask() {
         fetchFromScheduledTaskQueue(tasks);
-        try {
-            if (!tasks.isEmpty()) {
-                tasks.remove().run();
-            } else if (shuttingDown) {
-                terminate();
-            }
-        } catch (RejectedExecutionException e) {
-            // A stopping broker has ended the thread that was to get the result. Netty's loops survive that too.
-        } catch (BrokerException e) {
-            if (e.code() != ErrorCode.KAFKA_STORAGE_ERROR) {
-                throw e;
-            }
-            LOG.warn("A task has met a faulty disk", e); // as Netty's loops do
+        if (!tasks.isEmpty()) {
+            run(tasks.remove());
+        } else if (shuttingDown) {
+            run(this::terminate);
         }
         long timerNanos = nextScheduledTaskDeadlineNanos();
         nextTaskNanos = shuttingDown || !tasks.isEmpty() ? 0 : timerNanos < 0 ? Scheduler.NEVER : timerNanos;
         if (process.host() != Network.OUTSIDE && scheduler.random().nextInt(TASKS_PER_STALL) == 0) {
             stalledUntilNanos = scheduler.nowNanos() + scheduler.random().nextInt(MAX_STALL_NANOS);
+        }
+    }
+
+    private void run(Runnable task) {
+        try {
+            task.run();
+        } catch (RejectedExecutionException e) {
+            // A stopping broker has ended the thread that was to get the result. Netty's loops survive that too.
+        } catch (RuntimeException | Error e) {
+            if (e instanceof BrokerException failure && failure.code() == ErrorCode.KAFKA_STORAGE_ERROR) {
+                LOG.warn("A task has met a faulty disk", e); // as Netty's loops do
+            } else {
+                scheduler.fail(e);
+            }
         }
     }
 
@@ -130,6 +135,12 @@ public final class SimulatedThread extends AbstractScheduledEventExecutor implem
         }
         tasks.add(task);
         nextTaskNanos = 0;
+    }
+
+    /** Nobody reads the future of a timer, so it would hide an exception of the task. */
+    @Override
+    public ScheduledFuture<?> schedule(Runnable task, long delay, TimeUnit unit) {
+        return super.schedule(() -> run(task), delay, unit);
     }
 
     @Override

@@ -16,6 +16,7 @@ public final class ExpiringWrites implements Workload {
     private final Ledger ledger;
     private final List<String> flushPolicies; // the topic gets one of them
     private int sent;
+    private long expiredAtStop;
     private boolean stopped;
 
     public ExpiringWrites(Clients clients, List<String> flushPolicies) {
@@ -44,13 +45,18 @@ public final class ExpiringWrites implements Workload {
     @Override
     public void stop() {
         stopped = true;
+        expiredAtStop = ledger.lastExpired();
     }
 
     @Override
     public void verify(Function<TopicPartition, List<StoredLog>> replicas) {
         ledger.verify(replicas.apply(PARTITION));
         for (StoredLog replica : replicas.apply(PARTITION)) {
-            check(!replica.entries().containsKey(0L), "retention has deleted nothing of", replica.name());
+            check(
+                    replica.entries().floorKey(expiredAtStop) == null,
+                    replica.name(),
+                    "keeps the expired offset",
+                    replica.entries().floorKey(expiredAtStop));
         }
     }
 

@@ -51,6 +51,11 @@ final class Ledger {
         return readUpTo;
     }
 
+    /** The last committed offset that has expired by now, or -1. */
+    long lastExpired() {
+        return records.keySet().stream().takeWhile(this::hasExpired).reduce(-1L, Math::max);
+    }
+
     void readFrom(long offset) {
         reader.call(
                 "fetch",
@@ -109,6 +114,10 @@ final class Ledger {
     }
 
     private boolean mayBeDeleted(long offset) {
-        return offset < trimmedBefore || clients.clock().millis() - records.get(offset).timestampMs > retentionMs;
+        return offset < trimmedBefore || hasExpired(offset);
+    }
+
+    private boolean hasExpired(long offset) {
+        return clients.clock().millis() - records.get(offset).timestampMs > retentionMs;
     }
 }

@@ -21,7 +21,7 @@ public final class Transfers implements Workload {
     private final RpcClient reader;
     private final Set<String> commitRequested = new HashSet<>();
     private final Set<String> commitAcknowledged = new HashSet<>();
-    private final Set<String> received = new HashSet<>();
+    private final List<String> received = new ArrayList<>();
     private int begun;
     private boolean stopped;
 
@@ -35,7 +35,7 @@ public final class Transfers implements Workload {
     public void start() {
         clients.createTopic(TOPIC, PARTITIONS.size(), "'segment.bytes':'2048'");
         initialize();
-        readFrom(0);
+        readFrom(0, 0);
     }
 
     @Override
@@ -126,20 +126,33 @@ public final class Transfers implements Workload {
         });
     }
 
-    private void readFrom(long offset) {
+    /** The reader sometimes starts again, so that it meets the aborted transactions of recovered and repaired segments. */
+    private void readFrom(long offset, int recordsBefore) {
         String params = "{'format':'json','isolationLevel':'read_committed','partitions':[{%s,'offset':%d}]}"
                 .formatted(Clients.fields(PARTITIONS.get(0)), offset);
         reader.call("fetch", params, response -> {
             long next = offset;
+            int count = recordsBefore;
             if (response.succeeded()) {
                 for (JsonObject record : response.partition().listOrEmpty("records", element -> element)) {
-                    String key = record.string("key");
-                    check(commitRequested.contains(key), "the reader has received the uncommitted", key);
-                    check(received.add(key), "the reader has received", key, "twice");
+                    receive(count++, record.string("key"));
                     next = record.int64("offset") + 1;
                 }
             }
-            readFrom(next);
+            if (!stopped && clients.oneIn(25)) {
+                readFrom(0, 0);
+            } else {
+                readFrom(next, count);
+            }
         });
+    }
+
+    private void receive(int index, String key) {
+        check(commitRequested.contains(key), "the reader has received the uncommitted", key);
+        if (index == received.size()) {
+            check(!received.contains(key), "the reader has received", key, "twice");
+            received.add(key);
+        }
+        check(received.get(index).equals(key), "the reader has received", key, "in place of", received.get(index));
     }
 }
