@@ -91,8 +91,8 @@ final class FaultyStoreProxy implements AutoCloseable {
             }
         });
         try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), store.getPort())) {
-            socket.getOutputStream().write((head + "\r\n").getBytes(ISO_8859_1));
-            socket.getOutputStream().write(body);
+            // The store refuses a conditional PUT after its head. A body that came later would reset the connection.
+            socket.getOutputStream().write((head + "\r\n" + new String(body, ISO_8859_1)).getBytes(ISO_8859_1));
             return new String(socket.getInputStream().readAllBytes(), ISO_8859_1);
         }
     }
