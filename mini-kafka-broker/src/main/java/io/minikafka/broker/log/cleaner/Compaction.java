@@ -1,6 +1,8 @@
 package io.minikafka.broker.log.cleaner;
 
+import io.minikafka.broker.log.LogCheck;
 import io.minikafka.broker.log.PartitionLog;
+import io.minikafka.broker.log.UncleanableException;
 import io.minikafka.broker.log.segment.AbortedEntry;
 import io.minikafka.broker.log.segment.CompactionConfig;
 import io.minikafka.broker.log.segment.LogView;
@@ -69,14 +71,30 @@ public final class Compaction implements AutoCloseable {
     /** Does the next part of the work. Returns how many bytes it read and wrote. */
     public long step() throws IOException {
         long before = bytesMoved();
-        while (!ended && bytesMoved() - before < STEP_BYTES) {
-            if (filter == null) {
-                note();
-            } else {
-                clean();
+        try {
+            while (!ended && bytesMoved() - before < STEP_BYTES) {
+                if (filter == null) {
+                    note();
+                } else {
+                    clean();
+                }
             }
+        } catch (UncleanableException e) {
+            if (!requestRepair()) {
+                throw e;
+            }
+            ended = true;
         }
         return bytesMoved() - before;
+    }
+
+    /** Records the damage that the source has met in a replica. Returns false if no repair is to be expected. */
+    private boolean requestRepair() {
+        if (!source.isOpen() || !log.damage().isReplicated()) {
+            return false;
+        }
+        new LogCheck(log).step(source.confirmedOffset(), Integer.MAX_VALUE);
+        return !log.damage().pending().isEmpty();
     }
 
     /** Whether the pass has ended, for whatever reason. */

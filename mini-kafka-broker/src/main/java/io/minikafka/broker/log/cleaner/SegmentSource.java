@@ -21,6 +21,7 @@ final class SegmentSource implements AutoCloseable {
     private Segment segment; // null while none is open
     private long endOffset;
     private long nextOffset;
+    private long confirmedOffset;
     private ByteBuffer chunk = ByteBuffer.allocate(CHUNK_BYTES)
             .limit(0); // from its position on: bytes that were read and not yet returned
     private int position;
@@ -49,6 +50,7 @@ final class SegmentSource implements AutoCloseable {
         position = 0;
         readUpTo = 0;
         nextOffset = segment.baseOffset();
+        confirmedOffset = nextOffset;
     }
 
     /**
@@ -84,6 +86,7 @@ final class SegmentSource implements AutoCloseable {
         }
         chunk.position(chunk.position() + bytes);
         position += bytes;
+        confirmedOffset = nextOffset;
         nextOffset = batch.nextOffset();
         return Optional.of(batch);
     }
@@ -96,6 +99,11 @@ final class SegmentSource implements AutoCloseable {
     /** False if a segment is missing between this one, which has been read, and the next one. */
     boolean reachesNext() {
         return nextOffset == endOffset;
+    }
+
+    /** The end of the batches before the last returned one, whose offset only the next batch can confirm. */
+    long confirmedOffset() {
+        return confirmedOffset;
     }
 
     /** The bytes read from all segments so far. */

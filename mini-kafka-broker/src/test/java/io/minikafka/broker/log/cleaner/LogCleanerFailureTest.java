@@ -4,16 +4,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.minikafka.broker.log.CapturedLog;
+import io.minikafka.broker.log.Damage;
 import io.minikafka.broker.log.Keyed;
 import io.minikafka.broker.log.PartitionLog;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
+import io.minikafka.common.record.RecordBatch;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The cleaner with damaged logs and failing disks. */
 final class LogCleanerFailureTest extends LogCleanerTestBase {
@@ -43,6 +47,34 @@ final class LogCleanerFailureTest extends LogCleanerTestBase {
                 .satisfies(status -> assertThat(status.uncleanable())
                         .hasValueSatisfying(
                                 why -> assertThat(why).contains("wrong CRC").contains(file.toString())));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {RecordBatch.BASE_OFFSET_AT + Long.BYTES - 1, RecordBatch.HEADER_BYTES})
+    void aDamagedReplicaAwaitsItsRepairAndIsGivenUpOnlyIfThereIsNone(int position) throws IOException {
+        PartitionLog replica = open(ORDERS, COMPACTED);
+        replica.damage().setReplicated(true);
+        fill(replica, 10);
+        logs.checkpoint();
+        Path file = data.resolve("orders-0").resolve("00000000000000000000.log");
+        byte[] content = Files.readAllBytes(file);
+        content[position] ^= 1;
+        Files.write(file, content);
+
+        clock.advance(BACKOFF.multipliedBy(4));
+
+        assertThat(replica.damage().pending()).containsExactly(new Damage(0, 2, Damage.Kind.CORRUPT, false));
+        assertThat(cleaner.statuses())
+                .singleElement()
+                .matches(status -> status.uncleanable().isEmpty());
+
+        replica.damage().giveUp(0, 2);
+        clock.advance(BACKOFF.multipliedBy(4));
+
+        assertThat(cleaner.statuses())
+                .singleElement()
+                .matches(status -> status.uncleanable().isPresent());
+        assertThat(Files.readAllBytes(file)).isEqualTo(content);
     }
 
     @Test
