@@ -270,7 +270,10 @@ final class BackgroundTrainingTest extends LauncherFixture {
                 cd "$JAVA_HOME/.." && exec "$(PATH=${PATH#*:} command -v setsid)" "${@/\\/proc\\/self\\//}"
                 """);
         Path stat = script("stat", "");
-        Files.writeString(home.resolve("config/training.sh"), "train() { cat /proc/$$/stat >\"$JAVA_HOME/../stat\"; }", StandardOpenOption.APPEND);
+        Files.writeString(
+                home.resolve("config/training.sh"),
+                "train() { cat /proc/$$/stat >\"$JAVA_HOME/../stat\"; }",
+                StandardOpenOption.APPEND);
 
         broker(home, DEFAULT);
         eventually(() -> Files.readString(stat).endsWith("\n"));

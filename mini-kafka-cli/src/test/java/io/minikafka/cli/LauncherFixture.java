@@ -55,8 +55,7 @@ abstract class LauncherFixture {
         Path home = Files.createDirectory(folder.resolve("home folder"));
         script("jdk/bin/java", SHARES);
         script("bin/mvn", mvn);
-        for (String module :
-                List.of("common", "wire", "broker", "producer", "consumer", "admin", "cli")) {
+        for (String module : List.of("common", "wire", "broker", "producer", "consumer", "admin", "cli")) {
             Files.createDirectory(home.resolve("mini-kafka-" + module));
         }
         Files.createDirectories(home.resolve("dev/wire-generator"));
