@@ -50,21 +50,21 @@ public record SharedRetention(Map<Integer, Map<String, String>> others, long mar
         return Long.toString(setting.equals(TopicSettings.RETENTION_BYTES) ? Math.max(UNLIMITED, value) : value);
     }
 
-    /** The topic defaults of the other brokers, as far as they delete something else than {@code own}. */
+    /** The topic defaults of the other brokers, or none if they all delete the same as {@code own}. */
     public List<Map<String, String>> otherDefaults(Map<String, String> own, BrokerConfigs dynamic) {
         Map<String, String> ownSettings = settingsOf(own);
-        return others.entrySet().stream()
+        List<Map<String, String>> all = others.entrySet().stream()
                 .map(other -> new TopicDefaults(other.getKey(), TopicConfig.defaults(other.getValue())).with(dynamic))
                 .distinct()
-                .filter(defaults -> !settingsOf(defaults).equals(ownSettings))
                 .toList();
+        return all.stream().allMatch(defaults -> settingsOf(defaults).equals(ownSettings)) ? List.of() : all;
     }
 
     /** Combines the configs of a topic on this broker with those that it has with each of the {@link #otherDefaults}. */
     public TopicConfig extend(TopicConfig own, List<TopicConfig> elsewhere) {
         RetentionConfig total = own.log().retention();
         Optional<RetentionConfig> local = own.localRetention();
-        Optional<CompactionConfig> compaction = own.log().compaction();
+        Optional<CompactionConfig> compaction = own.log().compaction().or(() -> compactionOfAll(elsewhere));
         for (TopicConfig other : elsewhere) {
             total = longer(total, other.log().retention());
             local = local.map(config -> longer(config, other.localRetention().orElseThrow()));
@@ -78,6 +78,15 @@ public record SharedRetention(Map<Integer, Map<String, String>> others, long mar
                 own.timestamps(),
                 own.validation(),
                 local.map(this::withMargin));
+    }
+
+    /** If only this broker does not compact, it must still refuse records without a key, which compaction would later remove. */
+    private static Optional<CompactionConfig> compactionOfAll(List<TopicConfig> elsewhere) {
+        if (elsewhere.isEmpty()
+                || elsewhere.stream().anyMatch(other -> other.log().compaction().isEmpty())) {
+            return Optional.empty();
+        }
+        return elsewhere.get(0).log().compaction().map(config -> later(config, Optional.empty()));
     }
 
     /** The age limit that applies instead of {@code limitMs}. */

@@ -135,6 +135,19 @@ final class ComparisonTest {
     }
 
     @Test
+    void aLogNeedsKeysIfAllOtherBrokersWouldCompactIt() {
+        report(Map.of(), 1, 2);
+        report(Map.of("log.cleanup.policy", "compact"), 3);
+        assertThat(config(Map.of()).log().compaction()).isEmpty();
+
+        report(Map.of("log.cleanup.policy", "compact"), 2);
+
+        assertThat(config(Map.of()).log().compaction().orElseThrow().minLagMs()).isEqualTo(Long.MAX_VALUE);
+        assertThat(config(Map.of("cleanup.policy", "delete")).log().compaction())
+                .isEmpty();
+    }
+
+    @Test
     void eachLimitIsTheHighestOfAllBrokers() {
         report(limits("5"), 1, 3);
         report(limits("9"), 2);
