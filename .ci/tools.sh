@@ -73,3 +73,33 @@ if [ ! -x "$MINI_KAFKA_TEST_WEED" ]; then
         MINI_KAFKA_TEST_WEED=none
     fi
 fi
+
+# Puts a program of conda-forge on the PATH: from_conda PROGRAM PACKAGE=VERSION. Without micromamba, it must be there already.
+from_conda() {
+    local prefix=${XDG_CACHE_HOME:-$HOME/.cache}/mini-kafka/${2/=/-}
+    if [ ! -x "$prefix/exported/$1" ] && have micromamba; then
+        [ -d "$prefix/exported" ] || { rm -rf "$prefix" && micromamba create -q -y -p "$prefix" -c conda-forge "$2"; } || return
+        # The programs of the package's dependencies must not hide those of the system.
+        mkdir -p "$prefix/exported"
+        ln -sf "../bin/$1" "$prefix/exported/$1"
+    fi
+    PATH=$prefix/exported:$PATH
+    have "$1" || echo "The tests that need $1 will fail, because neither $1 nor micromamba is on the PATH." >&2
+}
+
+# Installs the large programs that only this suite needs.
+install_tools_of() {
+    case $1 in
+        install)
+            from_conda helm kubernetes-helm=4.2
+            from_conda actionlint actionlint=1.7
+            ;;
+        container)
+            from_conda helm kubernetes-helm=4.2
+            from_conda etcd etcd=3.4
+            from_conda kubectl kubernetes-client=1.34
+            from_conda kube-apiserver kubernetes-server=1.34
+            from_conda kube-controller-manager kubernetes-server=1.34
+            ;;
+    esac
+}
