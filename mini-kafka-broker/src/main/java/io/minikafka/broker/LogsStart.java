@@ -122,7 +122,7 @@ final class LogsStart {
         }
         context.teardown.onClose("clean stop", logs::closeCleanly);
         Duration interval = context.config.checkpointInterval();
-        context.threads.periodic().schedule("sync of all logs", logs::checkpoint, storage, interval, interval);
+        context.threads.periodic().schedule("sync of all logs", logs::periodicCheckpoint, storage, interval, interval);
         context.threads
                 .periodic()
                 .schedule("closing of idle files", folder.files().openFiles()::closeIdle, storage, IDLE, IDLE);

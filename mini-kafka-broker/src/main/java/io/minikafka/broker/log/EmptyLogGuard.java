@@ -2,6 +2,7 @@ package io.minikafka.broker.log;
 
 import io.minikafka.broker.log.segment.SegmentFiles;
 import io.minikafka.broker.storage.DataFolder;
+import io.minikafka.broker.storage.FolderListing;
 import io.minikafka.broker.storage.PartitionFolders;
 import io.minikafka.common.TopicPartition;
 import java.io.IOException;
@@ -28,9 +29,12 @@ public final class EmptyLogGuard {
 
     /** Whether the files of a partition are missing, or are those of a log that has never had a record. */
     public static boolean isEmptyOnDisk(DataFolder folder, TopicPartition partition) {
-        Path directory = PartitionFolders.of(folder, partition);
+        return isEmpty(folder, partition, new FolderListing(folder.files(), PartitionFolders.of(folder, partition)));
+    }
+
+    private static boolean isEmpty(DataFolder folder, TopicPartition partition, FolderListing listing) {
         try {
-            for (Path file : folder.files().list(directory)) {
+            for (Path file : listing.paths()) {
                 OptionalLong baseOffset = SegmentFiles.baseOffset(file, SegmentFiles.LOG);
                 if (baseOffset.isPresent()
                         && (baseOffset.getAsLong() > 0 || folder.files().size(file) > 0)) {
@@ -39,16 +43,17 @@ public final class EmptyLogGuard {
             }
             return true;
         } catch (IOException e) {
-            throw PartitionLog.storageError("opening " + partition + " in " + directory, e);
+            throw PartitionLog.storageError("opening " + partition + " in " + listing.folder(), e);
         }
     }
 
-    /** Returns why the log must not be opened. The recovery point of a deleted topic with the same name does not count. */
-    Optional<String> check(TopicPartition partition, LogSpec spec, long recoveryPoint, LogFolders folders) {
-        if (spec.replicated() || recoveryPoint == 0 || !isEmptyOnDisk(folder, partition)) {
+    /** Returns why the log must not be opened. The synced offset of a deleted topic with the same name does not count. */
+    Optional<String> check(
+            TopicPartition partition, LogSpec spec, long syncedOffset, LogFolders folders, FolderListing listing) {
+        if (spec.replicated() || syncedOffset == 0 || !isEmpty(folder, partition, listing)) {
             return Optional.empty();
         }
-        Optional<String> owner = folders.topicId(partition).or(() -> folders.notedTopicId(partition));
+        Optional<String> owner = folders.topicId(partition, listing).or(() -> folders.notedTopicId(partition));
         return owner.orElse(spec.topicId()).equals(spec.topicId()) ? refusal.apply(partition) : Optional.empty();
     }
 }

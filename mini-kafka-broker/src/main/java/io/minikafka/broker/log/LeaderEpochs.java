@@ -4,6 +4,7 @@ import io.minikafka.broker.log.segment.BatchWalker;
 import io.minikafka.broker.log.segment.Segment;
 import io.minikafka.broker.storage.CheckpointText;
 import io.minikafka.broker.storage.FileSystem;
+import io.minikafka.broker.storage.FolderListing;
 import io.minikafka.common.record.RecordBatch;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -30,10 +31,10 @@ final class LeaderEpochs {
     private int used; // the entries after these have no batch yet, and are not written: recovery would remove them
     private boolean dirty;
 
-    static LeaderEpochs load(FileSystem files, Path folder) throws IOException {
+    static LeaderEpochs load(FileSystem files, FolderListing listing) throws IOException {
         LeaderEpochs epochs = new LeaderEpochs();
-        Path file = folder.resolve(FILE);
-        if (files.exists(file)) {
+        Path file = listing.folder().resolve(FILE);
+        if (listing.has(FILE)) {
             for (String line : CheckpointText.lines(files.read(file))) {
                 String[] fields = line.split(" ", -1);
                 if (fields.length != 2) {

@@ -5,20 +5,28 @@ import java.util.Optional;
 /**
  * What is known of a log before it is opened: its entries in the checkpoint files, and whether there are others like it.
  *
- * @param recoveryPoint records before this offset were on the disk when the broker stopped
+ * @param progress how far it was on the disk when the broker stopped
  * @param cleanedUpTo the log may have been compacted up to this offset; from there on its offsets have no gaps
  * @param replicated whether other brokers have replicas, so that this one can get again what it has lost
  * @param failure why an attempt to open it has failed; then it is out of service, and its files are not touched again
  */
-record LogCheckpoints(long recoveryPoint, long cleanedUpTo, boolean replicated, Optional<String> failure) {
+record LogCheckpoints(FlushProgress progress, long cleanedUpTo, boolean replicated, Optional<String> failure) {
     /** For a log without entries. */
     static final LogCheckpoints NONE = new LogCheckpoints(0, 0, false);
 
     LogCheckpoints(long recoveryPoint, long cleanedUpTo, boolean replicated) {
-        this(recoveryPoint, cleanedUpTo, replicated, Optional.empty());
+        this(new FlushProgress(recoveryPoint, recoveryPoint), cleanedUpTo, replicated, Optional.empty());
     }
 
-    static LogCheckpoints failed(long recoveryPoint, String failure) {
-        return new LogCheckpoints(recoveryPoint, 0, false, Optional.of(failure));
+    static LogCheckpoints failed(FlushProgress progress, String failure) {
+        return new LogCheckpoints(progress, 0, false, Optional.of(failure));
+    }
+
+    long recoveryPoint() {
+        return progress.recoveryPoint();
+    }
+
+    long syncedOffset() {
+        return progress.syncedOffset();
     }
 }

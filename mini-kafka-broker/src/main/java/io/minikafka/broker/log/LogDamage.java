@@ -2,6 +2,7 @@ package io.minikafka.broker.log;
 
 import io.minikafka.broker.log.segment.LogView;
 import io.minikafka.broker.log.segment.Segment;
+import io.minikafka.broker.storage.FolderListing;
 import io.minikafka.common.api.DamagedOffsets;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
@@ -38,8 +39,8 @@ public final class LogDamage {
     }
 
     /** Loads the stored damage, and searches for missing segments in the background. */
-    void open(MissingOffsets missing) {
-        if (log.logEndOffset() > 0 && log.files().exists(log.folder().resolve(DamageFile.FILE))) {
+    void open(MissingOffsets missing, FolderListing listing) throws IOException {
+        if (log.logEndOffset() > 0 && log.outOfService().isEmpty() && listing.has(DamageFile.FILE)) {
             known = without(DamageFile.load(log.files(), log.folder()), log.logEndOffset(), Long.MAX_VALUE);
         }
         if (log.segmentCount() == 1 || !log.context.onStorageThread(log.partition(), () -> findGaps(missing))) {
@@ -106,7 +107,7 @@ public final class LogDamage {
 
     /**
      * Refuses a read that another replica may serve better. Readers that keep up pay nothing. For a follower, which reads without a limit
-     * and would spread damage, it checks all batches that are flushed or in closed segments. For a consumer, it checks those in closed
+     * and would spread damage, it checks all batches that a checkpoint has synced or that are in closed segments. For a consumer, it checks those in closed
      * segments within the {@link ReadCheckBudget}.
      */
     void checkRead(long offset, int maxBytes, long upToOffset) {
@@ -117,7 +118,8 @@ public final class LogDamage {
         LogView view = log.view();
         boolean isInClosedSegment =
                 offset < view.segment(view.segmentCount() - 1).baseOffset();
-        if (upToOffset == Long.MAX_VALUE && (isInClosedSegment || offset < log.recoveryPoint())) {
+        if (upToOffset == Long.MAX_VALUE
+                && (isInClosedSegment || offset < log.flusher.progress().syncedOffset())) {
             requireIntact(offset, maxBytes);
         } else if (isInClosedSegment) {
             checkWithinBudget(offset, maxBytes);

@@ -16,7 +16,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Flushes everything that a log has: batches, indexes, leader epochs, and a snapshot of its producers. Then it moves the
- * recovery point to the log's end.
+ * recovery point to the log's end. {@link #syncBatches} is the part of this that protects the records.
  *
  * <p>Threads: {@link #flush} waits for the disk and belongs on the storage thread, or on the one that stops the broker.
  */
@@ -30,9 +30,10 @@ final class LogFlusher {
     private final LogProducers producers;
     private final SegmentSync sync;
     private final AtomicBoolean queued = new AtomicBoolean(); // one flush is enough for all rolls before it
-    private final ReentrantLock flushLock = new ReentrantLock(); // guards the writing of the next two
+    private final ReentrantLock flushLock = new ReentrantLock(); // guards the writing of the next three
     private Segment lastFlushed;
-    private volatile long recoveryPoint;
+    private int flushedBytes; // of that segment; 0 if that is not known
+    private volatile FlushProgress progress;
     private volatile LogView flushedView; // of the last flush; null if that has failed
 
     LogFlusher(
@@ -49,11 +50,32 @@ final class LogFlusher {
         this.producers = opened.producers();
         this.sync = sync;
         this.lastFlushed = opened.appender().segment();
-        this.recoveryPoint = opened.recoveryPoint();
+        this.flushedBytes = opened.recoveryPoint() < opened.endOffset()
+                ? 0
+                : opened.appender().sizeInBytes();
+        this.progress = opened.progress();
     }
 
     long recoveryPoint() {
-        return recoveryPoint;
+        return progress.recoveryPoint();
+    }
+
+    /** The syncs of the flush policy do not move it. */
+    FlushProgress progress() {
+        return progress;
+    }
+
+    /** At least what recovery would read. {@code Long.MAX_VALUE} if the flush after a roll is still missing, for which compaction waits. */
+    long unflushedBytes() {
+        flushLock.lock();
+        try {
+            LogView view = writer.view();
+            int last = view.segmentCount() - 1;
+            boolean hasRolled = view.segment(last) != lastFlushed || recoveryPoint() < lastFlushed.baseOffset();
+            return hasRolled ? Long.MAX_VALUE : view.bytesOf(last) - flushedBytes;
+        } finally {
+            flushLock.unlock();
+        }
     }
 
     /**
@@ -82,7 +104,7 @@ final class LogFlusher {
                         "{}: fsync in {} failed, recovery would begin at {}",
                         partition,
                         files.folder(),
-                        recoveryPoint,
+                        recoveryPoint(),
                         e);
             }
         }
@@ -98,7 +120,7 @@ final class LogFlusher {
     void flush() throws IOException {
         flushedView = null;
         try {
-            Optional<Unflushed> unflushed = writer.takeUnflushed(recoveryPoint);
+            Optional<Unflushed> unflushed = writer.takeUnflushed(recoveryPoint());
             if (unflushed.isPresent()) {
                 syncTransactionIndexes(unflushed.get().transactionIndexes()); // a snapshot says that they are complete
                 producers.write(unflushed.get().snapshots());
@@ -117,16 +139,35 @@ final class LogFlusher {
         }
     }
 
-    private void flush(LogView view) throws IOException {
+    /** Fsyncs all batches and moves the synced offset. Recovery can rebuild the rest. Fails as {@link #flush} does. */
+    void syncBatches() throws IOException {
+        Optional<LogView> view = writer.settledView();
+        if (view.isPresent()) {
+            syncBatches(view.get());
+        }
+    }
+
+    private void syncBatches(LogView view) throws IOException {
         sync.sync(view);
+        flushLock.lock();
+        try {
+            progress = new FlushProgress(recoveryPoint(), Math.max(progress.syncedOffset(), view.logEndOffset()));
+        } finally {
+            flushLock.unlock();
+        }
+    }
+
+    private void flush(LogView view) throws IOException {
+        syncBatches(view);
         flushLock.lock();
         try {
             writeEpochs();
             Segment last = view.segment(view.segmentCount() - 1);
-            if (last != lastFlushed || view.logEndOffset() > recoveryPoint) {
+            if (last != lastFlushed || view.logEndOffset() > recoveryPoint()) {
                 forceIndexes(view);
                 lastFlushed = last;
-                recoveryPoint = Math.max(recoveryPoint, view.logEndOffset());
+                flushedBytes = view.bytesOf(view.segmentCount() - 1);
+                progress = new FlushProgress(Math.max(recoveryPoint(), view.logEndOffset()), progress.syncedOffset());
             }
         } finally {
             flushLock.unlock();
@@ -163,7 +204,7 @@ final class LogFlusher {
     /** Indexes can be rebuilt from the batches. So a failed fsync is tried again, and has no other consequence. */
     private void forceIndexes(LogView view) throws IOException {
         assert flushLock.isHeldByCurrentThread();
-        for (int i = firstToFlush(view, recoveryPoint); i < view.segmentCount(); i++) {
+        for (int i = firstToFlush(view, recoveryPoint()); i < view.segmentCount(); i++) {
             Segment segment = view.segment(i);
             if (segment.tryRetain()) {
                 try {

@@ -2,6 +2,7 @@ package io.minikafka.broker.log;
 
 import io.minikafka.broker.storage.DataFolder;
 import io.minikafka.broker.storage.FileSystem;
+import io.minikafka.broker.storage.FolderListing;
 import io.minikafka.broker.storage.FolderTopicIds;
 import io.minikafka.broker.storage.PartitionFolders;
 import io.minikafka.broker.storage.PartitionMetadata;
@@ -79,6 +80,19 @@ final class LogFolders {
                 && (named.contains(partition) || partitions().contains(partition));
     }
 
+    /** The same, without a further system call if the folder has files. */
+    boolean exists(TopicPartition partition, FolderListing listing) {
+        try {
+            return (named.contains(partition) && !listing.paths().isEmpty()) || exists(partition);
+        } catch (IOException e) {
+            throw PartitionLog.storageError("opening " + partition + " in " + of(partition), e);
+        }
+    }
+
+    FolderListing listing(TopicPartition partition) {
+        return new FolderListing(files, of(partition));
+    }
+
     /** Creates the folder, unless it exists. Fails if the disk takes the name for that of another folder. */
     void create(TopicPartition partition) {
         creating.lock();
@@ -100,6 +114,7 @@ final class LogFolders {
 
     /** The folder is known to have the log of this partition, so {@link #remove} may delete its records. */
     void adopt(TopicPartition partition) {
+        named.add(partition);
         adopted.add(partition);
     }
 
@@ -142,9 +157,9 @@ final class LogFolders {
     }
 
     /** The id of the topic that a folder names; empty without a folder, and in those of earlier versions. */
-    Optional<String> topicId(TopicPartition partition) {
+    Optional<String> topicId(TopicPartition partition, FolderListing listing) {
         try {
-            return PartitionMetadata.topicId(files, of(partition));
+            return PartitionMetadata.topicId(files, listing);
         } catch (IOException e) {
             throw PartitionLog.storageError("opening " + partition + " in " + of(partition), e);
         }

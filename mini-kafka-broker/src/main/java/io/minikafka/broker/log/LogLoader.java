@@ -10,6 +10,7 @@ import io.minikafka.broker.log.segment.SegmentFiles;
 import io.minikafka.broker.log.segment.TimeIndex;
 import io.minikafka.broker.log.segment.TransactionIndex;
 import io.minikafka.broker.storage.FileSystem;
+import io.minikafka.broker.storage.FolderListing;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.record.RecordBatch;
 import java.io.IOException;
@@ -41,6 +42,7 @@ public final class LogLoader {
     }
 
     private final TopicPartition partition;
+    private final FolderListing listing;
     private final Path folder;
     private final LogConfig config;
     private final LogContext context;
@@ -50,9 +52,10 @@ public final class LogLoader {
     private final List<Path> broughtBack = new ArrayList<>(); // marks of segments that are in the log again
     private long newestSnapshot;
 
-    LogLoader(TopicPartition partition, Path folder, LogConfig config, LogContext context) {
+    LogLoader(TopicPartition partition, FolderListing listing, LogConfig config, LogContext context) {
         this.partition = partition;
-        this.folder = folder;
+        this.listing = listing;
+        this.folder = listing.folder();
         this.config = config;
         this.context = context;
         this.files = context.files();
@@ -67,15 +70,15 @@ public final class LogLoader {
 
     OpenedLog load(LastStop lastStop, LogCheckpoints checkpoints) throws IOException {
         if (checkpoints.failure().isPresent()) {
-            return withoutFiles(checkpoints.recoveryPoint(), checkpoints.failure());
+            return withoutFiles(checkpoints.progress(), checkpoints.failure());
         }
-        files.createFolders(folder);
-        SegmentSwap.recover(files, folder, partition);
+        if (listing.paths().isEmpty()) {
+            files.createFolders(folder);
+        }
+        SegmentSwap.recover(files, listing, partition);
         List<Segment> segments = new ArrayList<>();
         try {
-            long startOffset = checkpoints.replicated()
-                    ? LogStart.loadChecked(files, folder, partition)
-                    : LogStart.load(files, folder, partition);
+            long startOffset = storedStart(checkpoints);
             findSegments(segments, listFiles(startOffset, checkpoints));
             removeBefore(startOffset, segments);
             if (segments.isEmpty()) {
@@ -84,7 +87,7 @@ public final class LogLoader {
             long trustedUpTo = lastStop == LastStop.CLEAN ? Long.MAX_VALUE : checkpoints.recoveryPoint();
             LeaderEpochs epochs = loadEpochs(segments, trustedUpTo);
             LogRecovery recovery = new LogRecovery(partition, segments, epochs, producers, config, context);
-            OpenedLog found = recovery.run(lastStop, checkpoints);
+            OpenedLog found = recovery.run(lastStop, checkpoints, LossMark.isIn(listing));
             if (found.lostRecords()) {
                 new LossMark(files, folder).leave(); // before the recovery point is lowered, which would hide the loss
             }
@@ -93,7 +96,7 @@ public final class LogLoader {
                     found.endOffset() < startOffset && found.outOfService().isEmpty();
             OpenedLog opened = isLost ? beginAnew(startOffset, found) : found.startingAt(startOffset);
             long unchangedUpTo = lastStop == LastStop.CLEAN ? opened.endOffset() : opened.recoveryPoint();
-            producers.load(opened, Math.min(unchangedUpTo, firstBroughtBack()), config.timestampType());
+            producers.load(opened, listing, Math.min(unchangedUpTo, firstBroughtBack()), config.timestampType());
             forgetBroughtBack();
             return opened;
         } catch (IOException | RuntimeException e) {
@@ -101,6 +104,15 @@ public final class LogLoader {
             producers.states().close();
             throw e;
         }
+    }
+
+    private long storedStart(LogCheckpoints checkpoints) throws IOException {
+        if (!listing.has(LogStart.FILE)) {
+            return 0;
+        }
+        return checkpoints.replicated()
+                ? LogStart.loadChecked(files, listing, partition)
+                : LogStart.load(files, folder, partition);
     }
 
     /** A snapshot may show a loss that the recovery point does not. A follower has such snapshots after each truncation. */
@@ -118,7 +130,8 @@ public final class LogLoader {
     }
 
     /** An empty log at the recovery point, so that the checkpoint keeps that for the next start. */
-    private OpenedLog withoutFiles(long recoveryPoint, Optional<String> failure) {
+    private OpenedLog withoutFiles(FlushProgress progress, Optional<String> failure) {
+        long recoveryPoint = progress.recoveryPoint();
         Segment none = new Segment(files, folder, recoveryPoint, config.indexIntervalBytes(), SegmentEntries.NONE);
         producers.loadNone(recoveryPoint);
         return new OpenedLog(
@@ -127,7 +140,8 @@ public final class LogLoader {
                 recoveryPoint,
                 producers,
                 new LeaderEpochs(),
-                recoveryPoint,
+                progress,
+                0,
                 false,
                 failure);
     }
@@ -151,13 +165,14 @@ public final class LogLoader {
 
     /** Leaves out the {@link StartMark} of a replica. That of any other log is deleted as a temporary file. */
     private Set<Path> listFiles(long startOffset, LogCheckpoints checkpoints) throws IOException {
-        Set<Path> paths = new LinkedHashSet<>(files.list(folder));
+        Set<Path> paths = new LinkedHashSet<>(listing.paths());
         if (!checkpoints.replicated()) {
             missing.reportFirst(paths, startOffset);
             return paths;
         }
         if (missing.keepStart(paths, startOffset, config)) {
-            paths = new LinkedHashSet<>(files.list(folder));
+            listing.invalidate();
+            paths = new LinkedHashSet<>(listing.paths());
         }
         paths.removeIf(path -> StartMark.offsetOf(path).isPresent());
         return paths;
@@ -263,7 +278,7 @@ public final class LogLoader {
 
     private int entries(long baseOffset, String suffix, int entryBytes, int most) throws IOException {
         Path path = SegmentFiles.path(folder, baseOffset, suffix);
-        if (!files.exists(path)) {
+        if (!listing.paths().contains(path)) {
             return -1;
         }
         long bytes = files.size(path);
@@ -300,7 +315,8 @@ public final class LogLoader {
                 startOffset,
                 lost.producers(),
                 epochs,
-                startOffset,
+                new FlushProgress(startOffset, startOffset),
+                lost.recoveredBytes(),
                 lost.lostRecords(),
                 lost.outOfService());
     }
@@ -312,7 +328,7 @@ public final class LogLoader {
 
     private LeaderEpochs storedEpochs() {
         try {
-            return LeaderEpochs.load(files, folder);
+            return LeaderEpochs.load(files, listing);
         } catch (IOException | NumberFormatException e) {
             LOG.warn("{}: {} cannot be read and is written again: {}", partition, LeaderEpochs.FILE, e.toString());
             return new LeaderEpochs();

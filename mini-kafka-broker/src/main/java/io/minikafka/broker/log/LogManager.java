@@ -4,6 +4,7 @@ import io.minikafka.broker.log.LogLoader.LastStop;
 import io.minikafka.broker.log.producer.ProducerSweep;
 import io.minikafka.broker.log.segment.LogConfig;
 import io.minikafka.broker.storage.DataFolder;
+import io.minikafka.broker.storage.FolderListing;
 import io.minikafka.broker.storage.PartitionFolders;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.error.BrokerException;
@@ -17,6 +18,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -34,6 +36,7 @@ public final class LogManager {
     private final LogFolders folders;
     private final AtomicBoolean storePending = new AtomicBoolean();
     private final LoggedFlushes flushes = new LoggedFlushes();
+    private final FlushRotation rotation = new FlushRotation();
     private final OpenLogs logs;
     private final Set<TopicPartition> truncated = ConcurrentHashMap.newKeySet(); // since the start
     private final Set<TopicPartition> prepared = new HashSet<>(); // only for the thread that creates logs
@@ -127,18 +130,25 @@ public final class LogManager {
      * @throws BrokerException KAFKA_STORAGE_ERROR
      */
     public PartitionLog openLog(TopicPartition partition, LogSpec spec) {
-        Optional<PartitionLog> open = log(partition);
-        return open.isPresent() ? open.get() : openAnew(partition, spec);
+        return openLog(partition, spec, folders.listing(partition));
     }
 
-    private PartitionLog openAnew(TopicPartition partition, LogSpec spec) {
-        boolean claimed = folders.exists(partition) && isClaimed(partition, spec.topicId());
-        folders.create(partition);
+    private PartitionLog openLog(TopicPartition partition, LogSpec spec, FolderListing listing) {
+        Optional<PartitionLog> open = log(partition);
+        return open.isPresent() ? open.get() : openAnew(partition, spec, listing);
+    }
+
+    private PartitionLog openAnew(TopicPartition partition, LogSpec spec, FolderListing listing) {
+        boolean claimed = folders.exists(partition, listing) && isClaimed(partition, spec.topicId(), listing);
+        if (!claimed) {
+            folders.create(partition);
+            listing.invalidate();
+        }
         folders.adopt(partition);
-        long recoveryPoint = logs.recoveryPoint(partition);
+        FlushProgress stored = logs.progress(partition);
         boolean isAsStopped = folder.stoppedCleanly() && !truncated.contains(partition);
         LastStop lastStop = isAsStopped ? LastStop.CLEAN : LastStop.UNCLEAN;
-        PartitionLog log = open(partition, spec.config(), lastStop, recoveryPoint, spec.replicated());
+        PartitionLog log = open(partition, listing, spec.config(), lastStop, stored, spec.replicated());
         if (!claimed) {
             forgetEarlierLog(partition);
             try {
@@ -150,28 +160,34 @@ public final class LogManager {
         }
         if (log.hasLostRecords() && !spec.replicated() && log.outOfService().isEmpty()) {
             // recovery has logged it
-            losses.put(partition, lossOf(log, recoveryPoint));
+            losses.put(partition, lossOf(log, stored.syncedOffset()));
         }
-        return opened(log, recoveryPoint);
+        return opened(log, stored);
     }
 
-    private static String lossOf(PartitionLog log, long recoveryPoint) {
-        return log.logEndOffset() < recoveryPoint
+    private static String lossOf(PartitionLog log, long syncedOffset) {
+        return log.logEndOffset() < syncedOffset
                 ? "it begins again at offset " + log.logEndOffset() + ", although it had records up to offset "
-                        + (recoveryPoint - 1)
+                        + (syncedOffset - 1)
                 : "recovery has taken damaged records out of it";
     }
 
     private PartitionLog open(
-            TopicPartition partition, LogConfig config, LastStop lastStop, long recoveryPoint, boolean replicated) {
-        LogCheckpoints checkpoints = new LogCheckpoints(recoveryPoint, cleanerOffsets.gapsUpTo(partition), replicated);
-        return PartitionLog.open(partition, folders.of(partition), config, context, lastStop, checkpoints);
+            TopicPartition partition,
+            FolderListing listing,
+            LogConfig config,
+            LastStop lastStop,
+            FlushProgress progress,
+            boolean replicated) {
+        LogCheckpoints checkpoints =
+                new LogCheckpoints(progress, cleanerOffsets.gapsUpTo(partition), replicated, Optional.empty());
+        return PartitionLog.open(partition, listing, config, context, lastStop, checkpoints);
     }
 
-    private PartitionLog opened(PartitionLog log, long recoveryPoint) {
+    private PartitionLog opened(PartitionLog log, FlushProgress stored) {
         TopicPartition partition = log.partition();
         boolean mayChange = log.outOfService().isEmpty(); // otherwise the next start needs what is known
-        if (mayChange && log.recoveryPoint() < recoveryPoint) {
+        if (mayChange && log.flusher.progress().isBehind(stored)) {
             lowerRecoveryPoint(log);
         }
         logs.add(log);
@@ -183,7 +199,7 @@ public final class LogManager {
 
     /** The next start must not trust what is appended in the place of lost records. */
     private void lowerRecoveryPoint(PartitionLog log) {
-        logs.withdraw(log.partition(), log.recoveryPoint());
+        logs.withdraw(log.partition(), log.flusher.progress());
         if (!logs.storeRecoveryPoints()) {
             log.close();
             throw PartitionLog.storageError("opening " + log.partition() + " in " + log.folder(), notStored());
@@ -195,8 +211,8 @@ public final class LogManager {
     }
 
     /** Whether the folder names this topic's id. One with another id is put away. */
-    private boolean isClaimed(TopicPartition partition, String topicId) {
-        Optional<String> written = folders.topicId(partition);
+    private boolean isClaimed(TopicPartition partition, String topicId, FolderListing listing) {
+        Optional<String> written = folders.topicId(partition, listing);
         Optional<String> owner = written.or(() -> folders.notedTopicId(partition));
         if (owner.isPresent() && !owner.get().equals(topicId)) {
             LOG.info("{} has the topic id {}, not {}", folders.of(partition), owner.get(), topicId);
@@ -218,7 +234,7 @@ public final class LogManager {
             log.epochs().removeUnused();
             return log;
         }
-        return change(log, Math.min(offset, log.recoveryPoint()), cut -> cut.cutTo(offset));
+        return change(log, offset, cut -> cut.cutTo(offset));
     }
 
     /** The same for all batches. The log goes on at {@code offset}, after a record of {@code epochBefore}, which may be -1. */
@@ -249,7 +265,8 @@ public final class LogManager {
     /** Makes a repaired segment part of a follower's log, and returns the log to use from now on. Fails as {@link #cutTo} does. */
     public PartitionLog install(RepairedSegment segment) {
         PartitionLog log = segment.log();
-        return change(log, log.recoveryPoint(), cut -> {
+        flushes.flush(log); // or recovery would set aside what follows other damage in the synced batches
+        return change(log, Long.MAX_VALUE, cut -> {
             log.stop(); // first, so that no compaction stores its offset any more
             cleanerOffsets.makeDirtyFrom(log.partition(), segment.baseOffset());
             segment.moveIn();
@@ -262,9 +279,10 @@ public final class LogManager {
         long run(LogCut cut) throws IOException;
     }
 
-    private PartitionLog change(PartitionLog log, long recoveryPoint, Change change) {
+    private PartitionLog change(PartitionLog log, long keptUpTo, Change change) {
         TopicPartition partition = log.partition();
-        logs.withdraw(partition, recoveryPoint);
+        FlushProgress kept = log.flusher.progress().upTo(keptUpTo);
+        logs.withdraw(partition, kept);
         truncated.add(partition);
         try {
             // A start must not trust what will be appended in the place of removed records.
@@ -272,8 +290,9 @@ public final class LogManager {
                 throw notStored();
             }
             long unchangedUpTo = change.run(new LogCut(log));
-            long trustedUpTo = Math.min(recoveryPoint, unchangedUpTo);
-            return opened(open(partition, log.config(), LastStop.UNCLEAN, trustedUpTo, true), recoveryPoint);
+            FlushProgress left = kept.upTo(unchangedUpTo);
+            return opened(
+                    open(partition, folders.listing(partition), log.config(), LastStop.UNCLEAN, left, true), kept);
         } catch (IOException e) {
             throw PartitionLog.storageError("truncating " + partition + " in " + log.folder(), e);
         } finally {
@@ -283,7 +302,7 @@ public final class LogManager {
 
     /** Removes the recovery point of a deleted log with the same name: it does not apply to the new one. */
     private void forgetEarlierLog(TopicPartition partition) {
-        if (logs.hasStoredRecoveryPoint(partition) && logs.recoveryPoint(partition) == 0) {
+        if (logs.hasStoredRecoveryPoint(partition) && logs.progress(partition).recoveryPoint() == 0) {
             logs.storeRecoveryPoints();
         }
     }
@@ -302,14 +321,17 @@ public final class LogManager {
     }
 
     private PartitionLog openAtStart(TopicPartition partition, LogSpec spec) {
+        FolderListing listing = folders.listing(partition);
+        long syncedOffset = logs.progress(partition).syncedOffset();
         try {
-            if (!folder.isInCluster() && !folders.exists(partition) && logs.recoveryPoint(partition) == 0) {
+            if (!folder.isInCluster() && !folders.exists(partition, listing) && syncedOffset == 0) {
                 folders.create(partition);
                 reportLoss(partition, "its folder was missing, so it begins at offset 0; records that it had are lost");
             }
-            Optional<String> refusal =
-                    guard.flatMap(it -> it.check(partition, spec, logs.recoveryPoint(partition), folders));
-            return refusal.isPresent() ? outOfService(partition, spec, refusal.get()) : openLog(partition, spec);
+            Optional<String> refusal = guard.flatMap(it -> it.check(partition, spec, syncedOffset, folders, listing));
+            return refusal.isPresent()
+                    ? outOfService(partition, spec, refusal.get())
+                    : openLog(partition, spec, listing);
         } catch (BrokerException e) {
             return outOfService(partition, spec, e.getMessage() + "; repair that");
         } catch (RuntimeException e) {
@@ -319,11 +341,10 @@ public final class LogManager {
     }
 
     private PartitionLog outOfService(TopicPartition partition, LogSpec spec, String failure) {
-        long recoveryPoint = logs.recoveryPoint(partition);
-        LogCheckpoints known = LogCheckpoints.failed(recoveryPoint, failure);
+        LogCheckpoints known = LogCheckpoints.failed(logs.progress(partition), failure);
         return opened(
                 PartitionLog.open(partition, folders.of(partition), spec.config(), context, LastStop.UNCLEAN, known),
-                recoveryPoint);
+                known.progress());
     }
 
     /**
@@ -381,12 +402,22 @@ public final class LogManager {
      * @return whether everything was flushed
      */
     public boolean checkpoint() {
+        return checkpoint(log -> true);
+    }
+
+    /** The same, but it flushes only the logs that {@link FlushRotation} chooses. The batches of all logs are synced. */
+    public boolean periodicCheckpoint() {
+        return checkpoint(rotation.next(openLogs())::contains);
+    }
+
+    private boolean checkpoint(Predicate<PartitionLog> isDue) {
         folders.deleteAgain();
         List<ProducerSweep.Log> producers = openLogs().stream()
                 .<ProducerSweep.Log>map(log -> log.transactions()::makeRoom)
                 .toList();
         ProducerSweep.run(producers, context.producerBudget());
-        boolean complete = flushes.flushChanged(openLogs()); // without the lock: a truncation does not wait for that
+        // Without the lock: a truncation does not wait for that.
+        boolean complete = flushes.flushChanged(openLogs(), isDue);
         return logs.storeRecoveryPoints() && complete;
     }
 

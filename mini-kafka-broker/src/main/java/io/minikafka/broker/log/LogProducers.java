@@ -8,6 +8,7 @@ import io.minikafka.broker.log.producer.ProducerStates;
 import io.minikafka.broker.log.segment.AbortedCounts;
 import io.minikafka.broker.log.segment.LogView;
 import io.minikafka.broker.log.segment.Segment;
+import io.minikafka.broker.storage.FolderListing;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.record.RecordBatch;
 import io.minikafka.common.record.TimestampType;
@@ -83,9 +84,9 @@ final class LogProducers {
      *
      * @param trustedUpTo the log is unchanged up to this offset
      */
-    void load(OpenedLog log, long trustedUpTo, TimestampType timestampType) throws IOException {
+    void load(OpenedLog log, FolderListing listing, long trustedUpTo, TimestampType timestampType) throws IOException {
         long startOffset = log.segments().get(0).baseOffset();
-        snapshots.removeAbove(Math.min(trustedUpTo, abortedCounts.completeUpTo(log.segments())));
+        snapshots.removeAbove(Math.min(trustedUpTo, abortedCounts.completeUpTo(log.segments(), listing)));
         Optional<Loaded> newest = snapshots.newest(startOffset, trustedUpTo, timestampType);
         ProducerStates loaded = noProducers();
         if (newest.isPresent()) {

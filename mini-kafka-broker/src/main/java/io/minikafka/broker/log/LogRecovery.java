@@ -27,6 +27,7 @@ final class LogRecovery {
     private final LogProducers producers;
     private final LogConfig config;
     private final LogContext context;
+    private long recoveredBytes;
 
     /** @param segments oldest first, at least one; those after a damage are taken out */
     LogRecovery(
@@ -44,19 +45,20 @@ final class LogRecovery {
         this.context = context;
     }
 
-    OpenedLog run(LogLoader.LastStop lastStop, LogCheckpoints checkpoints) throws IOException {
+    /** @param lostEarlier whether the folder has a {@link LossMark} */
+    OpenedLog run(LogLoader.LastStop lastStop, LogCheckpoints checkpoints, boolean lostEarlier) throws IOException {
         try {
-            return recover(lastStop, checkpoints);
+            return recover(lastStop, checkpoints, lostEarlier);
         } catch (NotKeptException e) {
             List<Segment> later = segments.subList(segments.indexOf(e.end().segment()) + 1, segments.size());
             later.forEach(Segment::release);
             later.clear();
-            return opened(e.end(), checkpoints.recoveryPoint(), false, Optional.of(e.getMessage()));
+            return opened(e.end(), checkpoints.progress(), lostEarlier, Optional.of(e.getMessage()));
         }
     }
 
-    private OpenedLog recover(LogLoader.LastStop lastStop, LogCheckpoints checkpoints) throws IOException {
-        long startMs = context.clock().millis();
+    private OpenedLog recover(LogLoader.LastStop lastStop, LogCheckpoints checkpoints, boolean lostEarlier)
+            throws IOException {
         long recoveryPoint = checkpoints.recoveryPoint();
         boolean clean = lastStop == LogLoader.LastStop.CLEAN;
         int first = clean ? segments.size() - 1 : segmentOf(recoveryPoint);
@@ -80,8 +82,9 @@ final class LogRecovery {
                 end = recovery.recover(next(end), recoveryPoint);
             }
         }
-        long trustedUpTo = goesOn ? recoveryPoint : Math.min(recoveryPoint, end.nextOffset());
-        if (!goesOn && isOnlyCopyOfState(checkpoints) && (clean || end.nextOffset() < recoveryPoint)) {
+        FlushProgress progress =
+                goesOn ? checkpoints.progress() : checkpoints.progress().upTo(end.nextOffset());
+        if (!goesOn && isOnlyCopyOfState(checkpoints) && (clean || end.nextOffset() < checkpoints.syncedOffset())) {
             // No power cut explains this, and a coordinator would go on without all the later batches.
             throw new DamagedStateException(end.segment().path(), end.sizeInBytes(), end.nextOffset());
         }
@@ -89,16 +92,8 @@ final class LogRecovery {
             SetAsideSegments later = new SetAsideSegments(partition, segments, config, context);
             end = later.after(end, recovery.rest(), checkpoints.replicated(), Math.max(0, epochs.latest()));
         }
-        if (!clean && recovery.scannedBytes() > 0) {
-            LOG.info(
-                    "{}: recovered from offset {} on: read {} bytes in {} ms, the log ends at offset {}",
-                    partition,
-                    trustedUpTo,
-                    recovery.scannedBytes(),
-                    context.clock().millis() - startMs,
-                    end.nextOffset());
-        }
-        return opened(end, trustedUpTo, !goesOn || recovery.hasLostRecords(), Optional.empty());
+        recoveredBytes = clean ? 0 : recovery.scannedBytes();
+        return opened(end, progress, lostEarlier || !goesOn || recovery.hasLostRecords(), Optional.empty());
     }
 
     private boolean isOnlyCopyOfState(LogCheckpoints checkpoints) {
@@ -117,27 +112,26 @@ final class LogRecovery {
     }
 
     private OpenedLog opened(
-            SegmentAppender end, long recoveryPoint, boolean lostRecords, Optional<String> outOfService) {
+            SegmentAppender end, FlushProgress progress, boolean lostRecords, Optional<String> outOfService) {
         long endOffset = end.nextOffset();
-        if (endOffset < recoveryPoint) {
+        if (endOffset < progress.syncedOffset()) {
             LOG.warn(
                     "{}: the log ends at offset {}, although it had been on the disk up to {}",
                     partition,
                     endOffset,
-                    recoveryPoint);
+                    progress.syncedOffset());
         }
         epochs.truncate(endOffset);
         end.resumeAge();
-        LossMark earlierLoss =
-                new LossMark(context.files(), end.segment().path().getParent());
         return new OpenedLog(
                 segments,
                 end,
                 segments.get(0).baseOffset(),
                 producers,
                 epochs,
-                Math.min(recoveryPoint, endOffset),
-                lostRecords || endOffset < recoveryPoint || earlierLoss.exists(),
+                progress.upTo(endOffset),
+                recoveredBytes,
+                lostRecords || endOffset < progress.syncedOffset(),
                 outOfService);
     }
 

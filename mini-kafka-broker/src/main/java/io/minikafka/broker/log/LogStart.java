@@ -2,6 +2,7 @@ package io.minikafka.broker.log;
 
 import io.minikafka.broker.storage.CheckpointText;
 import io.minikafka.broker.storage.FileSystem;
+import io.minikafka.broker.storage.FolderListing;
 import io.minikafka.common.TopicPartition;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -21,13 +22,10 @@ final class LogStart {
 
     private LogStart() {}
 
-    /** The stored offset; 0 if there is no file. */
+    /** The stored offset. The file must exist. */
     static long load(FileSystem files, Path folder, TopicPartition partition) {
         Path file = folder.resolve(FILE);
         try {
-            if (!files.exists(file)) {
-                return 0;
-            }
             List<String> lines = CheckpointText.lines(files.read(file));
             long offset = lines.size() == 1 ? Long.parseLong(lines.get(0)) : -1;
             if (offset < 0) {
@@ -44,9 +42,10 @@ final class LogStart {
      * The same for a replica. The file has no checksum, and followers would adopt a start that damage has raised. So it counts only up to
      * the {@link StartMark}, which always moves first.
      */
-    static long loadChecked(FileSystem files, Path folder, TopicPartition partition) throws IOException {
+    static long loadChecked(FileSystem files, FolderListing listing, TopicPartition partition) throws IOException {
+        Path folder = listing.folder();
         long stored = load(files, folder, partition);
-        long marked = stored == 0 ? 0 : StartMark.find(files.list(folder)).orElse(stored);
+        long marked = stored == 0 ? 0 : StartMark.find(listing.paths()).orElse(stored);
         if (stored <= marked) {
             return stored;
         }

@@ -414,6 +414,21 @@ final class LogWriter {
         }
     }
 
+    /** The view, without anything left in the file of a failed append. Empty if the log is closed. */
+    Optional<LogView> settledView() throws IOException {
+        appendLock.lock();
+        try {
+            if (closed) {
+                return Optional.empty();
+            }
+            publishRest();
+            appender.truncateTail();
+            return Optional.of(view);
+        } finally {
+            appendLock.unlock();
+        }
+    }
+
     /**
      * Writes the index entries that are only in memory, without fsync, and takes a snapshot of the producers if there is
      * anything new. Empty if the log is closed.
@@ -423,11 +438,9 @@ final class LogWriter {
     Optional<Unflushed> takeUnflushed(long recoveryPoint) throws IOException {
         appendLock.lock();
         try {
-            if (closed) {
+            if (settledView().isEmpty()) {
                 return Optional.empty();
             }
-            publishRest();
-            appender.truncateTail();
             List<ProducerSnapshots.Taken> snapshots = producers.take(view);
             for (int i = LogFlusher.firstToFlush(view, recoveryPoint); i < view.segmentCount(); i++) {
                 if (view.segment(i).isIndexUsable()) { // otherwise the storage thread rebuilds it

@@ -1,5 +1,6 @@
 package io.minikafka.broker.log;
 
+import io.minikafka.broker.storage.FileSystem;
 import io.minikafka.common.TopicPartition;
 import java.io.IOException;
 import java.util.List;
@@ -9,6 +10,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -28,7 +30,7 @@ final class LoggedFlushes {
     /** Returns whether everything in the logs is on the disk. Very many are flushed side by side: their fsyncs then share disk writes. */
     boolean flushAll(List<PartitionLog> logs) {
         if (logs.size() <= FEW) {
-            return flush(logs, 1);
+            return flush(logs, 1, log -> true);
         }
         ExecutorService threads = Executors.newFixedThreadPool(THREADS, task -> new Thread(task, "log-closer"));
         try {
@@ -41,17 +43,24 @@ final class LoggedFlushes {
         }
     }
 
-    /** The same for the logs that have changed. The others take turns, because a flush also forgets expired producers. */
-    boolean flushChanged(List<PartitionLog> logs) {
-        return flush(logs, logs.size() / FEW + 1);
+    /**
+     * The same for the logs that have changed, but of those that are not due it only syncs the batches. Unchanged logs take turns,
+     * because a flush also forgets expired producers.
+     */
+    boolean flushChanged(List<PartitionLog> logs, Predicate<PartitionLog> isDue) {
+        return flush(logs, logs.size() / FEW + 1, isDue);
     }
 
-    private boolean flush(List<PartitionLog> logs, int turns) {
+    private boolean flush(List<PartitionLog> logs, int turns, Predicate<PartitionLog> isDue) {
         int turn = Math.floorMod(rounds.getAndIncrement(), turns);
         boolean complete = true;
         for (int i = 0; i < logs.size(); i++) {
-            if (i % turns == turn || !logs.get(i).isUnchanged()) {
-                complete &= flush(logs.get(i));
+            PartitionLog log = logs.get(i);
+            if (!log.isUnchanged()) {
+                boolean flushes = isDue.test(log) || failing.contains(log.partition());
+                complete &= flushes ? flush(log) : run(log, log.flusher::syncBatches);
+            } else if (i % turns == turn) {
+                complete &= flush(log);
             }
         }
         return complete;
@@ -59,8 +68,12 @@ final class LoggedFlushes {
 
     /** The same for one log. */
     boolean flush(PartitionLog log) {
+        return run(log, log::flush);
+    }
+
+    private boolean run(PartitionLog log, FileSystem.Change flush) {
         try {
-            log.flush();
+            flush.run();
             if (failing.remove(log.partition())) {
                 LOG.info("{}: fsync in {} works again", log.partition(), log.folder());
             }

@@ -2,6 +2,7 @@ package io.minikafka.broker.log;
 
 import io.minikafka.broker.metadata.TopicNames;
 import io.minikafka.broker.storage.FileSystem;
+import io.minikafka.broker.storage.FolderListing;
 import io.minikafka.common.TopicPartition;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -33,8 +34,8 @@ final class LossMark {
         files.syncFolder(folder);
     }
 
-    boolean exists() {
-        return files.exists(folder.resolve(FILE));
+    static boolean isIn(FolderListing listing) throws IOException {
+        return listing.has(FILE);
     }
 
     void remove() throws IOException {

@@ -16,7 +16,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The open logs of a data folder, and the recovery points of all its logs, open or not.
+ * The open logs of a data folder, and the {@link FlushProgress} of all its logs, open or not.
  *
  * <p>Threads: any. {@code lock} guards the two tables and is never held during file access.
  */
@@ -26,16 +26,18 @@ final class OpenLogs {
     private final DataFolder folder;
     private final ReentrantLock lock = new ReentrantLock();
     private final Map<TopicPartition, PartitionLog> logs = new HashMap<>();
-    private final Map<TopicPartition, Long> recoveryPoints;
-    private final ReentrantLock checkpointLock = new ReentrantLock(); // guards the next two; held during file access
+    private final Map<TopicPartition, FlushProgress> progress;
+    private final ReentrantLock checkpointLock = new ReentrantLock(); // guards the next three; held during file access
+    private final SyncedOffsets syncedOffsets;
     private final FailureLog stores = new FailureLog();
     private volatile Map<TopicPartition, Long> stored;
 
     /** Reads the recovery points. */
     OpenLogs(DataFolder folder) {
         this.folder = folder;
-        this.recoveryPoints = new HashMap<>(RecoveryPoints.load(folder));
-        this.stored = new HashMap<>(recoveryPoints);
+        this.stored = new HashMap<>(RecoveryPoints.load(folder));
+        this.syncedOffsets = new SyncedOffsets(folder);
+        this.progress = syncedOffsets.load(stored);
     }
 
     Optional<PartitionLog> find(TopicPartition partition) {
@@ -65,32 +67,32 @@ final class OpenLogs {
         }
     }
 
-    /** Until the next {@link #add}, the partition has no open log, and this recovery point. */
-    void withdraw(TopicPartition partition, long recoveryPoint) {
+    /** Until the next {@link #add}, the partition has no open log, and this progress. */
+    void withdraw(TopicPartition partition, FlushProgress left) {
         lock.lock();
         try {
             logs.remove(partition);
-            recoveryPoints.put(partition, recoveryPoint);
+            progress.put(partition, left);
         } finally {
             lock.unlock();
         }
     }
 
-    /** Also removes the recovery point. The caller closes the log. */
+    /** Also removes the progress. The caller closes the log. */
     Optional<PartitionLog> remove(TopicPartition partition) {
         lock.lock();
         try {
-            recoveryPoints.remove(partition);
+            progress.remove(partition);
             return Optional.ofNullable(logs.remove(partition));
         } finally {
             lock.unlock();
         }
     }
 
-    long recoveryPoint(TopicPartition partition) {
+    FlushProgress progress(TopicPartition partition) {
         lock.lock();
         try {
-            return recoveryPoints.getOrDefault(partition, 0L);
+            return progress.getOrDefault(partition, FlushProgress.NONE);
         } finally {
             lock.unlock();
         }
@@ -100,7 +102,7 @@ final class OpenLogs {
         return stored.containsKey(partition);
     }
 
-    /** Writes the checkpoint file if it is outdated. Returns false, and logs why, if that fails. */
+    /** Writes the recovery points and the synced offsets if they are outdated. Returns false, and logs why, if that fails. */
     boolean storeRecoveryPoints() {
         checkpointLock.lock();
         try {
@@ -112,20 +114,23 @@ final class OpenLogs {
 
     private boolean store() {
         assert checkpointLock.isHeldByCurrentThread();
-        Map<TopicPartition, Long> now;
+        Map<TopicPartition, FlushProgress> current;
         lock.lock();
         try {
-            logs.forEach((partition, log) -> recoveryPoints.put(partition, log.recoveryPoint()));
-            now = recoveryPoints.equals(stored) ? stored : new HashMap<>(recoveryPoints);
+            logs.forEach((partition, log) -> progress.put(partition, log.flusher.progress()));
+            current = new HashMap<>(progress);
         } finally {
             lock.unlock();
         }
+        Map<TopicPartition, Long> now = new HashMap<>();
+        current.forEach((partition, one) -> now.put(partition, one.recoveryPoint()));
         try {
             if (!now.equals(stored)) {
                 RecoveryPoints.store(folder, new TreeMap<>(now));
                 stored = now;
                 all().forEach(log -> log.recoveryPointStored(now.getOrDefault(log.partition(), 0L)));
             }
+            syncedOffsets.store(current);
             stores.succeeded(() -> LOG.info("the recovery points in {} are written again", folder.path()));
             return true;
         } catch (IOException e) {

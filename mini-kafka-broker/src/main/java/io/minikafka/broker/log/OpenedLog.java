@@ -10,7 +10,8 @@ import java.util.Optional;
  *
  * @param segments oldest first; the last one is the active segment
  * @param startOffset the first readable offset
- * @param recoveryPoint records before this offset are on the disk
+ * @param progress how far it is on the disk
+ * @param recoveredBytes how much recovery has read
  * @param lostRecords whether recovery has removed more than an append that was interrupted, see {@link LossMark}
  * @param outOfService why the log cannot be served; its files then have more than {@code segments}. Empty if it can
  */
@@ -20,7 +21,8 @@ record OpenedLog(
         long startOffset,
         LogProducers producers,
         LeaderEpochs epochs,
-        long recoveryPoint,
+        FlushProgress progress,
+        long recoveredBytes,
         boolean lostRecords,
         Optional<String> outOfService) {
 
@@ -32,9 +34,14 @@ record OpenedLog(
                 Math.max(startOffset, Math.min(offset, endOffset())),
                 producers,
                 epochs,
-                recoveryPoint,
+                progress,
+                recoveredBytes,
                 lostRecords,
                 outOfService);
+    }
+
+    long recoveryPoint() {
+        return progress.recoveryPoint();
     }
 
     /** The offset after the last record. */

@@ -11,6 +11,7 @@ import io.minikafka.broker.log.segment.LogView;
 import io.minikafka.broker.log.segment.SegmentAppender;
 import io.minikafka.broker.log.segment.TimestampOffset;
 import io.minikafka.broker.storage.FileSystem;
+import io.minikafka.broker.storage.FolderListing;
 import io.minikafka.common.IsolationLevel;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.error.BrokerException;
@@ -47,11 +48,12 @@ public final class PartitionLog implements AutoCloseable {
     private final LogWriter writer;
     private final LogReader reader;
     private final FlushScheduler scheduler;
-    private final LogFlusher flusher;
+    final LogFlusher flusher;
     final LogTrim trim;
     private final LogTransactions transactions;
     private final LogEpochs epochs;
     private final boolean lostRecords;
+    final long recoveredBytes;
     private final MissingOffsets missing;
     private final LogDamage damage = new LogDamage(this);
     private volatile long storedRecoveryPoint; // written by whoever writes the checkpoint file
@@ -78,6 +80,7 @@ public final class PartitionLog implements AutoCloseable {
         this.trim = new LogTrim(this, flusher, context);
         this.transactions = new LogTransactions(partition, writer, scheduler, context.ageClock());
         this.epochs = new LogEpochs(writer);
+        this.recoveredBytes = opened.recoveredBytes();
         this.lostRecords = opened.lostRecords();
         this.storedRecoveryPoint = opened.recoveryPoint();
     }
@@ -94,13 +97,25 @@ public final class PartitionLog implements AutoCloseable {
             LogContext context,
             LastStop lastStop,
             LogCheckpoints checkpoints) {
+        return open(partition, new FolderListing(context.files(), folder), config, context, lastStop, checkpoints);
+    }
+
+    /** The same for a folder that may be listed already. */
+    static PartitionLog open(
+            TopicPartition partition,
+            FolderListing listing,
+            LogConfig config,
+            LogContext context,
+            LastStop lastStop,
+            LogCheckpoints checkpoints) {
+        Path folder = listing.folder();
         try {
-            LogLoader loader = new LogLoader(partition, folder, config, context);
+            LogLoader loader = new LogLoader(partition, listing, config, context);
             OpenedLog opened = loader.load(lastStop, checkpoints);
             PartitionLog log = new PartitionLog(partition, folder, config, context, opened, loader.missing());
             opened.outOfService().ifPresent(log.sync::takeOutOfService);
             try {
-                log.start(checkpoints);
+                log.start(checkpoints, listing);
             } catch (IOException e) {
                 log.close();
                 throw e;
@@ -111,7 +126,7 @@ public final class PartitionLog implements AutoCloseable {
         }
     }
 
-    private void start(LogCheckpoints checkpoints) throws IOException {
+    private void start(LogCheckpoints checkpoints, FolderListing listing) throws IOException {
         damage.setReplicated(checkpoints.replicated());
         writer.completeProducers();
         sync.onSync(scheduler::completeWaiting);
@@ -119,7 +134,7 @@ public final class PartitionLog implements AutoCloseable {
         if (sync.durableOffset() < logEndOffset()) {
             scheduler.appended(logEndOffset()); // the flush policy applies to what recovery found, too
         }
-        damage.open(missing);
+        damage.open(missing, listing);
     }
 
     private void flushSoon() {

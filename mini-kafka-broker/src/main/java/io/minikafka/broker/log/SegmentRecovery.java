@@ -37,6 +37,7 @@ final class SegmentRecovery {
     private final FileSystem files;
     private final long nowMs;
     private final long recoveryPoint;
+    private final long syncedOffset;
     private final long gapsUpTo;
     private long scannedBytes;
     private boolean lostRecords;
@@ -56,6 +57,7 @@ final class SegmentRecovery {
         this.files = context.files();
         this.nowMs = context.clock().millis();
         this.recoveryPoint = checkpoints.recoveryPoint();
+        this.syncedOffset = checkpoints.syncedOffset();
         this.gapsUpTo = config.compaction().isPresent() ? Long.MAX_VALUE : checkpoints.cleanedUpTo();
     }
 
@@ -215,7 +217,7 @@ final class SegmentRecovery {
 
     /** Removes the last thing that was written: no valid batch follows. */
     private void cut(SegmentAppender appender, int bytes, BatchScanner scanner) throws IOException {
-        if (appender.nextOffset() < recoveryPoint) {
+        if (appender.nextOffset() < syncedOffset) {
             SetAsideSegments.keepDamaged(files, appender, bytes); // they had been whole on the disk
         }
         // A damaged length looks like an interrupted append, although the batch may have been acknowledged.

@@ -4,6 +4,7 @@ import io.minikafka.broker.log.segment.AbortedCounts;
 import io.minikafka.broker.log.segment.SegmentFiles;
 import io.minikafka.broker.storage.CheckpointText;
 import io.minikafka.broker.storage.FileSystem;
+import io.minikafka.broker.storage.FolderListing;
 import io.minikafka.common.TopicPartition;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -85,19 +86,20 @@ public final class SegmentSwap {
     }
 
     /** At a start: finishes a decided swap, and deletes the files of an undecided one. */
-    static void recover(FileSystem files, Path folder, TopicPartition partition) throws IOException {
-        if (files.exists(folder.resolve(FILE))) {
-            SegmentSwap swap = read(files, folder);
+    static void recover(FileSystem files, FolderListing listing, TopicPartition partition) throws IOException {
+        if (listing.has(FILE)) {
+            SegmentSwap swap = read(files, listing.folder());
             swap.removeReplaced();
             swap.moveIn();
             swap.end();
+            listing.invalidate();
             LOG.info(
                     "{}: a compaction that was under way is finished: one segment has the offsets from {} to {}",
                     partition,
                     swap.baseOffset,
                     swap.endOffset - 1);
         }
-        removeCleaned(files, folder);
+        removeCleaned(files, listing);
     }
 
     private static SegmentSwap read(FileSystem files, Path folder) throws IOException {
@@ -126,8 +128,8 @@ public final class SegmentSwap {
     }
 
     /** Deletes the files of a cancelled compaction. */
-    public static void removeCleaned(FileSystem files, Path folder) throws IOException {
-        for (Path path : files.list(folder)) {
+    public static void removeCleaned(FileSystem files, FolderListing listing) throws IOException {
+        for (Path path : listing.paths()) {
             if (path.getFileName().toString().endsWith(SegmentFiles.CLEANED)) {
                 files.delete(path);
             }

@@ -62,6 +62,33 @@ public final class LocalFileSystem implements FileSystem {
 
     @Override
     public List<Path> list(Path folder) throws IOException {
+        String[] names = folder.toFile().list(); // half the system calls of a directory stream
+        if (names == null) {
+            return listByStream(folder);
+        }
+        List<Path> sorted = new ArrayList<>(names.length);
+        for (String name : names) {
+            if (!isPlain(name)) {
+                return listByStream(folder);
+            }
+            sorted.add(folder.resolve(name));
+        }
+        Collections.sort(sorted);
+        return sorted;
+    }
+
+    /** Whether the name is surely that of the file. Java replaces the bytes that the locale cannot decode. */
+    private static boolean isPlain(String name) {
+        for (int i = 0; i < name.length(); i++) {
+            if (name.charAt(i) > '~' || name.charAt(i) == '?') {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /** Keeps the bytes of each name, and says why a folder cannot be listed. */
+    private static List<Path> listByStream(Path folder) throws IOException {
         if (!Files.isDirectory(folder)) {
             return List.of();
         }

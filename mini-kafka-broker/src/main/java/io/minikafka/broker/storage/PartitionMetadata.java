@@ -25,9 +25,9 @@ public final class PartitionMetadata {
     private PartitionMetadata() {}
 
     /** The stored topic id; empty if there is none, as in folders of earlier versions. */
-    public static Optional<String> topicId(FileSystem files, Path folder) throws IOException {
-        Path file = folder.resolve(FILE);
-        if (!files.exists(file)) {
+    public static Optional<String> topicId(FileSystem files, FolderListing listing) throws IOException {
+        Path file = listing.folder().resolve(FILE);
+        if (!listing.has(FILE)) {
             return Optional.empty();
         }
         String content = new String(files.read(file), StandardCharsets.UTF_8);

@@ -6,6 +6,7 @@ import static io.minikafka.broker.log.Batches.values;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.minikafka.broker.disk.FaultyDisk;
 import io.minikafka.broker.log.segment.SegmentFiles;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
@@ -86,7 +87,33 @@ final class ChangedSegmentTest {
         assertThat(test.log.outOfService()).isPresent();
     }
 
-    /** The old and the new end of the file are too far apart for one read. */
+    @Test
+    void appendsInDifferentMillisecondsReadNothing() {
+        FaultyDisk disk = new FaultyDisk();
+        test.files = disk;
+        test.reopenAfterCrash().append(batch(100, "c"), 0);
+        long before = disk.bytesRead();
+
+        test.clock.advanceMs(1);
+        test.log.append(batch(100, "d"), 0);
+
+        assertThat(disk.bytesRead()).isEqualTo(before);
+    }
+
+    @Test
+    void aSyncNoticesAHoleThatNoCheckOfTheSizeHasSeen() throws IOException {
+        test.clock.advanceMs(1);
+        test.log.append(batch(100, "c"), 0);
+        test.log.flush();
+        Files.write(segment, new byte[(int) Files.size(segment)]);
+        for (int i = 0; i < 3; i++) {
+            test.clock.advanceMs(1);
+            test.log.append(batch(100, "d"), 0);
+        }
+
+        assertThatThrownBy(() -> test.log.flush()).hasMessageContaining("has other bytes before position ");
+    }
+
     @Test
     void aHoleIsNoticedAfterALongWrite() throws IOException {
 

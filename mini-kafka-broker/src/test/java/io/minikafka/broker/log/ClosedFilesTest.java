@@ -102,12 +102,12 @@ final class ClosedFilesTest {
             logs.add(test);
         }
         LoggedFlushes flushes = new LoggedFlushes();
-        flushes.flushChanged(all);
+        flushes.flushChanged(all, log -> true);
         all.get(0).append(batch(100, "a"), 0);
         all.get(1).append(batch(100, "a"), 0);
         looks.set(0);
 
-        assertThat(flushes.flushChanged(all)).isTrue();
+        assertThat(flushes.flushChanged(all, log -> true)).isTrue();
 
         assertThat(looks).hasValue(150 + 1);
         assertThat(all.subList(0, 2)).allMatch(log -> log.recoveryPoint() == 1);

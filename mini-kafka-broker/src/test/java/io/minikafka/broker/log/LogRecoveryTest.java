@@ -223,9 +223,9 @@ final class LogRecoveryTest {
             assertThat(said.messages())
                     .containsExactly(
                             "orders-0: " + segment + " is cut at position 69, offset 1: the file ends inside the header"
-                                    + " of a batch; 31 bytes are dropped",
-                            "orders-0: recovered from offset 0 on: read 100 bytes in 0 ms, the log ends at"
-                                    + " offset 1");
+                                    + " of a batch; 31 bytes are dropped");
+            assertThat(test.log.recoveredBytes).isEqualTo(100);
+            assertThat(test.log.logEndOffset()).isEqualTo(1);
         }
     }
 

@@ -312,7 +312,7 @@ final class PowerLossTest {
         } else if (dice < 87) {
             runStorageTasks();
         } else if (dice < 91) {
-            logs.checkpoint();
+            logs.periodicCheckpoint();
         } else if (dice < 94) {
             model.log.flush();
         } else if (dice < 97) {

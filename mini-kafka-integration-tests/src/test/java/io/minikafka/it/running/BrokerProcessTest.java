@@ -249,7 +249,7 @@ final class BrokerProcessTest {
         }
 
         try (BrokerProcess broker = BrokerProcess.start(data)) {
-            assertThat(broker.err()).contains("orders-0: recovered from offset ");
+            assertThat(broker.err()).containsPattern("recovered 1 of \\d+ logs: read ");
         }
     }
 

@@ -129,7 +129,7 @@ final class KafkasFilesTest {
         try (BrokerProcess broker = BrokerProcess.start(data);
                 RawClient client = broker.connect()) {
             assertThat(broker.err())
-                    .contains("orders-0: recovered from offset 0 on")
+                    .containsPattern("recovered 1 of \\d+ logs: read ")
                     .doesNotContain("is cut");
             assertThatAllIsServed(client);
             client.call("produce", "{partitions:[{topic:'orders',partition:0,records:[{value:'ours'}]}]}")

@@ -8,6 +8,7 @@ import io.minikafka.broker.log.segment.LogView;
 import io.minikafka.broker.log.segment.OffsetIndex;
 import io.minikafka.broker.log.segment.Segment;
 import io.minikafka.broker.log.segment.TimeIndex;
+import io.minikafka.broker.storage.FolderListing;
 import io.minikafka.common.record.BatchRewriter;
 import io.minikafka.common.record.RecordBatch;
 import java.io.IOException;
@@ -167,7 +168,8 @@ final class SegmentGroup {
             cleaned.close();
             cleaned = null;
             if (!decided) {
-                log.whileOpen(() -> SegmentSwap.removeCleaned(log.files(), log.folder()));
+                log.whileOpen(
+                        () -> SegmentSwap.removeCleaned(log.files(), new FolderListing(log.files(), log.folder())));
             }
         }
     }

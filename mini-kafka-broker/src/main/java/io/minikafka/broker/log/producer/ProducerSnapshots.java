@@ -81,11 +81,14 @@ public final class ProducerSnapshots {
                 break;
             }
             Path file = path(offset);
-            try {
-                if (files.size(file) > MOST_BYTES) {
-                    throw new IOException(files.size(file) + " bytes are more than " + MOST_BYTES);
+            try (FileChannel channel = files.open(file, StandardOpenOption.READ)) {
+                long bytes = channel.size();
+                if (bytes > MOST_BYTES) {
+                    throw new IOException(bytes + " bytes are more than " + MOST_BYTES);
                 }
-                return Optional.of(new Loaded(offset, ProducerSnapshot.read(files.read(file), timestampType)));
+                ByteBuffer content = ByteBuffer.allocate((int) bytes);
+                FileSystem.readFully(channel, content, 0);
+                return Optional.of(new Loaded(offset, ProducerSnapshot.read(content.array(), timestampType)));
             } catch (IOException e) {
                 LOG.warn("{}: {} is damaged and is deleted: {}", partition, file, e.toString());
                 damaged.add(offset);

@@ -2,6 +2,7 @@ package io.minikafka.broker.log.segment;
 
 import io.minikafka.broker.storage.CheckpointText;
 import io.minikafka.broker.storage.FileSystem;
+import io.minikafka.broker.storage.FolderListing;
 import io.minikafka.common.TopicPartition;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -45,8 +46,8 @@ public final class AbortedCounts {
     }
 
     /** The base offset of the first segment whose index has lost entries; {@code Long.MAX_VALUE} if there is none. */
-    public long completeUpTo(List<Segment> segments) {
-        load();
+    public long completeUpTo(List<Segment> segments, FolderListing listing) {
+        load(listing);
         Optional<Segment> incomplete = firstWithFewer(segments);
         incomplete.ifPresent(segment -> LOG.warn(
                 "{}: {} has {} of {} entries, and is made again from the batches",
@@ -75,9 +76,9 @@ public final class AbortedCounts {
         return Optional.empty();
     }
 
-    private void load() {
+    private void load(FolderListing listing) {
         try {
-            if (files.exists(path())) {
+            if (listing.has(FILE)) {
                 written = CheckpointText.lines(files.read(path()));
                 for (String line : written) {
                     int space = line.indexOf(' ');

@@ -51,6 +51,7 @@ public final class Segment {
     private volatile long firstTimestamp = UNKNOWN_TIMESTAMP; // written by the first reader that needs it
     private volatile Executor removal; // written once, by delete, before the log releases its reference
     private volatile WrittenEnd writtenEnd = WrittenEnd.NONE; // written by checkEnd
+    private volatile WrittenEnd verifiedEnd = WrittenEnd.NONE; // written by requireUnchanged
     private int syncedBytes; // guarded by the lock of SegmentSync
     private volatile int sealedBytes; // written once, before the segment is published as sealed
 
@@ -130,10 +131,21 @@ public final class Segment {
         return transactionIndex;
     }
 
-    /** Fails if something else changed the file, which has {@code sizeInBytes} now. Only for the holder of the append lock. */
-    void checkEnd(int sizeInBytes) throws IOException {
+    /**
+     * Fails if something else changed the file, which has {@code sizeInBytes} now. Only for the holder of the append lock.
+     *
+     * @param writes since the last check. A second one may have hidden a cut, so that the size alone does not tell
+     */
+    void checkEnd(int sizeInBytes, WrittenEnd lastWrite, int writes) throws IOException {
         try {
-            writtenEnd = writtenEnd.next(this, sizeInBytes);
+            if (writes > 1) {
+                writtenEnd.requireIn(this);
+            }
+            long found = channel().size();
+            if (found != sizeInBytes) {
+                throw SegmentChangedException.size(path(), sizeInBytes, found);
+            }
+            writtenEnd = lastWrite.orRead(this, sizeInBytes);
         } catch (NoSuchFileException e) {
             throw SegmentChangedException.missing(path());
         }
@@ -150,7 +162,12 @@ public final class Segment {
         if (found < bytes) {
             throw SegmentChangedException.size(path(), bytes, found);
         }
-        writtenEnd.requireIn(this);
+        WrittenEnd newest = writtenEnd;
+        newest.requireIn(this);
+        if (verifiedEnd != newest) {
+            verifiedEnd.requireIn(this); // shows a cut between a check of the size and its write
+            verifiedEnd = newest;
+        }
     }
 
     /** Fails if something else cut the file to less than {@code bytes}. */

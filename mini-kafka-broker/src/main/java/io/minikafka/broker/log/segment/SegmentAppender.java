@@ -24,6 +24,8 @@ public final class SegmentAppender {
     private long offsetOfMaxTimestamp;
     private long lastTimeEntry = RecordBatch.NO_TIMESTAMP;
     private long checkedMs = -1;
+    private int writesSinceCheck;
+    private WrittenEnd lastWrite = WrittenEnd.NONE;
     private boolean tailDirty; // the file may have bytes after the last batch
 
     /** Appends to an empty segment. */
@@ -127,6 +129,8 @@ public final class SegmentAppender {
         if (sizeInBytes == 0) {
             createdMs = nowMs;
         }
+        lastWrite = WrittenEnd.after(batches, sizeInBytes);
+        writesSinceCheck++;
         tailDirty = true;
         try {
             FileSystem.writeFully(segment.channel(), batches, sizeInBytes);
@@ -160,7 +164,8 @@ public final class SegmentAppender {
      */
     public void requireUnchanged(long nowMs) throws IOException {
         if (nowMs != checkedMs) {
-            segment.checkEnd(sizeInBytes);
+            segment.checkEnd(sizeInBytes, lastWrite, writesSinceCheck);
+            writesSinceCheck = 0;
             checkedMs = nowMs;
         }
     }

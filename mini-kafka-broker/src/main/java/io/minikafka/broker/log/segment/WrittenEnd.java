@@ -13,9 +13,6 @@ final class WrittenEnd {
     /** Enough not to be all zeros, as the end of a record often is. */
     private static final int MOST_BYTES = 16;
 
-    /** To copy so many bytes costs less than a second read. */
-    private static final int NEAR_BYTES = 4096;
-
     private final int position;
     private final byte[] bytes;
 
@@ -24,34 +21,26 @@ final class WrittenEnd {
         this.bytes = bytes;
     }
 
-    /** Reads the new end of a segment. Fails as {@link #requireIn} does, or if the file has more or less than {@code sizeInBytes}. */
-    WrittenEnd next(Segment segment, int sizeInBytes) throws IOException {
+    /** The end after the remaining bytes of {@code batches} are written at {@code position}. */
+    static WrittenEnd after(ByteBuffer batches, int position) {
+        byte[] end = new byte[Math.min(MOST_BYTES, batches.remaining())];
+        batches.get(batches.limit() - end.length, end);
+        return new WrittenEnd(position + batches.remaining(), end);
+    }
+
+    /** This one if it is at {@code sizeInBytes}. After a start or a failed write it is not, and the end is read from the file. */
+    WrittenEnd orRead(Segment segment, int sizeInBytes) throws IOException {
+        if (position == sizeInBytes) {
+            return this;
+        }
         int endBytes = Math.min(MOST_BYTES, sizeInBytes);
-        boolean isNear = position <= sizeInBytes && sizeInBytes - position <= NEAR_BYTES;
-        int from = isNear ? position - bytes.length : sizeInBytes - endBytes;
-        int expected = sizeInBytes - from;
-        ByteBuffer found = read(segment, from, expected + 1); // one more, which must not be there
-        if (isNear) {
-            requireAtStartOf(found, segment);
-        } else {
-            requireIn(segment);
-        }
-        if (found.position() != expected) {
-            throw SegmentChangedException.size(
-                    segment.path(), sizeInBytes, segment.channel().size());
-        }
-        byte[] end = new byte[endBytes];
-        found.get(expected - endBytes, end);
-        return new WrittenEnd(sizeInBytes, end);
+        return new WrittenEnd(
+                sizeInBytes, read(segment, sizeInBytes - endBytes, endBytes).array());
     }
 
     /** Fails if the segment has other bytes there now. */
     void requireIn(Segment segment) throws IOException {
-        requireAtStartOf(read(segment, position - bytes.length, bytes.length), segment);
-    }
-
-    private void requireAtStartOf(ByteBuffer found, Segment segment) throws IOException {
-        if (found.position() < bytes.length || !found.slice(0, bytes.length).equals(ByteBuffer.wrap(bytes))) {
+        if (!read(segment, position - bytes.length, bytes.length).flip().equals(ByteBuffer.wrap(bytes))) {
             throw SegmentChangedException.content(segment.path(), position);
         }
     }

@@ -1,0 +1,25 @@
+package io.minikafka.broker.log;
+
+/**
+ * How far a log is on the disk.
+ *
+ * @param recoveryPoint the batches, indexes and leader epochs before it are on the disk, so recovery trusts them
+ * @param syncedOffset the batches before it are on the disk, so a log that ends earlier has lost records. It is at least the recovery
+ *     point
+ */
+record FlushProgress(long recoveryPoint, long syncedOffset) {
+    static final FlushProgress NONE = new FlushProgress(0, 0);
+
+    FlushProgress {
+        syncedOffset = Math.max(recoveryPoint, syncedOffset);
+    }
+
+    /** What is left when the log ends at {@code offset}. */
+    FlushProgress upTo(long offset) {
+        return new FlushProgress(Math.min(recoveryPoint, offset), Math.min(syncedOffset, offset));
+    }
+
+    boolean isBehind(FlushProgress other) {
+        return recoveryPoint < other.recoveryPoint || syncedOffset < other.syncedOffset;
+    }
+}
