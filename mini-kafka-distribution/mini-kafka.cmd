@@ -8,8 +8,16 @@ if not exist "%lib%\mini-kafka-cli.jar" goto no_jars
 set "java="
 if defined JAVA_HOME set "java=%JAVA_HOME%\bin\java.exe"
 if not defined JAVA_HOME for %%j in (java.exe) do set "java=%%~$PATH:j"
+if exist "%~dp0runtime\bin\java.exe" set "java=%~dp0runtime\bin\java.exe"
 if not defined java goto no_java
 if not exist "%java%" goto no_java
+
+rem Java refuses to start with two collectors, so that of the user turns ours off. The options may contain quotes.
+setlocal EnableDelayedExpansion
+set "given=!JAVA_TOOL_OPTIONS! !JDK_JAVA_OPTIONS! !MINI_KAFKA_OPTS! !_JAVA_OPTIONS!"
+set "collector="
+for %%c in (G1 Parallel Z Shenandoah Epsilon) do if not "!given:+Use%%cGC=!"=="!given!" set "collector=-XX:-UseSerialGC"
+endlocal & set "collector=%collector%"
 
 set "small=-XX:+UseSerialGC -XX:-UsePerfData"
 set "quick=-XX:TieredStopAtLevel=1"
@@ -20,19 +28,19 @@ if [%1]==[broker] goto broker
 if "%~1"=="dump-log" goto dump_log
 if "%~1"=="demo" goto demo
 if "%~1"=="perf" set "quick="
-"%java%" %small% %quick% %MINI_KAFKA_OPTS% -jar "%lib%\mini-kafka-cli.jar" %*
+"%java%" %small% %quick% %collector% %MINI_KAFKA_OPTS% -jar "%lib%\mini-kafka-cli.jar" %*
 exit /b %errorlevel%
 
 :broker
-"%java%" "@%~dp0config\broker-jvm.options" %MINI_KAFKA_OPTS% -jar "%lib%\mini-kafka-broker.jar" %arguments:*broker=%
+"%java%" "@%~dp0config\broker-jvm.options" %collector% %MINI_KAFKA_OPTS% -jar "%lib%\mini-kafka-broker.jar" %arguments:*broker=%
 exit /b %errorlevel%
 
 :dump_log
-"%java%" %small% %MINI_KAFKA_OPTS% -jar "%lib%\mini-kafka-broker.jar" %*
+"%java%" %small% %collector% %MINI_KAFKA_OPTS% -jar "%lib%\mini-kafka-broker.jar" %*
 exit /b %errorlevel%
 
 :demo
-"%java%" %small% %quick% %MINI_KAFKA_OPTS% -jar "%lib%\mini-kafka-cli.jar" %* --broker-class-path "%lib%\mini-kafka-broker.jar"
+"%java%" %small% %quick% %collector% %MINI_KAFKA_OPTS% -jar "%lib%\mini-kafka-cli.jar" %* --broker-class-path "%lib%\mini-kafka-broker.jar"
 exit /b %errorlevel%
 
 :no_jars

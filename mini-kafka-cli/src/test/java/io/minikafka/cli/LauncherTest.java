@@ -250,6 +250,15 @@ final class LauncherTest extends LauncherFixture {
     }
 
     @Test
+    void theRuntimeOfTheArchiveComesBeforeJavaHome() throws Exception {
+        Path home = unpacked("11");
+        script(home.resolve("runtime/bin/java").toString(), "#!/bin/sh\necho bundled");
+        Files.writeString(home.resolve("runtime/release"), "JAVA_VERSION=\"17.0.1\"\n");
+
+        assertThat(broker(home, Map.of("MINI_KAFKA_TRAINING", "off")).out()).isEqualTo("bundled\n");
+    }
+
+    @Test
     void aFolderThatCannotBeWrittenHasItsArchivesInTheCache() throws Exception {
         Path home = unpacked("25");
         Files.createFile(home.resolve(".build"));

@@ -48,6 +48,7 @@ public record CommandLineOptions(
     private static final String SET = "--set";
     private static final String HELP = "--help";
     private static final String VERSION = "--version";
+    private static final String DEFAULT_DATA_DIR = "--default-data-dir";
     private static final String SECURE = "--secure";
     private static final Map<String, String> SECURE_SETTINGS =
             Map.of("authentication", "required", "authorization", "acl", "tls", "auto");
@@ -89,7 +90,10 @@ public record CommandLineOptions(
                         .map(Path::of),
                 file(parsed, problems),
                 List.of(assignments(parsed, problems), flags(parsed)),
-                parsed.hasMatchedOption(SECURE) ? secure() : List.of());
+                parsed.hasMatchedOption(SECURE) ? secure() : List.of(),
+                Optional.ofNullable(parsed.<String>matchedOptionValue(DEFAULT_DATA_DIR, null))
+                        .map(text ->
+                                new Value(BrokerConfig.DATA_DIR.name(), text, ConfigSource.DEFAULT, DEFAULT_DATA_DIR)));
         EnvironmentSettings settings =
                 new EnvironmentSettings(environment, parsed.hasMatchedOption(IGNORE_ENVIRONMENT), problems);
         GivenSettings given = settings.combine(arguments, file -> read(file, problems));
@@ -251,6 +255,11 @@ public record CommandLineOptions(
         spec.addOption(option("--host", "ADDRESS", "Address to listen on. Default: 127.0.0.1.")
                 .build());
         spec.addOption(option("--data-dir", "DIR", "The data directory. Default: data/broker-ID.")
+                .build());
+        spec.addOption(option(
+                        DEFAULT_DATA_DIR,
+                        "DIR",
+                        "The data directory, unless a file, a variable or another option names one.")
                 .build());
         spec.addOption(option(
                         "--cluster",

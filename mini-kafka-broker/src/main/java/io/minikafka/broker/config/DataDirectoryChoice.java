@@ -32,6 +32,12 @@ final class DataDirectoryChoice {
                 .map(Path::of);
     }
 
+    void useDefault(Value directory) {
+        if (given.get(DATA_DIR).filter(value -> !value.text().isBlank()).isEmpty()) {
+            given.addLayer(List.of(directory));
+        }
+    }
+
     /**
      * A node that is only a controller has nothing but metadata, so {@code metadata.log.dir} is its data directory. One that has
      * data in its usual directory stays there.

@@ -51,8 +51,14 @@ final class EnvironmentSettings {
      * @param file the file that is an argument
      * @param options layers, each of which overrides those before it
      * @param defaults values below all layers
+     * @param dataDirectory the data directory if no layer has one, under any of its names
      */
-    record Arguments(Optional<Path> config, Optional<Path> file, List<List<Value>> options, List<Value> defaults) {}
+    record Arguments(
+            Optional<Path> config,
+            Optional<Path> file,
+            List<List<Value>> options,
+            List<Value> defaults,
+            Optional<Value> dataDirectory) {}
 
     /**
      * @param isIgnored whether variables give no settings, except for the first password
@@ -99,6 +105,7 @@ final class EnvironmentSettings {
             check(mayBeStray);
         }
         DataDirectoryChoice choice = new DataDirectoryChoice(given, image);
+        arguments.dataDirectory().ifPresent(choice::useDefault);
         choice.useMetadataDirectory();
         choice.leftBehind(ofEarlierReleases(files, arguments, mayBeStray)).ifPresent(problems::add);
         return given;
@@ -106,6 +113,9 @@ final class EnvironmentSettings {
 
     /** One release obeyed only the variables of Apache's image, and those before it obeyed none beside {@code --config}. */
     private List<GivenSettings> ofEarlierReleases(GivenSettings files, Arguments arguments, boolean mayBeStray) {
+        if (arguments.dataDirectory().isPresent()) { // their systemd unit used it, whatever the settings said
+            return List.of(layered(List.of(), List.of(arguments.dataDirectory().get())));
+        }
         List<Value> ofApache = values(variables.ofApache());
         List<GivenSettings> all = new ArrayList<>();
         for (List<Value> obeyed : mayBeStray ? List.of(ofApache, List.<Value>of()) : List.of(ofApache)) {

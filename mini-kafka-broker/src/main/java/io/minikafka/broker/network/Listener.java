@@ -5,7 +5,6 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.util.NetUtil;
 import java.io.IOException;
-import java.net.BindException;
 import java.net.InetSocketAddress;
 import java.net.SocketException;
 import java.nio.channels.ServerSocketChannel;
@@ -43,12 +42,13 @@ final class Listener {
 
     /** Fails as {@link #open} would. */
     static void requireFree(String host, int port) throws IOException {
+        InetSocketAddress to = new InetSocketAddress(host, port);
         try (ServerSocketChannel probe = ServerSocketChannel.open()) { // of a class that Netty uses, too
-            probe.bind(new InetSocketAddress(host, port));
+            probe.bind(to);
         } catch (UnresolvedAddressException e) {
-            throw failure(shown(host, port), "unknown host", e);
+            throw failure(to, shown(host, port), "unknown host", e);
         } catch (SocketException e) {
-            throw failure(shown(host, port), e.getMessage(), e);
+            throw failure(to, shown(host, port), e.getMessage(), e);
         }
     }
 
@@ -63,13 +63,13 @@ final class Listener {
             String why = cause instanceof UnresolvedAddressException
                     ? "unknown host"
                     : String.valueOf(cause.getMessage()).replaceFirst(SYSTEM_CALL, "");
-            throw failure(shown, why, cause);
+            throw failure(to, shown, why, cause);
         }
         channel = bound.channel();
     }
 
-    private static IOException failure(String address, String why, Throwable cause) {
-        IOException failure = new BindException("cannot listen at " + address + ": " + why);
+    private static IOException failure(InetSocketAddress to, String shown, String why, Throwable cause) {
+        IOException failure = new ListenException("cannot listen at " + shown + ": " + why, to);
         failure.initCause(cause);
         return failure;
     }

@@ -1,6 +1,7 @@
 package io.minikafka.broker.network;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.netty.bootstrap.ServerBootstrap;
@@ -96,6 +97,25 @@ final class ListenerTest {
 
         assertThat(listener.ensureOpen()).isEmpty();
         assertThat(listening).hasSize(1).noneMatch(Channel::isOpen);
+    }
+
+    @Test
+    void theAdviceForAnUnknownHostIsAboutTheHost() {
+        assertThatThrownBy(() -> Listener.requireFree("[unknown]", 0)) // Java asks no resolver for this name
+                .hasMessageEndingWith("unknown host")
+                .isInstanceOfSatisfying(
+                        ListenException.class, e -> assertThat(e.advice()).startsWith("Set host"));
+    }
+
+    @Test
+    void theAdviceIsAboutThePortOnlyForAnAddressOfThisMachine() {
+        assertThat(advice("203.0.113.77", 9092)).startsWith("Set host");
+        assertThat(advice("0.0.0.0", 9092)).isEqualTo("Try another --port, or stop the program that uses it.");
+        assertThat(advice("127.0.0.1", 443)).endsWith("A port below 1024 may need privileges.");
+    }
+
+    private static String advice(String host, int port) {
+        return new ListenException("", new InetSocketAddress(host, port)).advice();
     }
 
     private void closeByLackOfMemory(InetSocketAddress address) throws IOException {

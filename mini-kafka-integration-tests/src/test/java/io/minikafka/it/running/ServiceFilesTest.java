@@ -32,7 +32,8 @@ final class ServiceFilesTest {
         List<String> words = new ArrayList<>(List.of(value(unit, "ExecStart").split(" ")));
 
         assertThat(words.subList(0, 2)).containsExactly("/opt/mini-kafka/mini-kafka", "broker");
-        assertThat(without("--data-dir", words)).isEqualTo("/var/lib/" + value(unit, "StateDirectory"));
+        assertThat(without("--default-data-dir", words)).isEqualTo("/var/lib/" + value(unit, "StateDirectory"));
+        assertThat(words).as("the settings file chooses the directory").doesNotContain("--data-dir");
         words.replaceAll(word -> word.replace("/opt/mini-kafka/config", CONFIG.toString()));
         assertThat(statusOf(words.subList(2, words.size()))).isEqualTo(value(unit, "SuccessExitStatus"));
     }
@@ -41,6 +42,14 @@ final class ServiceFilesTest {
     void theUnitOutlivesATrainingThatIsKilledForMemory() throws IOException {
         assertThat(value(Files.readString(CONFIG.resolve("mini-kafka.service")), "OOMPolicy"))
                 .isEqualTo("continue");
+    }
+
+    @Test
+    void theUnitWaitsUntilTheNetworkIsUp() throws IOException {
+        String unit = Files.readString(CONFIG.resolve("mini-kafka.service"));
+
+        assertThat(value(unit, "Wants")).contains("network-online.target");
+        assertThat(value(unit, "After")).contains("network-online.target");
     }
 
     private String statusOf(List<String> words) throws IOException, InterruptedException {
