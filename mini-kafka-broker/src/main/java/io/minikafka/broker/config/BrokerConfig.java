@@ -184,7 +184,7 @@ public record BrokerConfig(
             "log.flush.offset.checkpoint.interval.ms",
             "5000",
             Parser.int64(0, Integer.MAX_VALUE),
-            "How often all logs are synced to disk and their recovery points are written, in ms. Values below 10 are treated as 10");
+            "How often all logs are synced to disk, and a twelfth of the recovery points advance, in ms. Values below 10 are treated as 10");
     static final Key<Long> WATCHDOG_TIMEOUT_MS = new Key<>(
             "watchdog.timeout.ms",
             "120000",

@@ -46,6 +46,7 @@ public final class Benchmarks {
             "queue",
             "queue-cluster",
             "mirror",
+            "system-calls",
             "scale",
             "scale-cluster");
 
@@ -96,6 +97,7 @@ public final class Benchmarks {
         all.add(new BucketS3Benchmark());
         all.add(new BucketMemoryBenchmark());
         all.add(new BucketHoldBenchmark());
+        all.add(new SystemCallsBenchmark());
         all.add(new ScaleBenchmark());
         all.add(new ScaleClusterBenchmark()); // late, because the disk is busy long after its folders are deleted
         all.add(new MachineLimits());

@@ -50,7 +50,7 @@ record EverydayBenchmark(String name, String what, Load load, Goal cpuGoal) impl
                 "a KafkaProducer with its default settings writes keyed records of 100 bytes to " + partitions
                         + " partitions",
                 new Load("keyed", Map.of("values", "100"), partitions, Map.of()),
-                A_THIRD);
+                Goal.factor(1.4));
     }
 
     private static Benchmark oneAtATime(String name, String more, Map<String, String> configs) {
