@@ -16,6 +16,7 @@ public final class GroupDescription {
     private final List<GroupPartition> partitions;
     private final List<Rebalance> rebalances;
     private final Optional<StreamsDescription> streams;
+    private final Optional<GroupVerdict> verdict;
 
     GroupDescription(DescribeGroups.Group group) {
         this.groupId = group.groupId;
@@ -27,6 +28,7 @@ public final class GroupDescription {
         this.partitions = group.partitions.stream().map(GroupPartition::new).collect(Collectors.toUnmodifiableList());
         this.rebalances = group.rebalances.stream().map(Rebalance::new).collect(Collectors.toUnmodifiableList());
         this.streams = group.streams.map(StreamsDescription::new);
+        this.verdict = group.verdict.map(GroupVerdict::new);
     }
 
     public String groupId() {
@@ -68,6 +70,11 @@ public final class GroupDescription {
     /** The status, topology and tasks of a streams group; empty for other types. */
     public Optional<StreamsDescription> streams() {
         return streams;
+    }
+
+    /** Whether the group keeps up. Empty for a share group, if there is nothing to read, and if the broker is too old. */
+    public Optional<GroupVerdict> verdict() {
+        return verdict;
     }
 
     /** The number of records that are not committed, in all partitions. */

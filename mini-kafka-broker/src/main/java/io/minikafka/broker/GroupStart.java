@@ -9,6 +9,7 @@ import io.minikafka.broker.group.GroupLag;
 import io.minikafka.broker.group.LeaderLag;
 import io.minikafka.broker.group.LeaderOffsets;
 import io.minikafka.broker.group.LogEnds;
+import io.minikafka.broker.group.RecordTimes;
 import io.minikafka.broker.handler.GroupHandlers;
 import io.minikafka.broker.handler.HistoryHandler;
 import io.minikafka.broker.metadata.MetadataStore;
@@ -28,10 +29,13 @@ import io.minikafka.broker.topic.config.GroupSettings;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.acl.AclOperation;
 import io.minikafka.common.api.Fetch;
+import io.minikafka.common.api.UnreadRecord;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import io.netty.util.concurrent.EventExecutor;
 import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -68,6 +72,18 @@ final class GroupStart {
             Fetch.Offsets offsets = partition.offsets();
             boolean isCurrent = offsets.highWatermark >= partition.role().epochStartOffset();
             return isCurrent && registry.leads(partition) ? offsets : UNKNOWN; // it may have just become a follower
+        }
+    }
+
+    private record Times(OffsetTimestamps logs) implements RecordTimes {
+        @Override
+        public OptionalLong firstFrom(TopicPartition partition, long offset) {
+            return logs.timestampAt(partition, offset);
+        }
+
+        @Override
+        public Optional<UnreadRecord> unreadFrom(TopicPartition partition, long offset) {
+            return logs.unreadFrom(partition, offset);
         }
     }
 
@@ -148,7 +164,7 @@ final class GroupStart {
     void serve(GroupCoordinator groups, LeaderLag otherLeaders, LeaderOffsets otherOffsets) {
         lag = new GroupLag(
                 groups,
-                new OffsetTimestamps(registry)::timestampAt,
+                new Times(new OffsetTimestamps(registry)),
                 context.clock::millis,
                 context.threads.start("mini-kafka-lag"),
                 otherLeaders);

@@ -70,7 +70,7 @@ final class ArchitectureTest {
     /** The broker's packages, from the bottom up to the root. A package may use only those on earlier lines. */
     private static final List<List<String>> LAYERS = List.of(
             List.of("overload", "tool.training"),
-            List.of("clock", "config.kafka", "storage", "stats", "group.classic", "group.assignor"),
+            List.of("clock", "config.kafka", "storage", "stats", "group.classic", "group.assignor", "group.verdict"),
             List.of("health"),
             List.of("log.segment"),
             List.of("log.producer"),

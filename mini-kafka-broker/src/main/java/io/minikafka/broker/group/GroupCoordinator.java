@@ -441,10 +441,16 @@ public final class GroupCoordinator {
 
     /** Groups that would make the answer too long have an error in it. */
     public CompletableFuture<DescribeGroups.Result> describe(Access access, DescribeGroups.Request request) {
+        return describe(access, request, this::view);
+    }
+
+    /** @param view is called on the owner for each group that exists */
+    CompletableFuture<DescribeGroups.Result> describe(
+            Access access, DescribeGroups.Request request, Function<Group, GroupView> view) {
         Permitted<String> permitted =
                 access.permitted(AclOperation.DESCRIBE, ResourceType.GROUP, request.groups, groupId -> groupId);
         DescribedGroups describing = new DescribedGroups(access, requests::find);
-        return runtime.callEach(access, permitted.elements(), id -> describing.inJson(id, this::view))
+        return runtime.callEach(access, permitted.elements(), id -> describing.inJson(id, view))
                 .thenApply(groups -> new DescribeGroups.Result(
                         permitted.complete(groups, (groupId, error) -> GroupView.refused(groupId, error.exception()))));
     }
@@ -472,7 +478,7 @@ public final class GroupCoordinator {
                 group -> view(group).observed());
     }
 
-    private GroupView view(Group group) {
+    GroupView view(Group group) {
         return new GroupView(group, topics, logEnds);
     }
 

@@ -1,5 +1,7 @@
 package io.minikafka.broker.group;
 
+import io.minikafka.broker.group.verdict.GroupActivity;
+import io.minikafka.broker.group.verdict.GroupVerdicts;
 import io.minikafka.broker.security.Access;
 import io.minikafka.common.acl.AclOperation;
 import io.minikafka.common.api.DescribeGroups;
@@ -7,8 +9,10 @@ import io.minikafka.common.api.DescribeLag;
 import io.minikafka.common.api.PartitionLag;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
+import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
@@ -19,7 +23,7 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
- * Adds to each group how old the oldest record is that it has not committed. This reads files, at most one batch for
+ * Adds to each group its verdict, and how old the oldest record is that it has not committed. This reads files, at most one batch for
  * each partition, so it has a thread of its own and does not use the coordinator's.
  *
  * <p>Threads: any may call; {@code reader} runs one task at a time, and only it calls {@code times}.
@@ -30,6 +34,7 @@ public final class GroupLag {
     private final LongSupplier epochMillis;
     private final Executor reader;
     private final LeaderLag others;
+    private final GroupVerdicts verdicts = new GroupVerdicts();
 
     public GroupLag(
             GroupCoordinator groups, RecordTimes times, LongSupplier epochMillis, Executor reader, LeaderLag others) {
@@ -40,9 +45,26 @@ public final class GroupLag {
         this.reader = reader;
     }
 
-    /** As {@link GroupCoordinator#describe}, with {@code lagMs}; COORDINATOR_NOT_AVAILABLE if too many requests wait. */
+    /** As {@link GroupCoordinator#describe}, with {@code lagMs} and verdicts; COORDINATOR_NOT_AVAILABLE if too many requests wait. */
     public CompletableFuture<DescribeGroups.Result> describe(Access access, DescribeGroups.Request request) {
-        return groups.describe(access, request).thenCompose(this::withTimes).thenCompose(this::withOthers);
+        Map<String, GroupActivity> activities =
+                new HashMap<>(); // the coordinator fills it before the next stage begins
+        return groups.describe(access, request, group -> {
+                    GroupView view = groups.view(group);
+                    activities.put(group.id(), view.activity());
+                    return view;
+                })
+                .thenCompose(this::withTimes)
+                .thenCompose(this::withOthers)
+                .thenApply(result -> withVerdicts(result, activities));
+    }
+
+    private DescribeGroups.Result withVerdicts(DescribeGroups.Result result, Map<String, GroupActivity> activities) {
+        return new DescribeGroups.Result(result.groups.stream()
+                .map(group -> group.partitions.isEmpty()
+                        ? group
+                        : group.withVerdict(verdicts.judge(activities.get(group.groupId), group.partitions)))
+                .toList());
     }
 
     private CompletableFuture<DescribeGroups.Result> withOthers(DescribeGroups.Result result) {
@@ -82,20 +104,22 @@ public final class GroupLag {
                                 .flatMap(group -> withTimes(group.partitions()).stream())
                                 .toList())
                         .thenCompose(others::complete)
-                        .thenApply(partitions -> observations(all, partitions.iterator())));
+                        .thenApply(List::iterator)
+                        .thenApply(next -> all.stream()
+                                .map(group -> observation(group, next))
+                                .toList()));
     }
 
-    /** @param next the partitions of all groups */
-    private static List<GroupObservation> observations(List<GroupView.Observed> groups, Iterator<PartitionLag> next) {
-        return groups.stream()
-                .map(group -> new GroupObservation(
-                        group.groupId(),
-                        group.members(),
-                        group.rebalances(),
-                        GroupObservation.lags(group.partitions().stream()
-                                .map(partition -> next.next())
-                                .toList())))
-                .toList();
+    /** @param next continues with the partitions of this group */
+    private GroupObservation observation(GroupView.Observed group, Iterator<PartitionLag> next) {
+        List<PartitionLag> partitions =
+                group.partitions().stream().map(partition -> next.next()).toList();
+        return new GroupObservation(
+                group.activity().groupId(),
+                group.members(),
+                group.rebalances(),
+                GroupObservation.lags(partitions),
+                verdicts.judge(group.activity(), partitions).map(verdict -> verdict.code));
     }
 
     private CompletableFuture<DescribeGroups.Result> withTimes(DescribeGroups.Result result) {
@@ -122,7 +146,11 @@ public final class GroupLag {
 
     private List<PartitionLag> withTimes(List<PartitionLag> partitions) {
         return partitions.stream()
-                .map(partition -> hasLag(partition) ? partition.withLagMs(lagMs(partition)) : partition)
+                .map(partition -> hasLag(partition)
+                        ? partition
+                                .withLagMs(lagMs(partition))
+                                .withUnread(times.unreadFrom(partition.partition, partition.committedOffset))
+                        : partition)
                 .toList();
     }
 

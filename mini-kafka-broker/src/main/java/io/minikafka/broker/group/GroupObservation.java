@@ -13,8 +13,10 @@ import java.util.stream.Stream;
  *
  * @param rebalances the number of rebalances since the broker was started, by cause
  * @param lags by topic
+ * @param verdict its code; empty if the group has nothing to keep up with
  */
-public record GroupObservation(String groupId, int members, Map<String, Long> rebalances, Map<String, Lag> lags) {
+public record GroupObservation(
+        String groupId, int members, Map<String, Long> rebalances, Map<String, Lag> lags, Optional<String> verdict) {
     public GroupObservation {
         rebalances = Map.copyOf(rebalances);
         lags = Collections.unmodifiableMap(new TreeMap<>(lags));

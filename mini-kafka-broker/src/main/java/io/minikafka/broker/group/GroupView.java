@@ -1,5 +1,6 @@
 package io.minikafka.broker.group;
 
+import io.minikafka.broker.group.verdict.GroupActivity;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.api.DescribeGroups;
 import io.minikafka.common.api.Fetch;
@@ -7,6 +8,7 @@ import io.minikafka.common.api.ListGroups;
 import io.minikafka.common.api.PartitionLag;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.rpc.RpcError;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -121,15 +123,32 @@ public final class GroupView {
     Observed observed() {
         Map<String, Long> rebalances = new TreeMap<>();
         group.journal().history().counts().forEach((cause, count) -> rebalances.put(cause.wireName(), count));
-        return new Observed(
+        GroupActivity activity = activity();
+        return new Observed(activity, group.members().size(), rebalances, partitions(activity.topics()));
+    }
+
+    GroupActivity activity() {
+        Members members = group.members();
+        long nowMs = group.context().clock().epochMillis();
+        long emptySinceMs = group.journal().metadata().emptySinceMs();
+        Map<TopicPartition, Long> commitTimesMs = new HashMap<>();
+        for (TopicPartition partition : group.offsets().all()) {
+            group.offsets()
+                    .of(partition)
+                    .filter(commit -> commit.commitTimeMs() > emptySinceMs)
+                    .ifPresent(commit -> commitTimesMs.put(partition, commit.commitTimeMs()));
+        }
+        return new GroupActivity(
                 group.id(),
-                group.members().size(),
-                rebalances,
-                partitions(group.members().subscribedTopics()));
+                nowMs,
+                members.size() > 0,
+                Set.copyOf(members.subscribedTopics()),
+                commitTimesMs,
+                Evictions.in(group.journal().history().latest(), nowMs));
     }
 
     /** The source of a {@link GroupObservation}. */
-    record Observed(String groupId, int members, Map<String, Long> rebalances, List<PartitionLag> partitions) {}
+    record Observed(GroupActivity activity, int members, Map<String, Long> rebalances, List<PartitionLag> partitions) {}
 
     private static DescribeGroups.Rebalance rebalance(Rebalance rebalance) {
         return new DescribeGroups.Rebalance(

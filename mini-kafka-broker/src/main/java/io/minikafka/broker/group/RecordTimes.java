@@ -1,6 +1,8 @@
 package io.minikafka.broker.group;
 
 import io.minikafka.common.TopicPartition;
+import io.minikafka.common.api.UnreadRecord;
+import java.util.Optional;
 import java.util.OptionalLong;
 
 /** The timestamps of records. Reads files. */
@@ -11,4 +13,9 @@ public interface RecordTimes {
      * time, or its partition cannot be read.
      */
     OptionalLong firstFrom(TopicPartition partition, long offset);
+
+    /** The first record from {@code offset} on that every consumer receives; empty if that is not known. */
+    default Optional<UnreadRecord> unreadFrom(TopicPartition partition, long offset) {
+        return Optional.empty();
+    }
 }

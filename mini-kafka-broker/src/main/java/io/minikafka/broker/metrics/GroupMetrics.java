@@ -32,9 +32,16 @@ public final class GroupMetrics implements MetricSet {
                 "Age of the oldest record that the group has not committed; 0 if there is none",
                 "group",
                 "topic");
+        Family verdicts = meters.gauge(
+                "minikafka.group.verdict",
+                "",
+                "1 for the group's current verdict, such as keeping_up or stalled",
+                "group",
+                "verdict");
         meters.onScrape(() -> sampler.groups().forEach(group -> {
             String id = group.groupId();
             members.set(group.members(), id);
+            group.verdict().ifPresent(verdict -> verdicts.set(1, id, verdict));
             group.rebalances().forEach((cause, count) -> rebalances.set(count, id, cause));
             group.lags().forEach((topic, lag) -> {
                 if (lag.isPartial() && lag.records() == 0) {

@@ -1,22 +1,26 @@
 package io.minikafka.broker.topic;
 
 import io.minikafka.broker.log.LogRegion;
+import io.minikafka.broker.log.RegionTransactions;
 import io.minikafka.broker.security.Access;
+import io.minikafka.common.IsolationLevel;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.acl.AclOperation;
+import io.minikafka.common.api.UnreadRecord;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.record.InflateBudget;
 import io.minikafka.common.record.RecordBatch;
 import io.minikafka.common.record.RecordCursor;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Finds the timestamp of the first record at or after an offset. It reads one batch from the log and remembers the result;
- * if compaction has removed the records of that batch, it reads the next ones, up to a limit.
+ * Finds the first record at or after an offset, and its timestamp. It reads one batch from the log and remembers the result;
+ * if that batch has no such record, it reads the next ones, up to a limit.
  *
  * <p>Threads: one at a time. The thread may wait for the disk.
  */
@@ -26,18 +30,25 @@ public final class OffsetTimestamps {
     /** How many results are remembered. A group asks for the same offset until it commits a newer one. */
     private static final int MAX_REMEMBERED = 20_000;
 
-    /** How many empty batches in a row are read before the timestamp counts as unknown. */
+    /** How many empty batches in a row one call reads. The next call continues after them. */
     private static final int MAX_EMPTY_BATCHES = 100;
 
     /** An offset of a topic. The id tells the topic from a deleted one of the same name. */
-    private record Place(String topicId, int partition, long offset) {}
+    private record Place(String topicId, int partition, long offset, IsolationLevel isolation) {}
+
+    /** How far a search has come: to a record, or to the offset at which it continues. */
+    private record Search(long offset, boolean isFound, long timestamp, boolean isTransactional) {
+        static Search from(long offset) {
+            return new Search(offset, false, RecordBatch.NO_TIMESTAMP, false);
+        }
+    }
 
     private final TopicRegistry topics;
-    private final Map<Place, OptionalLong> remembered = new LinkedHashMap<>(16, 0.75f, true) {
+    private final Map<Place, Search> remembered = new LinkedHashMap<>(16, 0.75f, true) {
         private static final long serialVersionUID = 1L;
 
         @Override
-        protected boolean removeEldestEntry(Map.Entry<Place, OptionalLong> eldest) {
+        protected boolean removeEldestEntry(Map.Entry<Place, Search> eldest) {
             return size() > MAX_REMEMBERED;
         }
     };
@@ -53,43 +64,65 @@ public final class OffsetTimestamps {
     public OptionalLong timestampAt(TopicPartition id, long offset) {
         try {
             Partition partition = topics.partition(Access.BROKER, AclOperation.READ, id);
-            long start = Math.max(offset, partition.logStartOffset());
-            if (start >= partition.highWatermark()) {
-                return OptionalLong.empty();
-            }
-            Place place = new Place(partition.topicId(), id.partition(), start);
-            OptionalLong known = remembered.get(place);
-            if (known == null) {
-                known = read(partition, start);
-                remembered.put(place, known);
-            }
-            return known;
+            return time(search(partition, offset, IsolationLevel.READ_UNCOMMITTED).timestamp);
         } catch (BrokerException e) {
             LOG.debug("The timestamp of {} at offset {} is not known", id, offset, e);
             return OptionalLong.empty();
         }
     }
 
-    private static OptionalLong read(Partition partition, long start) {
-        long offset = start;
-        for (int i = 0; i < MAX_EMPTY_BATCHES; i++) {
-            try (LogRegion region = partition.read(offset, 1)) {
-                if (region.isEmpty()) {
-                    return OptionalLong.empty();
-                }
-                RecordBatch batch = RecordBatch.at(region.readFully(), 0);
-                try (RecordCursor records =
-                        batch.records(InflateBudget.ofEachBatch(RecordBatch.DEFAULT_MAX_INFLATED_BYTES))) {
-                    while (!batch.isControl() && records.next()) {
-                        if (records.offset() >= start) {
-                            return time(records.timestamp());
-                        }
+    /** The first record from {@code offset} on that every consumer receives. Empty if that is not known. */
+    public Optional<UnreadRecord> unreadFrom(TopicPartition id, long offset) {
+        try {
+            Partition partition = topics.partition(Access.BROKER, AclOperation.READ, id);
+            long stableOffset = partition.lastStableOffset();
+            Search first = search(partition, offset, IsolationLevel.READ_UNCOMMITTED);
+            if (first.isTransactional) {
+                first = search(partition, offset, IsolationLevel.READ_COMMITTED);
+            }
+            if (first.offset >= stableOffset) {
+                return Optional.of(RetentionRisk.none(-1));
+            }
+            if (!first.isFound) {
+                return Optional.empty();
+            }
+            return Optional.of(
+                    topics.isDeletionPaused(partition)
+                            ? RetentionRisk.none(first.offset)
+                            : RetentionRisk.of(partition.log(), first.offset, first.timestamp));
+        } catch (BrokerException e) {
+            LOG.debug("The first record of {} from offset {} is not known", id, offset, e);
+            return Optional.empty();
+        }
+    }
+
+    private Search search(Partition partition, long offset, IsolationLevel isolation) {
+        long start = Math.max(offset, partition.logStartOffset());
+        long end = partition.readableOffset(isolation);
+        Place place = new Place(partition.topicId(), partition.id().partition(), start, isolation);
+        Search search = remembered.getOrDefault(place, Search.from(start));
+        for (int i = 0; i < MAX_EMPTY_BATCHES && !search.isFound && search.offset < end; i++) {
+            try (LogRegion region = partition.read(search.offset, 1, isolation)) {
+                search = region.isEmpty() ? Search.from(end) : inFirstBatch(region, start);
+            }
+            remembered.put(place, search);
+        }
+        return search;
+    }
+
+    private static Search inFirstBatch(LogRegion region, long start) {
+        RecordBatch batch = RecordBatch.at(region.readFully(), 0);
+        if (!batch.isControl() && region.transactions().next(batch) == RegionTransactions.Outcome.READABLE) {
+            try (RecordCursor records =
+                    batch.records(InflateBudget.ofEachBatch(RecordBatch.DEFAULT_MAX_INFLATED_BYTES))) {
+                while (records.next()) {
+                    if (records.offset() >= start) {
+                        return new Search(records.offset(), true, records.timestamp(), batch.isTransactional());
                     }
                 }
-                offset = batch.nextOffset();
             }
         }
-        return OptionalLong.empty();
+        return Search.from(batch.nextOffset());
     }
 
     private static OptionalLong time(long timestamp) {

@@ -41,6 +41,10 @@ final class HistoryTest {
 
     private static GroupObservation group(String id, long lag, long committed) {
         return new GroupObservation(
-                id, 1, Map.of(), Map.of("orders", new GroupObservation.Lag(lag, committed, Optional.empty(), false)));
+                id,
+                1,
+                Map.of(),
+                Map.of("orders", new GroupObservation.Lag(lag, committed, Optional.empty(), false)),
+                Optional.empty());
     }
 }

@@ -16,7 +16,11 @@ import org.junit.jupiter.api.Test;
 
 final class SamplerTest {
     private static final GroupObservation BILLING = new GroupObservation(
-            "billing", 1, Map.of(), Map.of("orders", new GroupObservation.Lag(2, 1_000, Optional.empty(), false)));
+            "billing",
+            1,
+            Map.of(),
+            Map.of("orders", new GroupObservation.Lag(2, 1_000, Optional.empty(), false)),
+            Optional.empty());
 
     private final TestClock clock = TestClock.standing();
     private CompletableFuture<List<GroupObservation>> groups = CompletableFuture.completedFuture(List.of(BILLING));

@@ -22,7 +22,7 @@ import picocli.CommandLine.Option;
         name = "doctor",
         description = {
             "Looks for problems of a broker and says how to solve them. Checks the connection, versions, "
-                    + "readiness, clock, disk, partitions, transactions, queues, streams groups, schemas, mirrors, the backup, ACLs and "
+                    + "readiness, clock, disk, partitions, transactions, queues, consumer and streams groups, schemas, mirrors, the backup, ACLs and "
                     + "settings. On the broker's machine, it also checks the data directory and the limits of the "
                     + "operating system.",
             "The exit code is 1 if there is a problem, and 0 if there are only warnings."

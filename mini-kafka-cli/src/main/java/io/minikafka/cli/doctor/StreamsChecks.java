@@ -40,7 +40,10 @@ final class StreamsChecks {
                 healthy.add(group);
             }
         }
-        if (findings.isEmpty()) {
+        boolean needsAttention = groups.stream()
+                .flatMap(group -> group.verdict.stream())
+                .anyMatch(verdict -> verdict.advice.isPresent());
+        if (findings.isEmpty() && !needsAttention) { // GroupChecks reports the verdicts
             findings.add(Finding.ok(CHECK, summary(groups)));
         }
         healthy.stream()

@@ -31,6 +31,7 @@ import picocli.CommandLine.Parameters;
         name = "describe",
         description = {
             "Shows the members of groups, the owner and lag of each partition, and the causes of rebalances.",
+            "Ends with a verdict, such as keeping up, falling behind or stalled.",
             "For a streams group, also shows what it waits for, its topology, and the process, standbys and lag of each task."
         })
 public final class GroupsDescribe implements Callable<Integer> {
@@ -89,6 +90,25 @@ public final class GroupsDescribe implements Callable<Integer> {
         if (!group.rebalances.isEmpty()) {
             printRebalances(group.rebalances);
         }
+        group.verdict.ifPresent(this::printVerdict);
+    }
+
+    private void printVerdict(DescribeGroups.Verdict verdict) {
+        if (!verdict.problems.isEmpty()) {
+            TextTable table = new TextTable("PROBLEM", "PARTITION", ">FIRST UNREAD", "SINCE");
+            verdict.problems.forEach(problem -> table.row(
+                    VerdictText.name(problem.code),
+                    problem.partition.toString(),
+                    problem.offset < 0 ? "-" : problem.offset,
+                    problem.sinceMs < 0 ? "-" : time(problem.sinceMs)));
+            table.printTo(streams.out());
+        }
+        streams.out().line("verdict: " + SafeText.of(VerdictText.of(verdict)));
+        VerdictText.advice(verdict).ifPresent(advice -> streams.out().line("  -> " + SafeText.of(advice)));
+    }
+
+    private static String time(long epochMs) {
+        return TIME.format(Instant.ofEpochMilli(epochMs).atZone(ZoneId.systemDefault()));
     }
 
     private void printRedrive(DescribeGroups.Group group) {
@@ -151,11 +171,8 @@ public final class GroupsDescribe implements Callable<Integer> {
         TextTable table = new TextTable("TIME", "CAUSE OF REBALANCE", ">MOVED PARTITIONS", "DETAIL");
         rebalances.stream()
                 .skip(Math.max(0, rebalances.size() - SHOWN_REBALANCES))
-                .forEach(change -> table.row(
-                        TIME.format(Instant.ofEpochMilli(change.timeMs).atZone(ZoneId.systemDefault())),
-                        change.cause,
-                        change.partitions.size(),
-                        change.detail));
+                .forEach(change ->
+                        table.row(time(change.timeMs), change.cause, change.partitions.size(), change.detail));
         table.printTo(streams.out());
     }
 }

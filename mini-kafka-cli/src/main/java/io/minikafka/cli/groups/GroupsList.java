@@ -94,12 +94,19 @@ public final class GroupsList implements Callable<Integer> {
             OptionalLong lagMs = lagMs(group);
             table.row(
                     GroupQuery.shown(group.groupId),
-                    state(group),
+                    state(group) + (streams.out().isTerminal() ? problem(group) : ""),
                     group.members.size(),
                     lag.isPresent() ? Amount.countOrUnknown(lag.getAsLong(), isLagUnknown(group)) : "-",
                     lagMs.isPresent() ? Amount.time(lagMs.getAsLong()) : "-");
         }
         table.printTo(streams.out());
+    }
+
+    private static String problem(DescribeGroups.Group group) {
+        return group.verdict
+                .filter(verdict -> verdict.advice.isPresent())
+                .map(verdict -> ", " + VerdictText.name(verdict.code))
+                .orElse("");
     }
 
     private static String state(DescribeGroups.Group group) {
@@ -139,6 +146,9 @@ public final class GroupsList implements Callable<Integer> {
                     out.writeString(status.code);
                 }
                 out.writeEndArray();
+            }
+            if (group.verdict.isPresent()) {
+                out.writeStringField("verdict", group.verdict.get().code);
             }
             out.writeEndObject();
         });

@@ -26,6 +26,8 @@ public final class PartitionLag implements ApiMessage {
      * it is unknown.
      */
     public final Optional<Long> lagMs;
+    /** Empty if there is no lag, or if the leader has not found out. */
+    public final Optional<UnreadRecord> unread;
 
     public PartitionLag(
             TopicPartition partition,
@@ -43,22 +45,41 @@ public final class PartitionLag implements ApiMessage {
         this.lag = lag;
         this.stableLag = Math.max(0, lag - (logEndOffset - lastStableOffset));
         this.lagMs = lagMs;
+        this.unread = Optional.empty();
+    }
+
+    private PartitionLag(PartitionLag offsets, Optional<Long> lagMs, Optional<UnreadRecord> unread) {
+        this.partition = offsets.partition;
+        this.owner = offsets.owner;
+        this.committedOffset = offsets.committedOffset;
+        this.logEndOffset = offsets.logEndOffset;
+        this.lastStableOffset = offsets.lastStableOffset;
+        this.lag = offsets.lag;
+        this.stableLag = offsets.stableLag;
+        this.lagMs = lagMs;
+        this.unread = unread;
     }
 
     static PartitionLag read(JsonObject in) {
         long logEndOffset = in.int64("logEndOffset");
         return new PartitionLag(
-                Lists.readPartition(in),
-                Optional.ofNullable(in.string("owner", null)),
-                in.int64("committedOffset"),
-                logEndOffset,
-                in.int64("lastStableOffset", 0, Long.MAX_VALUE, logEndOffset),
-                in.int64("lag"),
-                in.has("lagMs") ? Optional.of(in.int64("lagMs")) : Optional.empty());
+                        Lists.readPartition(in),
+                        Optional.ofNullable(in.string("owner", null)),
+                        in.int64("committedOffset"),
+                        logEndOffset,
+                        in.int64("lastStableOffset", 0, Long.MAX_VALUE, logEndOffset),
+                        in.int64("lag"),
+                        in.has("lagMs") ? Optional.of(in.int64("lagMs")) : Optional.empty())
+                .withUnread(in.has("unread") ? Optional.of(UnreadRecord.read(in.object("unread"))) : Optional.empty());
     }
 
     public PartitionLag withLagMs(Optional<Long> newLagMs) {
-        return new PartitionLag(partition, owner, committedOffset, logEndOffset, lastStableOffset, lag, newLagMs);
+        return new PartitionLag(this, newLagMs, unread);
+    }
+
+    /** Returns a copy with another first unread record. */
+    public PartitionLag withUnread(Optional<UnreadRecord> newUnread) {
+        return new PartitionLag(this, lagMs, newUnread);
     }
 
     /** Whether no leader has reported the end of the partition. The lag and the end offsets are then 0. */
@@ -84,6 +105,11 @@ public final class PartitionLag implements ApiMessage {
             out.writeNumberField("lagMs", lagMs.get());
         } else {
             out.writeNullField("lagMs");
+        }
+        if (unread.isPresent()) {
+            out.writeObjectFieldStart("unread");
+            unread.get().writeFields(out);
+            out.writeEndObject();
         }
         if (isLagUnknown()) {
             out.writeBooleanField("lagUnknown", true);

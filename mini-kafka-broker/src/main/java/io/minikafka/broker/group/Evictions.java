@@ -1,0 +1,57 @@
+package io.minikafka.broker.group;
+
+import io.minikafka.broker.group.verdict.GroupActivity.Eviction;
+import io.minikafka.common.TopicPartition;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** Finds in a group's recent rebalances the owners that have dropped out, as opposed to those that were stopped. */
+final class Evictions {
+    private static final long RECENT_MS = 30 * 60_000;
+
+    /** The reason that Kafka's classic Java consumer sends. */
+    private static final String POLL_TIMEOUT = "consumer poll timeout has expired";
+
+    private Evictions() {}
+
+    /** The rebalances and the results are oldest first. */
+    static Map<TopicPartition, List<Eviction>> in(List<Rebalance> rebalances, long nowMs) {
+        Map<TopicPartition, List<Eviction>> evictions = new HashMap<>();
+        Set<String> laterOwners = new HashSet<>();
+        for (int i = rebalances.size() - 1; i >= 0 && nowMs - rebalances.get(i).timeMs() <= RECENT_MS; i--) {
+            Rebalance rebalance = rebalances.get(i);
+            Cause cause = rebalance.cause();
+            rebalance.moves().forEach(move -> move.to().ifPresent(laterOwners::add));
+            if (isEviction(cause, laterOwners)) {
+                Eviction eviction = new Eviction(rebalance.timeMs(), cause.detail());
+                for (Rebalance.Move move : rebalance.moves()) {
+                    if (move.from().isPresent()
+                            && (cause.memberId().isEmpty() || cause.memberId().equals(move.from()))) {
+                        evictions
+                                .computeIfAbsent(move.partition(), first -> new ArrayList<>())
+                                .add(0, eviction);
+                    }
+                }
+            }
+        }
+        return evictions;
+    }
+
+    /** Kafka's newer protocols carry no reason for leaving. A consumer that has polled too late returns under the same member id. */
+    private static boolean isEviction(Cause cause, Set<String> laterOwners) {
+        return switch (cause.kind()) {
+            case SESSION_EXPIRED, POLL_INTERVAL_EXCEEDED, REBALANCE_TIMEOUT -> true;
+            case LEFT ->
+                cause.detail().contains(POLL_TIMEOUT)
+                        || (cause.detail().endsWith(" left")
+                                && cause.memberId()
+                                        .filter(laterOwners::contains)
+                                        .isPresent());
+            default -> false;
+        };
+    }
+}

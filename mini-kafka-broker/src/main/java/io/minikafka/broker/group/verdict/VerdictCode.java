@@ -1,0 +1,37 @@
+package io.minikafka.broker.group.verdict;
+
+import java.util.Locale;
+import java.util.Optional;
+
+/** The verdicts, most urgent first. Their names are part of the protocol. */
+enum VerdictCode {
+    EXPIRING("raise the topic's retention, and get the consumers to catch up; if the group is retired, delete it"),
+    EVICTED(
+            "look for crashes in the consumers' logs; if processing is slow, lower max.poll.records or raise max.poll.interval.ms"),
+    STALLED(
+            "look at that record and at the consumer's log; to skip it, stop the consumers and reset the group's offset"),
+    FALLING_BEHIND("add consumers, up to one per partition, or make the processing faster"),
+    CATCHING_UP,
+    UNKNOWN,
+    KEEPING_UP,
+    IDLE;
+
+    private final Optional<String> advice;
+
+    VerdictCode() {
+        this.advice = Optional.empty();
+    }
+
+    VerdictCode(String advice) {
+        this.advice = Optional.of(advice);
+    }
+
+    /** Present if the group needs attention. */
+    Optional<String> advice() {
+        return advice;
+    }
+
+    String wireName() {
+        return name().toLowerCase(Locale.ROOT);
+    }
+}

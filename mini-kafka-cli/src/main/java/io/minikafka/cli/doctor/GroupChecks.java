@@ -1,0 +1,63 @@
+package io.minikafka.cli.doctor;
+
+import io.minikafka.cli.connection.Session;
+import io.minikafka.cli.groups.VerdictText;
+import io.minikafka.cli.terminal.Amount;
+import io.minikafka.common.api.DescribeGroups;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/** Reports the verdicts of groups. They are only warnings, because the broker works. */
+final class GroupChecks {
+    private static final String CHECK = "groups";
+    private static final int AT_ONCE = 200;
+    private static final int MOST_SHOWN = 20;
+
+    private GroupChecks() {}
+
+    static List<Finding> findings(Session session) {
+        List<String> ids = session.groupIds();
+        List<Finding> findings = new ArrayList<>();
+        Map<String, Integer> others = new TreeMap<>();
+        boolean hasMore = false;
+        for (int from = 0; from < ids.size(); from += AT_ONCE) {
+            List<String> some = ids.subList(from, Math.min(ids.size(), from + AT_ONCE));
+            for (DescribeGroups.Group group : session.call(new DescribeGroups.Request(some)).groups) {
+                Optional<Finding> problem = problem(group);
+                if (problem.isPresent() && findings.size() < MOST_SHOWN) {
+                    findings.add(problem.get());
+                } else {
+                    hasMore |= problem.isPresent();
+                    name(group).ifPresent(name -> others.merge(name, 1, Integer::sum));
+                }
+            }
+        }
+        if (!others.isEmpty()) {
+            String found = summary(others, findings.isEmpty() ? "group" : "other group");
+            findings.add(hasMore ? Finding.warn(CHECK, found, "run mini-kafka groups list") : Finding.ok(CHECK, found));
+        }
+        return findings;
+    }
+
+    private static Optional<Finding> problem(DescribeGroups.Group group) {
+        return group.verdict.flatMap(verdict -> VerdictText.advice(verdict)
+                .map(advice -> Finding.warn(CHECK, group.groupId + " is " + VerdictText.of(verdict), advice)));
+    }
+
+    private static Optional<String> name(DescribeGroups.Group group) {
+        return group.error.isPresent()
+                ? Optional.of("unknown")
+                : group.verdict.map(verdict -> VerdictText.name(verdict.code));
+    }
+
+    private static String summary(Map<String, Integer> counts, String noun) {
+        return Amount.count(counts.values().stream().mapToInt(Integer::intValue).sum(), noun) + ": "
+                + counts.entrySet().stream()
+                        .map(count -> count.getValue() + " " + count.getKey())
+                        .collect(Collectors.joining(", "));
+    }
+}
