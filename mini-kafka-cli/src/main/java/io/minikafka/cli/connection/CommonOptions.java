@@ -167,7 +167,7 @@ public final class CommonOptions {
             case "produce" -> ProducerConfig.KEYS;
             case "consume", "dead-letters" -> ConsumerConfig.KEYS;
             case "work" -> ShareConsumerConfig.KEYS;
-            case "latency", "redrive", "discard" ->
+            case "latency", "redrive", "discard", "copy" ->
                 Stream.concat(ProducerConfig.KEYS.stream(), ConsumerConfig.KEYS.stream())
                         .toList();
             default -> List.of();

@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.Set;
 
 /** Reads assigned partitions without a group: from their positions to given end offsets, or without an end. */
-final class AssignedSource implements Source {
+public final class AssignedSource implements Source {
     private static final Duration POLL = Duration.ofSeconds(1);
 
     private final MiniKafkaConsumer<byte[], byte[]> consumer;
@@ -19,7 +19,7 @@ final class AssignedSource implements Source {
     private final Set<TopicPartition> unfinished;
 
     /** @param ends the end offset of each partition; empty to read on for ever */
-    AssignedSource(MiniKafkaConsumer<byte[], byte[]> consumer, Map<TopicPartition, Long> ends) {
+    public AssignedSource(MiniKafkaConsumer<byte[], byte[]> consumer, Map<TopicPartition, Long> ends) {
         this.consumer = consumer;
         this.ends = ends;
         this.unfinished = new HashSet<>(consumer.assignment());

@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.Map;
 
 /** Gives the records of another source, which are committed. Says once if an open transaction holds back more. */
-final class CommittedSource implements Source {
+public final class CommittedSource implements Source {
     private static final Duration QUIET = Duration.ofSeconds(5); // most transactions end before
 
     private final Streams streams;
@@ -29,7 +29,8 @@ final class CommittedSource implements Source {
     private boolean isSaid;
     private long quietSinceNanos = System.nanoTime();
 
-    CommittedSource(Streams streams, CommonOptions common, MiniKafkaConsumer<byte[], byte[]> consumer, Source source) {
+    public CommittedSource(
+            Streams streams, CommonOptions common, MiniKafkaConsumer<byte[], byte[]> consumer, Source source) {
         this.streams = streams;
         this.common = common;
         this.consumer = consumer;
@@ -71,7 +72,8 @@ final class CommittedSource implements Source {
         source.processed(nextOffsets);
     }
 
-    private void lookForMore() {
+    /** Names the open transaction in the assigned partitions, if there is one. */
+    public void lookForMore() {
         List<TopicPartition> partitions = consumer.assignment().stream()
                 .filter(partition -> !partition.topic().equals("__consumer_offsets")) // holds back nothing
                 .toList();

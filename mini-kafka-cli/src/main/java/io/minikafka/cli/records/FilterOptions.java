@@ -4,6 +4,7 @@ import io.minikafka.cli.failure.CliException;
 import io.minikafka.common.formats.WireFormat;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.regex.Pattern;
 import picocli.CommandLine.Option;
 
@@ -65,6 +66,16 @@ public final class FilterOptions {
         if ("".equals(search) || "".equals(filter) || (where != null && where.isBlank())) {
             throw CliException.usage("--search, --where or --filter is empty", "leave the option out to select all");
         }
+    }
+
+    /** A text that is equal only for equal conditions. Copies store a hash of it, so its form must not change. */
+    public String criteria() {
+        return String.join(
+                "\0",
+                Objects.toString(search, ""),
+                Objects.toString(where, ""),
+                Objects.toString(filter, ""),
+                Boolean.toString(matchCase));
     }
 
     public RecordFilter inThisProcess() {

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 
 /** Where {@code consume} gets its records from. Threads: the main thread only. */
-interface Source {
+public interface Source {
     /**
      * Waits a moment for records, and may return none.
      *

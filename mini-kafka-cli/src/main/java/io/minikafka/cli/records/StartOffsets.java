@@ -12,14 +12,14 @@ import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 
 /** Finds the places of {@code --from} and {@code --until} in assigned partitions, and moves the consumer to its start. */
-final class StartOffsets {
+public final class StartOffsets {
     private static final int SHOWN_PARTITIONS = 5;
 
     private final MiniKafkaConsumer<byte[], byte[]> consumer;
     private final Map<TopicPartition, Long> ends;
 
     /** @param ends the end offset of each assigned partition */
-    StartOffsets(MiniKafkaConsumer<byte[], byte[]> consumer, Map<TopicPartition, Long> ends) {
+    public StartOffsets(MiniKafkaConsumer<byte[], byte[]> consumer, Map<TopicPartition, Long> ends) {
         this.consumer = consumer;
         this.ends = ends;
     }
@@ -39,7 +39,7 @@ final class StartOffsets {
     }
 
     /** The offset of a place in each partition. One that begins later or ends earlier gives its beginning or its end. */
-    Map<TopicPartition, Long> of(StartPlace place) {
+    public Map<TopicPartition, Long> of(StartPlace place) {
         return switch (place.kind()) {
             case EARLIEST -> consumer.beginningOffsets(ends.keySet());
             case LATEST -> ends;
