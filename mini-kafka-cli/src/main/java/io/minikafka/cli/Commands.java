@@ -50,6 +50,7 @@ import io.minikafka.cli.queues.QueuesDelete;
 import io.minikafka.cli.queues.QueuesDescribe;
 import io.minikafka.cli.queues.QueuesDiscard;
 import io.minikafka.cli.queues.QueuesList;
+import io.minikafka.cli.queues.QueuesPurge;
 import io.minikafka.cli.queues.QueuesRedrive;
 import io.minikafka.cli.queues.QueuesSet;
 import io.minikafka.cli.queues.QueuesWork;
@@ -176,6 +177,7 @@ final class Commands {
                         .addSubcommand(new QueuesDescribe(streams))
                         .addSubcommand(new QueuesSet(streams))
                         .addSubcommand(new QueuesReset(streams))
+                        .addSubcommand(new QueuesPurge(streams))
                         .addSubcommand(new QueuesDelete(streams))
                         .addSubcommand(new QueuesWork(streams))
                         .addSubcommand(new QueuesDeadLetters(streams))

@@ -408,15 +408,23 @@ public final class GroupCoordinator {
     }
 
     public CompletableFuture<DeleteGroups.Result> delete(Access access, DeleteGroups.Request request) {
-        Permitted<String> permitted =
-                access.permitted(AclOperation.DELETE, ResourceType.GROUP, request.groups, groupId -> groupId);
+        boolean deletes = request.validate.isEmpty();
+        Permitted<String> permitted = access.permitted(
+                AclOperation.DELETE,
+                ResourceType.GROUP,
+                deletes ? request.groups : request.validate,
+                groupId -> groupId);
         Supplier<List<String>> loaded = () -> {
             permitted.elements().forEach(runtime::shard); // all of them are loaded, or none is deleted
             return permitted.elements();
         };
-        return runtime.callEach(loaded, requests::delete)
-                .thenApply(deleted -> new DeleteGroups.Result(permitted.complete(
-                        deleted, (groupId, error) -> new DeleteGroups.Deleted(groupId, Optional.of(error)))));
+        CompletableFuture<List<DeleteGroups.Deleted>> outcomes = deletes
+                ? runtime.callEach(loaded, requests::delete)
+                : CompletableFuture.completedFuture(permitted.elements().stream()
+                        .map(groupId -> new DeleteGroups.Deleted(groupId, Optional.empty()))
+                        .toList());
+        return outcomes.thenApply(deleted -> new DeleteGroups.Result(permitted.complete(
+                deleted, (groupId, error) -> new DeleteGroups.Deleted(groupId, Optional.of(error)))));
     }
 
     /** Those that the client may see. */

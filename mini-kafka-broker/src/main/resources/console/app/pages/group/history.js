@@ -18,17 +18,40 @@ export function historyOf() {
     let shown = '';
     return {
         /** @type {HTMLElement} */ root: h('div', {}, list, note),
-        /** @param {Rebalance[]} rebalances oldest first */
-        update: (rebalances) => {
-            const newest = rebalances.at(-1);
-            const state = `${rebalances.length} ${newest?.timeMs} ${newest?.epoch}`;
+        /** @param {Rebalance[]} steps oldest first */
+        update: (steps) => {
+            const newest = steps.at(-1);
+            const state = `${steps.length} ${newest?.timeMs} ${newest?.epoch}`;
             if (state === shown) return; // who reads it keeps what is selected
             shown = state;
+            const rebalances = merged(steps);
             fill(list, rebalances.slice(-SHOWN).reverse().map(entry));
             setText(note, rebalances.length === 0 ? 'Nothing has changed since the broker started.'
                 : rebalances.length > SHOWN ? `The newest ${SHOWN} of ${rebalances.length}.` : '');
         },
     };
+}
+
+/**
+ * The broker reports a rebalance in steps: old owners give partitions up, and new ones take them.
+ *
+ * @param {Rebalance[]} steps oldest first
+ * @returns {Rebalance[]} each rebalance once, with the first and the last owner of each partition
+ */
+function merged(steps) {
+    /** @type {Map<string, Rebalance['partitions'][number]>} */
+    const moves = new Map();
+    return steps.flatMap((step, i) => {
+        for (const move of step.partitions) {
+            const key = `${move.topic}-${move.partition}`;
+            moves.set(key, { ...move, fromName: (moves.get(key) ?? move).fromName });
+        }
+        const next = steps.at(i + 1);
+        if (next?.epoch === step.epoch && next.detail === step.detail) return [];
+        const partitions = [...moves.values()];
+        moves.clear();
+        return [{ ...step, partitions }];
+    });
 }
 
 /** @param {Rebalance} r */

@@ -164,7 +164,7 @@ final class BrokerChecks {
                                         && ClusterView.find(session).isPresent()
                                 ? "add brokers until there are that many; the topics then regain their replicas,"
                                         + " except for partitions that were moved to fewer brokers on request"
-                                : "a single broker has one copy, so a lost disk loses the records: back up its folder, or make a cluster of"
+                                : "a single broker has one copy, so a lost disk loses the records: back up its data directory, or make a cluster of"
                                         + " three brokers (docs/operate/cluster.md)"));
     }
 

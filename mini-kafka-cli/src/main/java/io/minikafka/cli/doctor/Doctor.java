@@ -79,9 +79,11 @@ public final class Doctor implements Callable<Integer> {
     }
 
     private void print(Finding finding) {
+        // Scripts know this check by its first name.
+        String check = finding.check().equals("folder") && streams.out().isTerminal() ? "directory" : finding.check();
         String word = String.format(
                 "%-4s", finding.level() == Level.OK ? "ok" : finding.level().name());
-        streams.out().line(word + "  " + String.format("%-12s", finding.check()) + "  " + SafeText.of(finding.found()));
+        streams.out().line(word + "  " + String.format("%-12s", check) + "  " + SafeText.of(finding.found()));
         if (!finding.todo().isEmpty()) {
             streams.out().line(" ".repeat(20) + "-> " + SafeText.of(finding.todo()));
         }

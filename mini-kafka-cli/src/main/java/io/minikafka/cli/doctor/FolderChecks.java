@@ -17,24 +17,24 @@ final class FolderChecks {
         if (!Files.isDirectory(folder)) {
             return List.of(Finding.fail(
                     "folder",
-                    folder + (Files.exists(folder) ? " is not a folder" : " does not exist"),
+                    folder + (Files.exists(folder) ? " is not a directory" : " does not exist"),
                     "the broker creates it at its first start; its option --data-dir sets the path"));
         }
         List<Finding> findings = new ArrayList<>();
         if (!Files.isRegularFile(folder.resolve("meta.json"))) {
             findings.add(Finding.fail(
                     "folder",
-                    folder + " has no meta.json: it is not the data folder of a broker, or it is incomplete",
+                    folder + " has no meta.json: it is not the data directory of a broker, or it is incomplete",
                     "use the --data-dir of the broker; do not create the file yourself"));
             return findings;
         }
         findings.add(
                 Files.isWritable(folder)
-                        ? Finding.ok("folder", folder.toAbsolutePath() + " is a data folder and writable")
+                        ? Finding.ok("folder", folder.toAbsolutePath() + " is a data directory and writable")
                         : Finding.warn(
                                 "folder",
                                 folder + " is not writable for you",
-                                "start the broker as the owner of the folder"));
+                                "start the broker as the owner of the directory"));
         try {
             findings.addAll(strays(folder));
             FileStore store = Files.getFileStore(folder);
@@ -61,10 +61,11 @@ final class FolderChecks {
                     .collect(Collectors.joining(", "));
             return names.isEmpty()
                     ? List.of()
-                    : List.of(Finding.warn(
-                            "folder",
-                            folder + " has records that belong to no partition: " + names,
-                            "look at them with mini-kafka dump-log, and delete these folders if you do not need them"));
+                    : List.of(
+                            Finding.warn(
+                                    "folder",
+                                    folder + " has records that belong to no partition: " + names,
+                                    "look at them with mini-kafka dump-log, and delete these directories if you do not need them"));
         }
     }
 

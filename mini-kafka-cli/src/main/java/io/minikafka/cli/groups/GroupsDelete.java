@@ -1,6 +1,7 @@
 package io.minikafka.cli.groups;
 
 import io.minikafka.cli.connection.CommonOptions;
+import io.minikafka.cli.connection.GroupDeletion;
 import io.minikafka.cli.connection.NameSelection;
 import io.minikafka.cli.connection.Session;
 import io.minikafka.cli.failure.ExitCode;
@@ -42,7 +43,9 @@ public final class GroupsDelete implements Callable<Integer> {
             if (!common.json()) {
                 show(groups);
             }
-            if (!consent.isDryRun()) {
+            if (consent.isDryRun()) {
+                GroupDeletion.requirePermitted(session, ids);
+            } else {
                 consent.ask(streams, "Delete " + Amount.count(groups.size(), "group") + "?");
                 session.get(session.admin().deleteGroups(ids).all());
             }

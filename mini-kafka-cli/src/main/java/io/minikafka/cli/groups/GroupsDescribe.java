@@ -88,7 +88,7 @@ public final class GroupsDescribe implements Callable<Integer> {
             printPartitions(group);
         }
         if (!group.rebalances.isEmpty()) {
-            printRebalances(group.rebalances);
+            printRebalances(RebalanceSteps.merged(group.rebalances));
         }
         group.verdict.ifPresent(this::printVerdict);
     }

@@ -12,6 +12,7 @@ final class CatchUp {
     private static final long SMALL_LAG_MS = 1_000;
     private static final long LASTING_NANOS = 2_000_000_000L; // a backlog begins with a small lag in time, too
     private static final long FOUND_NANOS = 15_000_000_000L; // a topic that is missing by then was skipped or deleted
+    private static final long GROUPS_NANOS = 15_000_000_000L; // several syncs, so groups then have an obstacle
 
     private final int topics;
     private final LongSupplier nanoTime;
@@ -27,6 +28,21 @@ final class CatchUp {
 
     /** Whether there is nothing more to wait for. */
     boolean isOver(MirrorDescription mirror) {
+        if (!hasRecords(mirror)) {
+            return false;
+        }
+        return mirror.state != MirrorState.RUNNING
+                || !hasAllTopics(mirror)
+                || hasGroups(mirror)
+                || nanoTime.getAsLong() - behindNanos >= GROUPS_NANOS;
+    }
+
+    /** Whether the offsets of all groups have been copied at least once, or the source has none. */
+    static boolean hasGroups(MirrorDescription mirror) {
+        return mirror.offsetsCopiedMs >= 0 || mirror.groupCount == 0;
+    }
+
+    private boolean hasRecords(MirrorDescription mirror) {
         long now = nanoTime.getAsLong();
         List<MirroredTopic> behind = mirror.topics.stream()
                 .filter(topic ->

@@ -8,6 +8,7 @@ import io.minikafka.cli.terminal.Amount;
 import io.minikafka.cli.terminal.Streams;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
+import io.minikafka.common.mirror.CopiedGroup;
 import io.minikafka.common.mirror.CreatedMirror;
 import io.minikafka.common.mirror.MirrorDescription;
 import io.minikafka.common.mirror.MirrorState;
@@ -151,6 +152,11 @@ public final class MirrorCreate implements Runnable {
                 Mirrors.require(MirrorState.RUNNING, name, mirrors.await(name, "mirror", catchUp::isOver));
         if (!skipsNone || !catchUp.hasAllTopics(last)) {
             throw lacksTopics();
+        }
+        if (!CatchUp.hasGroups(last)
+                || last.groups.stream().anyMatch(group -> group.state == CopiedGroup.State.NOT_COPIED)) {
+            mirrors.note("the records are here, but not the offsets of all groups; mini-kafka mirror describe " + name
+                    + " says why");
         }
         mirrors.report(
                 name, "has caught up, and goes on; mini-kafka mirror promote " + name + " makes its topics writable");

@@ -23,8 +23,7 @@ public final class MirrorText {
         TextTable table = new TextTable("MIRROR", "SOURCE", "STATE", ">TOPICS", ">LAG", "LAST ERROR");
         for (MirrorDescription mirror : mirrors) {
             String lag = count(lagRecords(mirror));
-            table.row(
-                    mirror.name, mirror.source, state(mirror, isForTerminal), mirror.topics.size(), lag, error(mirror));
+            table.row(mirror.name, mirror.source, state(mirror, isForTerminal), mirror.topicCount, lag, error(mirror));
         }
         return table;
     }

@@ -4,6 +4,7 @@ import io.minikafka.admin.ConfigChanges;
 import io.minikafka.admin.ConfigEntry;
 import io.minikafka.admin.Execution;
 import io.minikafka.cli.connection.CommonOptions;
+import io.minikafka.cli.connection.GroupDeletion;
 import io.minikafka.cli.connection.NameSelection;
 import io.minikafka.cli.connection.Session;
 import io.minikafka.cli.failure.ExitCode;
@@ -48,7 +49,7 @@ public final class QueuesDelete implements Callable<Integer> {
         try (Session session = new Session(common, AclOperation.DELETE)) {
             List<DescribeQueues.Group> groups =
                     NameSelection.names(words, "queue", () -> QueueQuery.ids(session)).stream()
-                            .map(id -> QueueQuery.describe(session, id))
+                            .map(id -> ReadyJobs.counted(session, common, QueueQuery.describe(session, id)))
                             .toList();
             if (!common.json()) {
                 show(session, groups);
@@ -61,14 +62,18 @@ public final class QueuesDelete implements Callable<Integer> {
         return ExitCode.OK;
     }
 
-    private void show(Session session, List<DescribeQueues.Group> groups) {
+    static TextTable table(List<DescribeQueues.Group> groups) {
         TextTable table = new TextTable("GROUP", "TOPICS", ">WORKERS", ">UNFINISHED");
         groups.forEach(group -> table.row(
                 group.groupId,
                 String.join(",", QueueQuery.topics(group)),
                 group.members.size(),
                 Amount.countOrUnknown(QueueQuery.lag(group), QueueQuery.isLagUnknown(group))));
-        table.printTo(streams.out());
+        return table;
+    }
+
+    private void show(Session session, List<DescribeQueues.Group> groups) {
+        table(groups).printTo(streams.out());
         if (streams.out().isTerminal()) {
             groups.forEach(group -> DeadLetterBacklog.of(session, common, group.groupId)
                     .filter(letters -> letters.records() > 0)
@@ -78,8 +83,11 @@ public final class QueuesDelete implements Callable<Integer> {
     }
 
     private void delete(Session session, DescribeQueues.Group group) {
+        if (consent.isDryRun()) {
+            GroupDeletion.requirePermitted(session, List.of(group.groupId));
+        }
+        removeConfigs(session, group, Execution.DRY_RUN); // a refusal must come while the command can be repeated
         if (!consent.isDryRun()) {
-            removeConfigs(session, group, Execution.DRY_RUN); // a refusal must come while the command can be repeated
             session.get(session.admin().deleteGroup(group.groupId));
             removeConfigs(session, group, Execution.APPLY);
         }

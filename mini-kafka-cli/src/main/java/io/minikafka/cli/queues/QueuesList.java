@@ -41,14 +41,20 @@ public final class QueuesList implements Callable<Integer> {
             if (namesOnly) {
                 ids.forEach(id -> streams.out().line(SafeText.of(id)));
             } else if (common.json()) {
-                QueueQuery.find(session, ids).forEach(this::printJson);
+                find(session, ids).forEach(this::printJson);
             } else if (ids.isEmpty()) {
                 streams.out().line(session.none("queues", "mini-kafka queues create GROUP TOPIC creates one"));
             } else {
-                printTable(session, QueueQuery.find(session, ids));
+                printTable(session, find(session, ids));
             }
         }
         return ExitCode.OK;
+    }
+
+    private List<DescribeQueues.Group> find(Session session, List<String> ids) {
+        return QueueQuery.find(session, ids).stream()
+                .map(queue -> ReadyJobs.counted(session, common, queue))
+                .toList();
     }
 
     private void printTable(Session session, List<DescribeQueues.Group> groups) {

@@ -76,6 +76,12 @@ public final class QueuesRedrive implements Callable<Integer> {
     @Option(names = "--dry-run", description = "Shows which dead letters it would copy, and changes nothing.")
     private boolean dryRun;
 
+    @Option(
+            names = {"-y", "--yes"},
+            description = "Has no effect, because a redrive does not ask for confirmation.")
+    @SuppressWarnings("UnusedVariable") // scripts pass it to all commands that change a queue
+    private boolean yes;
+
     @Parameters(paramLabel = "GROUP", description = "Id of the share group.")
     private String groupId;
 

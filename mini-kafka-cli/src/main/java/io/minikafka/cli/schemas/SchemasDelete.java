@@ -3,11 +3,15 @@ package io.minikafka.cli.schemas;
 import io.minikafka.admin.SchemaAdmin;
 import io.minikafka.cli.connection.CommonOptions;
 import io.minikafka.cli.connection.Session;
+import io.minikafka.cli.failure.CliException;
 import io.minikafka.cli.failure.ExitCode;
 import io.minikafka.cli.terminal.Confirmation;
 import io.minikafka.cli.terminal.SafeText;
 import io.minikafka.cli.terminal.Streams;
 import io.minikafka.common.acl.AclOperation;
+import io.minikafka.common.api.DeleteSchemas;
+import io.minikafka.common.error.BrokerException;
+import io.minikafka.common.error.ErrorCode;
 import io.minikafka.common.rpc.JsonObject;
 import io.minikafka.common.schema.SchemaOption;
 import io.minikafka.common.schema.SchemaVersion;
@@ -65,11 +69,13 @@ public final class SchemasDelete implements Callable<Integer> {
             String what = (found.size() == 1 ? "version " : "versions ")
                     + found.stream().map(one -> Integer.toString(one.version)).collect(Collectors.joining(", "))
                     + " of " + subject;
-            if (!consent.isDryRun()) {
+            int number = version == null ? SchemaVersion.ALL : last.version;
+            if (consent.isDryRun()) {
+                validate(session, number);
+            } else {
                 consent.ask(
                         streams,
                         "Delete " + what + (permanent ? " for good, although records may need the schema?" : "?"));
-                int number = version == null ? SchemaVersion.ALL : last.version;
                 if (!permanent || found.stream().anyMatch(one -> !one.deleted)) {
                     session.get(registry.deleteSchemas(subject, number, last));
                 }
@@ -96,6 +102,20 @@ public final class SchemasDelete implements Callable<Integer> {
             }
         }
         return ExitCode.OK;
+    }
+
+    private void validate(Session session, int number) {
+        DeleteSchemas.Request request = permanent
+                ? DeleteSchemas.Request.validating(subject, number, SchemaOption.PERMANENT)
+                : DeleteSchemas.Request.validating(subject, number);
+        try {
+            session.retrying(() -> session.call(request));
+        } catch (CliException e) {
+            // A broker of an earlier release cannot validate.
+            if (!(e.getCause() instanceof BrokerException cause && cause.code() == ErrorCode.INVALID_PARAMS)) {
+                throw e;
+            }
+        }
     }
 
     /** The last of the versions to delete. With it, the registry deletes nothing if somebody adds or replaces one while the user is asked. */

@@ -4,6 +4,8 @@ import io.minikafka.admin.AdminResults;
 import io.minikafka.admin.BucketDescription;
 import io.minikafka.admin.ConfigEntry;
 import io.minikafka.cli.connection.Session;
+import io.minikafka.cli.terminal.Amount;
+import io.minikafka.cli.terminal.Output;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -41,6 +43,16 @@ record TieredSizes(Set<String> topics, Map<String, Long> bytesByTopic) {
     private static boolean enablesTiering(ConfigEntry config) {
         return config.name().equals("remote.storage.enable")
                 && Boolean.parseBoolean(config.value().trim());
+    }
+
+    /** For people, below a table with the sizes on disk. */
+    void printTo(Output out) {
+        topics.stream()
+                .sorted()
+                .forEach(topic -> out.line(topic + " is tiered: SIZE counts only the disk"
+                        + bytesOf(topic)
+                                .map(bytes -> ", and the bucket has " + Amount.bytes(bytes))
+                                .orElse("")));
     }
 
     /** Empty if the topic is not tiered, or if the size is unknown. */

@@ -21,6 +21,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
@@ -61,6 +62,9 @@ public final class TopicsDescribe implements Callable<Integer> {
                     printJson(topic, logs, set.orElse(List.of()));
                 } else {
                     print(topic, logs, set);
+                    if (streams.out().isTerminal()) {
+                        TieredSizes.of(session, Set.of(name)).printTo(streams.out());
+                    }
                     if (topic.partitions().stream().anyMatch(TopicsDescribe::lacksLeader)) {
                         session.lostQuorum()
                                 .ifPresent(lost -> streams.out().line(lost.reason() + "; " + LostQuorum.REMEDY));

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -63,6 +64,12 @@ public final class TopicsList implements Callable<Integer> {
                                         : "no topic fits " + String.join(" ", words));
             } else {
                 printTable(topics, logs);
+                if (streams.out().isTerminal()) {
+                    TieredSizes.of(
+                                    session,
+                                    topics.stream().map(TopicListing::name).collect(Collectors.toSet()))
+                            .printTo(streams.out());
+                }
             }
         }
         return ExitCode.OK;

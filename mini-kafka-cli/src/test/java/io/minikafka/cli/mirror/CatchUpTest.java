@@ -46,14 +46,28 @@ final class CatchUpTest {
         assertThat(isOverAt(0, mirror("PAUSED", ""))).isTrue();
     }
 
+    @Test
+    void groupsAreAwaitedForALimitedTime() {
+        String json = "{\"name\":\"m\",\"source\":\"s:1\",\"state\":\"RUNNING\",\"groupCount\":1,\"topics\":["
+                + topic("COPYING", 0, 0) + "]}";
+        MirrorDescription waiting = new MirrorDescription(Session.object(json));
+
+        assertThat(isOverAt(100, waiting)).isFalse();
+        assertThat(isOverAt(200, new MirrorDescription(Session.object(json).with("offsetsCopiedMs", 7L))))
+                .isTrue();
+        assertThat(isOverAt(15_000, waiting)).isTrue();
+        assertThat(CatchUp.hasGroups(waiting)).isFalse();
+    }
+
     private boolean isOverAt(long timeMs, MirrorDescription mirror) {
         nowMs = timeMs;
         return catchUp.isOver(mirror);
     }
 
     private static MirrorDescription mirror(String state, String topics) {
-        return new MirrorDescription(Session.object(
-                "{\"name\":\"m\",\"source\":\"s:1\",\"state\":\"%s\",\"topics\":[%s]}".formatted(state, topics)));
+        return new MirrorDescription(
+                Session.object("{\"name\":\"m\",\"source\":\"s:1\",\"groupCount\":0,\"state\":\"%s\",\"topics\":[%s]}"
+                        .formatted(state, topics)));
     }
 
     private static String topic(String state, long lagRecords, long lagMs) {

@@ -19,6 +19,8 @@ public final class DeleteSchemas {
         public final OptionalInt lastVersion;
         /** If the last of the versions to delete has another id, nothing is deleted. A permanent delete lets a number be used again. */
         public final OptionalInt lastId;
+        /** Whether the deletion is only checked. */
+        public final boolean validates;
 
         public Request(String subject, int version, SchemaOption... options) {
             this(subject, version, OptionalInt.empty(), OptionalInt.empty(), options);
@@ -26,20 +28,46 @@ public final class DeleteSchemas {
 
         public Request(
                 String subject, int version, OptionalInt lastVersion, OptionalInt lastId, SchemaOption... options) {
+            this(subject, version, lastVersion, lastId, false, options);
+        }
+
+        private Request(
+                String subject,
+                int version,
+                OptionalInt lastVersion,
+                OptionalInt lastId,
+                boolean validates,
+                SchemaOption... options) {
             super(ApiMethod.DELETE_SCHEMAS, subject, options);
+            this.validates = validates;
             this.version = version;
             this.lastVersion = lastVersion;
             this.lastId = lastId;
         }
 
+        /** Returns a request that only checks the deletion. A broker of an earlier release refuses it with INVALID_PARAMS. */
+        public static Request validating(String subject, int version, SchemaOption... options) {
+            return new Request(subject, version, OptionalInt.empty(), OptionalInt.empty(), true, options);
+        }
+
         static Request read(JsonObject in) {
+            boolean validates = in.has("validate");
+            if (validates && in.has("subject")) {
+                throw in.wrong("validate", "none, unless subject is absent");
+            }
             int last = in.int32("lastVersion", 1, Integer.MAX_VALUE, 0);
             return new Request(
-                    in.string("subject"),
+                    in.string(validates ? "validate" : "subject"),
                     version(in, SchemaVersion.ALL),
                     last > 0 ? OptionalInt.of(last) : OptionalInt.empty(),
                     in.has("lastId") ? OptionalInt.of(in.int32("lastId")) : OptionalInt.empty(),
+                    validates,
                     options(in));
+        }
+
+        @Override
+        String subjectField() {
+            return validates ? "validate" : super.subjectField();
         }
 
         @Override

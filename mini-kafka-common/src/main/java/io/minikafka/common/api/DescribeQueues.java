@@ -49,6 +49,8 @@ public final class DescribeQueues {
     public static final class Progress {
         /** All records before it are finished; -1 if the group has not begun. */
         public final long startOffset;
+        /** No record from here on has been read for a worker; -1 if that is not known. */
+        public final long nextOffset;
         /** The high watermark. */
         public final long endOffset;
         /** The number of unfinished records, new ones included. */
@@ -63,7 +65,18 @@ public final class DescribeQueues {
         }
 
         public Progress(long startOffset, long endOffset, long lag, OptionalLong oldestMs, boolean lagUnknown) {
+            this(startOffset, -1, endOffset, lag, oldestMs, lagUnknown);
+        }
+
+        public Progress(
+                long startOffset,
+                long nextOffset,
+                long endOffset,
+                long lag,
+                OptionalLong oldestMs,
+                boolean lagUnknown) {
             this.startOffset = startOffset;
+            this.nextOffset = nextOffset;
             this.endOffset = endOffset;
             this.lag = lag;
             this.oldestMs = oldestMs;
@@ -108,6 +121,7 @@ public final class DescribeQueues {
                     Lists.readPartition(in),
                     new Progress(
                             in.int64("startOffset"),
+                            in.int64("nextOffset", -1, Long.MAX_VALUE, -1),
                             in.int64("endOffset"),
                             in.int64("lag"),
                             readNumber(in, "oldestMs"),
@@ -121,6 +135,9 @@ public final class DescribeQueues {
         public void writeFields(JsonGenerator out) throws IOException {
             Lists.writePartition(out, partition);
             out.writeNumberField("startOffset", progress.startOffset);
+            if (progress.nextOffset >= 0) {
+                out.writeNumberField("nextOffset", progress.nextOffset);
+            }
             out.writeNumberField("endOffset", progress.endOffset);
             out.writeNumberField("lag", progress.lag);
             writeNumber(out, "oldestMs", progress.oldestMs);

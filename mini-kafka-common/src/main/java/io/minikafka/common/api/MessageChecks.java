@@ -42,6 +42,12 @@ final class MessageChecks {
         }
     }
 
+    static void deletesOrValidates(JsonObject in, DeleteGroups.Request request) {
+        if (!request.groups.isEmpty() && !request.validate.isEmpty()) {
+            throw in.wrong("validate", "none, unless groups is empty");
+        }
+    }
+
     static boolean isTransactional(InitProducerId.Request request) {
         return request.transactionalId.isPresent();
     }

@@ -65,6 +65,10 @@ public abstract class SchemaRequest<R extends ApiMessage> implements ApiRequest<
         }
     }
 
+    String subjectField() {
+        return "subject";
+    }
+
     public final boolean has(SchemaOption option) {
         return options.contains(option);
     }
@@ -78,7 +82,7 @@ public abstract class SchemaRequest<R extends ApiMessage> implements ApiRequest<
     @Override
     public void writeFields(JsonGenerator out) throws IOException {
         if (!subject.isEmpty()) {
-            out.writeStringField("subject", subject);
+            out.writeStringField(subjectField(), subject);
         }
         for (SchemaOption option : options) {
             out.writeBooleanField(option.wireName(), true);

@@ -11,10 +11,11 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** The dry run of {@code topics delete} fails where the deletion would. */
+/** The dry run of a deletion fails where the deletion would. */
 final class DeletionDryRunTest extends CliTestBase {
     private static void assertRefused(Ran ran, String reason) {
         assertThat(ran.err()).contains(reason);
@@ -62,12 +63,33 @@ final class DeletionDryRunTest extends CliTestBase {
             Path file = Files.writeString(folder.resolve("login.properties"), "user=admin\npassword=of the admin\n");
             String login = "--command-config=" + file;
             ok(run("topics", "create", "orders", login, "--bootstrap-server", address));
+            ok(run("queues", "create", "packers", "orders", login, "--bootstrap-server", address));
+            String schema =
+                    Files.writeString(folder.resolve("text.avsc"), "\"string\"").toString();
+            ok(run("schemas", "add", "orders-value", schema, login, "--bootstrap-server", address));
+            ok(run(
+                    "schemas",
+                    "delete",
+                    "orders-value",
+                    "--permanent",
+                    "--dry-run",
+                    login,
+                    "--bootstrap-server",
+                    address));
+            ok(run("queues", "delete", "packers", "--dry-run", login, "--bootstrap-server", address));
             Ran added = run("users", "add", "ann", "--read", "orders", login, "--bootstrap-server", address);
+            ok(run("acls", "add", "ann", "read", "--group", "packers", login, "--bootstrap-server", address));
             Files.writeString(file, "user=ann\npassword=" + added.out());
 
             assertRefused(
                     run("topics", "delete", "orders", "--dry-run", login, "--bootstrap-server", address),
                     "no permission to delete topic orders");
+            for (String what : List.of("schemas", "queues", "groups")) {
+                String name = what.equals("schemas") ? "orders-value" : "packers";
+                assertRefused(
+                        run(what, "delete", name, "--dry-run", login, "--bootstrap-server", address),
+                        "no permission to delete");
+            }
         }
     }
 

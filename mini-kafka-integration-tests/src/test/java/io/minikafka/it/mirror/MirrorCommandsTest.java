@@ -58,6 +58,7 @@ final class MirrorCommandsTest extends CliTestBase {
                 .contains("ok    mirrors       mirror move is running, 0 records behind");
 
         assertThat(succeeds(run("mirror", "promote", "move")).out()).startsWith("mirror move is promoted: ");
+        assertThat(ok(run("mirror", "list")).out()).containsPattern("move .* promoted +1 ");
 
         produce("orders", "c\n");
         assertThat(ok(run("consume", "orders")).out()).isEqualTo("a\nb\nc\n");

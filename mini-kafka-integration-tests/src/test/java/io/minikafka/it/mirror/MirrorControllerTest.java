@@ -47,7 +47,7 @@ final class MirrorControllerTest extends MirrorTestBase {
         create();
         awaitOrders();
         assertThat(List.of(config("max.message.bytes"), config("retention.ms"))).containsExactly("5000", "999999999");
-        awaitMirror("/warnings", "config flush.ms is not copied");
+        awaitMirror("/warnings", "config flush.ms is not copied; set it here if these topics need it: orders");
         here.close();
         target.close();
         startTarget();

@@ -5,7 +5,10 @@ import io.minikafka.common.error.ErrorCode;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
@@ -65,6 +68,12 @@ final class SyncProblems {
     final Set<String> beginAtFirstRecord = new HashSet<>();
 
     final GroupResults groups = new GroupResults();
+
+    private final Map<String, Set<String>> topicsByUncopiedConfig = new TreeMap<>();
+
+    void configNotCopied(String config, String topic) {
+        topicsByUncopiedConfig.computeIfAbsent(config, first -> new TreeSet<>()).add(topic);
+    }
 
     void obstacle(String fact, String remedy) {
         obstacles.add(new Obstacle(fact, remedy));
@@ -131,7 +140,11 @@ final class SyncProblems {
     }
 
     List<String> all() {
-        return Stream.of(obstacleTexts(), delays, warnings)
+        List<String> configs = topicsByUncopiedConfig.entrySet().stream()
+                .map(one -> "config " + one.getKey() + " is not copied; set it here if these topics need it: "
+                        + ShortLists.some(one.getValue()))
+                .toList();
+        return Stream.of(obstacleTexts(), delays, warnings, configs)
                 .flatMap(List::stream)
                 .distinct()
                 .toList();

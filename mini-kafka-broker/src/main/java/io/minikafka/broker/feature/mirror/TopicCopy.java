@@ -325,7 +325,7 @@ final class TopicCopy {
                 if (config.origin() == Source.Origin.OWN
                         && !QUEUE_CONFIGS.contains(name)
                         && !stored.containsKey(name)) {
-                    problems.warnings.add("config " + name + " is not copied; set it here on the topics that need it");
+                    problems.configNotCopied(name, topic);
                 }
             } else if (config.origin() != Source.Origin.DEFAULT
                     || !config.value().equals(ours.get(name))) {

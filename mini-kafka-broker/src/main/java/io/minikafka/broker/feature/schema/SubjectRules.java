@@ -47,7 +47,8 @@ record SubjectRules(SchemaState state, Access access, long maxBytes) {
             }
         }
         return new Change<>(
-                new DeleteSchemas.Result(versions.stream().map(Version::number).toList()), records);
+                new DeleteSchemas.Result(versions.stream().map(Version::number).toList()),
+                request.validates ? List.of() : records);
     }
 
     private List<Version> toDelete(String subject, DeleteSchemas.Request request, boolean permanent) {
@@ -59,7 +60,7 @@ record SubjectRules(SchemaState state, Access access, long maxBytes) {
         request.lastId.ifPresent(id -> requireId(id, named.get(named.size() - 1)));
         List<Version> live = named.stream().filter(state::isLive).toList();
         String name = isWhole ? "subject " + subject : named.get(0).text();
-        if (permanent && !live.isEmpty()) {
+        if (permanent && !live.isEmpty() && !request.validates) {
             throw BrokerException.ofElement(
                     isWhole ? ErrorCode.SUBJECT_NOT_SOFT_DELETED : ErrorCode.VERSION_NOT_SOFT_DELETED,
                     name + " has to be soft-deleted before it is deleted permanently");

@@ -51,6 +51,7 @@ record QueueView(
             boolean isKnown = behind.logEndOffset > 0; // the leader may not have answered
             long end = isKnown ? behind.logEndOffset : Math.max(0, next);
             long lag = next < 0 ? behind.lag : stored.lag(isKnown ? end - behind.lag : 0, end);
+            long unread = next < 0 ? end - lag : next;
             QueueStore.Report known = report.orElse(new QueueStore.Report(Map.of(), List.of(), Optional.empty()));
             Map<QueueCount, Long> counts = new EnumMap<>(QueueCount.class);
             counts.putAll(known.counts().isEmpty() ? fromPages(nowMs) : known.counts());
@@ -63,7 +64,8 @@ record QueueView(
                     : OptionalLong.empty();
             return new DescribeQueues.Partition(
                     id,
-                    new DescribeQueues.Progress(start(), end, lag, oldestMs, behind.isLagUnknown()),
+                    new DescribeQueues.Progress(
+                            start(), unread < end ? unread : -1, end, lag, oldestMs, behind.isLagUnknown()),
                     counts,
                     known.limits(),
                     known.deadLetterError());

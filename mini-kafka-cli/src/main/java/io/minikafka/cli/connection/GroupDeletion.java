@@ -1,0 +1,22 @@
+package io.minikafka.cli.connection;
+
+import io.minikafka.common.api.ApiRequest;
+import io.minikafka.common.api.DeleteGroups;
+import java.util.List;
+
+/** The dry run of deleting groups or queues. */
+public final class GroupDeletion {
+    private GroupDeletion() {}
+
+    /** Fails if the user may not delete one of them. A broker of an earlier release does not check this. */
+    public static void requirePermitted(Session session, List<String> ids) {
+        for (int from = 0; from < ids.size(); from += ApiRequest.MAX_NAMES) {
+            List<String> some = ids.subList(from, Math.min(ids.size(), from + ApiRequest.MAX_NAMES));
+            for (DeleteGroups.Deleted group : session.call(new DeleteGroups.Request(List.of(), some)).groups) {
+                if (group.error.isPresent()) {
+                    throw session.failure(group.error.get().exception());
+                }
+            }
+        }
+    }
+}

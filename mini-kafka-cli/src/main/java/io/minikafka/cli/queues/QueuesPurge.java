@@ -1,0 +1,97 @@
+package io.minikafka.cli.queues;
+
+import io.minikafka.admin.Execution;
+import io.minikafka.cli.connection.CommonOptions;
+import io.minikafka.cli.connection.Session;
+import io.minikafka.cli.failure.CliException;
+import io.minikafka.cli.failure.ExitCode;
+import io.minikafka.cli.terminal.Amount;
+import io.minikafka.cli.terminal.Confirmation;
+import io.minikafka.cli.terminal.SafeText;
+import io.minikafka.cli.terminal.Streams;
+import io.minikafka.common.acl.AclOperation;
+import io.minikafka.common.api.AlterOffsets;
+import io.minikafka.common.api.DescribeQueues;
+import io.minikafka.common.api.OffsetTarget;
+import io.minikafka.common.rpc.JsonObject;
+import io.minikafka.common.rpc.RpcError;
+import java.util.List;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
+
+/** {@code queues purge}. */
+@Command(
+        name = "purge",
+        description = {
+            "Drops all unfinished jobs of a queue, even while its workers run.",
+            "Running jobs continue, but are not retried. Dead letters and other groups keep their records."
+        })
+public final class QueuesPurge implements Callable<Integer> {
+    private final Streams streams;
+
+    @Mixin
+    private CommonOptions common;
+
+    @Mixin
+    private Confirmation consent;
+
+    @Parameters(paramLabel = "GROUP", description = "Id of the share group.")
+    private String groupId;
+
+    public QueuesPurge(Streams streams) {
+        this.streams = streams;
+    }
+
+    @Override
+    public Integer call() {
+        try (Session session = new Session(common, AclOperation.READ)) {
+            DescribeQueues.Group queue = ReadyJobs.counted(session, common, QueueQuery.describe(session, groupId));
+            purge(session, queue, Execution.DRY_RUN);
+            if (!common.json()) {
+                QueuesDelete.table(List.of(queue)).printTo(streams.out());
+            }
+            if (!consent.isDryRun()) {
+                consent.ask(
+                        streams, "Drop all unfinished jobs of queue " + groupId + ", including those added meanwhile?");
+                purge(session, queue, Execution.APPLY);
+            }
+        }
+        if (common.json()) {
+            streams.out()
+                    .json(JsonObject.EMPTY
+                            .with("groupId", groupId)
+                            .with("purged", !consent.isDryRun())
+                            .with("dryRun", consent.isDryRun()));
+        } else {
+            streams.out()
+                    .line("queue " + SafeText.of(groupId)
+                            + (consent.isDryRun() ? " would be purged; nothing was changed" : " was purged"));
+        }
+        return ExitCode.OK;
+    }
+
+    /** It is never retried, because a second purge would drop newer jobs. */
+    private void purge(Session session, DescribeQueues.Group queue, Execution execution) {
+        List<AlterOffsets.Partition> all = queue.partitions.stream()
+                .map(one -> new AlterOffsets.Partition(one.partition, new OffsetTarget(OffsetTarget.Kind.PURGE, 0)))
+                .toList();
+        if (all.isEmpty()) {
+            return;
+        }
+        boolean isDryRun = execution == Execution.DRY_RUN;
+        List<RpcError> errors = session.call(new AlterOffsets.Request(groupId, isDryRun, all, true)).partitions.stream()
+                .flatMap(moved -> moved.error.stream())
+                .toList();
+        if (!errors.isEmpty()) {
+            CliException first = session.failure(errors.get(0).exception());
+            int purged = isDryRun ? 0 : all.size() - errors.size();
+            throw new CliException(
+                    first.exitCode(),
+                    first.getMessage() + "; " + purged + " of " + Amount.count(all.size(), "partition") + " purged",
+                    first.next(),
+                    first);
+        }
+    }
+}
