@@ -46,10 +46,17 @@ final class BrokerReadiness implements Readiness {
 
     @Override
     public List<String> problems() {
+        return withLocalProblems(cluster == null ? List.of() : cluster.problems());
+    }
+
+    @Override
+    public List<String> problemsIgnoringController() {
+        return withLocalProblems(cluster == null ? List.of() : cluster.stateProblems());
+    }
+
+    private List<String> withLocalProblems(List<String> ofCluster) {
         List<String> problems = new ArrayList<>(watchdog.problems());
-        if (cluster != null) {
-            problems.addAll(cluster.problems());
-        }
+        problems.addAll(ofCluster);
         if (!groups.isReady()) {
             problems.add("the groups are not loaded");
         }

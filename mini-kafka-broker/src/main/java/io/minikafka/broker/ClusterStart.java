@@ -10,6 +10,7 @@ import io.minikafka.broker.cluster.ClusterOffsets;
 import io.minikafka.broker.cluster.ClusterTransactions;
 import io.minikafka.broker.cluster.Peers;
 import io.minikafka.broker.cluster.RaftRelay;
+import io.minikafka.broker.cluster.RemovalFile;
 import io.minikafka.broker.cluster.forward.Forwarder;
 import io.minikafka.broker.cluster.repair.OtherCopies;
 import io.minikafka.broker.cluster.repair.RepairContext;
@@ -96,8 +97,14 @@ final class ClusterStart {
                 start.threads.start("mini-kafka-controller"),
                 start.clusterKey(),
                 start.config.deletesTopics());
-        mode = new ClusterMode(
-                context, folder, opener, metadataThread, start.failure::complete, () -> start.removal.complete(null));
+        Optional<RemovalFile> removal = config.removalFile().map(path -> new RemovalFile(path, folder.files()));
+        if (removal.isPresent()) {
+            removal.get().checkStart();
+        }
+        mode = new ClusterMode(context, folder, opener, metadataThread, start.failure::complete, () -> {
+            removal.ifPresent(RemovalFile::create);
+            start.removal.complete(null);
+        });
         start.teardown.onClose("metadata log", mode);
         mode.beforeFounding(() -> start.features.bucket.checkFounder(start.config, folder.files()));
         start.gate.explainWith(mode::waitingFor);
@@ -319,6 +326,11 @@ final class ClusterStart {
     /** What is wrong with this broker's place in the cluster. */
     List<String> problems() {
         return mode.problems();
+    }
+
+    /** The same by the last metadata that this broker has, whether or not a controller answers now. */
+    List<String> stateProblems() {
+        return mode.stateProblems();
     }
 
     /** What would be interrupted if this broker stopped now. */

@@ -133,7 +133,8 @@ public final class Main {
                         end("mini-kafka cannot go on and ends; start it again. " + reason, ExitStatus.FAILED));
         broker.removal()
                 .thenRun(() -> end(
-                        "mini-kafka ends, since it was removed from its cluster. If it is started again, it joins again",
+                        "mini-kafka ends, since it was removed from its cluster. If it is started again, it joins again"
+                                + " unless cluster.removal.file is set",
                         0));
         broker.awaitReady();
         System.out.println("mini-kafka ready: broker " + config.brokerId() + " at "

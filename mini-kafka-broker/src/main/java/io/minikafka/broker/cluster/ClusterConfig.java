@@ -3,8 +3,10 @@ package io.minikafka.broker.cluster;
 import io.minikafka.broker.cluster.controller.ElectionConfig;
 import io.minikafka.common.api.NodeRole;
 import java.net.InetSocketAddress;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The settings of a broker in a cluster.
@@ -21,6 +23,7 @@ import java.util.List;
  * @param replicaFetchers how many threads copy from other brokers
  * @param moveBytesPerSecond limits copying for partitions that move to this broker
  * @param controlledShutdown whether this broker hands its partitions over before it stops
+ * @param removalFile see {@link RemovalFile}
  */
 public record ClusterConfig(
         String name,
@@ -35,7 +38,8 @@ public record ClusterConfig(
         int replicaFetchers,
         long moveBytesPerSecond,
         ElectionConfig elections,
-        boolean controlledShutdown) {
+        boolean controlledShutdown,
+        Optional<Path> removalFile) {
     public ClusterConfig {
         brokers = List.copyOf(brokers);
     }

@@ -227,6 +227,11 @@ public final class ClusterMode implements AutoCloseable {
                             : "the cluster has no controller, because too few of the brokers run that elect it; its"
                                     + " metadata cannot change");
         }
+        return stateProblems();
+    }
+
+    /** The same by the last metadata that this broker has, whether or not a controller answers now. */
+    public List<String> stateProblems() {
         BrokerImage self = metadata.newest().brokers().get(context.brokerId());
         return isActive(self)
                 ? List.of()

@@ -87,6 +87,12 @@ public final class ClusterKeys {
             "",
             Parser.text(),
             "Location of this broker, such as a rack or data centre. Consumers with a matching client.rack read from its replicas");
+    private static final Key<String> REMOVAL_FILE = new Key<>(
+            "cluster.removal.file",
+            "",
+            Parser.text(),
+            "File that the broker creates when it is removed from its cluster. It does not start while the file exists, so an"
+                    + " automatic restart does not make it join again");
     static final List<Key<?>> KEYS = List.of(
             BROKERS,
             TAG,
@@ -96,6 +102,7 @@ public final class ClusterKeys {
             QuorumKeys.ROLES,
             QuorumKeys.JOINABLE,
             QuorumKeys.FIXED_VOTERS,
+            REMOVAL_FILE,
             SESSION_TIMEOUT_MS,
             REPLICATION_FACTOR,
             LAG_MAX_MS,
@@ -144,7 +151,8 @@ public final class ClusterKeys {
                 s.get(MOVE_BYTES),
                 new ElectionConfig(
                         Boolean.parseBoolean(topicDefaults.get("unclean.leader.election.enable")), s.get(REBALANCE)),
-                s.get(CONTROLLED_SHUTDOWN)));
+                s.get(CONTROLLED_SHUTDOWN),
+                s.get(REMOVAL_FILE).isEmpty() ? Optional.empty() : Optional.of(Path.of(s.get(REMOVAL_FILE)))));
     }
 
     private static void requireBothRoles(Settings s) {

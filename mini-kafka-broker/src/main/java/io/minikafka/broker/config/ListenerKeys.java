@@ -1,5 +1,6 @@
 package io.minikafka.broker.config;
 
+import io.minikafka.broker.connection.AdvertisedAddress;
 import io.minikafka.broker.network.SecurityProtocol;
 import io.minikafka.broker.security.SaslConfig;
 import io.minikafka.common.api.Endpoint;
@@ -42,6 +43,12 @@ final class ListenerKeys {
             "",
             ENDPOINTS,
             "Address to advertise to the clients of each listener, if it differs from the address in listeners");
+    private static final Key<List<String>> ALIASES = new Key<>(
+            "host.aliases",
+            "",
+            Parser.anyNumberOf(AdvertisedAddress.hostParser()),
+            "Further names under which clients reach this broker, such as those of a load balancer or a Kubernetes Service."
+                    + " HTTP accepts them, and the certificate of tls=auto covers them. They are not advertised");
     static final Key<Map<String, SecurityProtocol>> PROTOCOL_MAP = new Key<>(
             "listener.security.protocol.map",
             "SASL_SSL:SASL_SSL,PLAINTEXT:PLAINTEXT,SSL:SSL,SASL_PLAINTEXT:SASL_PLAINTEXT",
@@ -73,7 +80,14 @@ final class ListenerKeys {
 
     /** In the order of {@code docs/reference/settings.md}. */
     static final List<Key<?>> KEYS = List.of(
-            LISTENERS, ADVERTISED, PROTOCOL_MAP, INTER_BROKER_NAME, INTER_BROKER_PROTOCOL, MECHANISMS, MAX_REAUTH_MS);
+            LISTENERS,
+            ADVERTISED,
+            ALIASES,
+            PROTOCOL_MAP,
+            INTER_BROKER_NAME,
+            INTER_BROKER_PROTOCOL,
+            MECHANISMS,
+            MAX_REAUTH_MS);
 
     private ListenerKeys() {}
 
@@ -114,6 +128,7 @@ final class ListenerKeys {
                 all,
                 amongBrokers,
                 addresses.forControllers(all),
+                s.get(ALIASES),
                 !isListed && !given.containsKey(BrokerConfig.HOST.name()),
                 !isListed && isAdvertised,
                 security.of(all),

@@ -18,6 +18,7 @@ import java.util.TreeSet;
  * @param all those for clients, then those of {@code controller.listener.names}
  * @param amongBrokers the inter-broker listener, then those of {@code controller.listener.names}
  * @param forControllers those of {@code controller.listener.names}
+ * @param aliases further names of the broker
  * @param isDefaultHost whether no setting says where the broker listens
  * @param prefersClusterList whether the advertised address is for clients only: brokers use that of {@code cluster.brokers}
  * @param security has logins if any listener has them
@@ -27,6 +28,7 @@ public record Listeners(
         List<ListenerConfig> all,
         List<ListenerConfig> amongBrokers,
         List<ListenerConfig> forControllers,
+        List<String> aliases,
         boolean isDefaultHost,
         boolean prefersClusterList,
         SecurityConfig security,
@@ -67,9 +69,9 @@ public record Listeners(
                 || amongBrokers.stream().anyMatch(listener -> listener.protocol() != SecurityProtocol.PLAINTEXT);
     }
 
-    /** The names and addresses at which the broker listens, and those that clients get. */
+    /** The names and addresses at which the broker listens, those that clients get, and the aliases. */
     public Set<String> hosts() {
-        Set<String> hosts = new TreeSet<>();
+        Set<String> hosts = new TreeSet<>(aliases);
         for (ListenerConfig listener : all) {
             hosts.add(listener.host());
             hosts.add(listener.advertised().host());

@@ -38,20 +38,28 @@ final class HealthRoutes {
     }
 
     void ready(HttpCall call) {
-        report(call, "ready", readiness.problems());
+        report(call, "ready", problems(call));
     }
 
     void inSync(HttpCall call) {
-        List<String> problems = readiness.problems();
+        List<String> problems = problems(call);
         report(call, "in sync", problems.isEmpty() ? readiness.syncProblems() : problems);
     }
 
     void canStop(HttpCall call) {
-        String ignore = String.join(",", call.query().getOrDefault("ignoreUnavoidable", List.of("false")));
-        if (!ignore.equals("true") && !ignore.equals("false")) {
-            throw HttpRefusal.badRequest("ignoreUnavoidable is \"" + ignore + "\"; allowed: true or false");
+        report(call, "safe to stop", readiness.stopProblems(flag(call, "ignoreUnavoidable")));
+    }
+
+    private List<String> problems(HttpCall call) {
+        return flag(call, "ignoreController") ? readiness.problemsIgnoringController() : readiness.problems();
+    }
+
+    private static boolean flag(HttpCall call, String name) {
+        String value = String.join(",", call.query().getOrDefault(name, List.of("false")));
+        if (!value.equals("true") && !value.equals("false")) {
+            throw HttpRefusal.badRequest(name + " is \"" + value + "\"; allowed: true or false");
         }
-        report(call, "safe to stop", readiness.stopProblems(Boolean.parseBoolean(ignore)));
+        return Boolean.parseBoolean(value);
     }
 
     private void report(HttpCall call, String status, List<String> problems) {

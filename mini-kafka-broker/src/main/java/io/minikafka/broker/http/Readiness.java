@@ -8,6 +8,11 @@ public interface Readiness {
     /** The problems, described for operators; empty if the broker is ready. Any thread may call; it does not wait. */
     List<String> problems();
 
+    /** The same without the loss of the controller, which all brokers report at once. */
+    default List<String> problemsIgnoringController() {
+        return problems();
+    }
+
     /** The same for the replicas of this broker that have not caught up. */
     default List<String> syncProblems() {
         return List.of();

@@ -197,10 +197,10 @@ final class ProduceHandler implements Handler<Produce.Request, Produce.Result> {
                 if (element.records.isPresent()) {
                     appendRecords(element, work);
                 } else {
-                    append(new TopicPartition(element.topic, element.partition), element.topicId, batches, work);
+                    append(new TopicPartition(element.topic, element.partition), element, batches, work);
                 }
             } catch (BrokerException e) {
-                written.add(failed(idOf(element), e));
+                written.add(refused(idOf(element), element, e));
             } catch (RuntimeException e) {
                 LOG.error("A write to {}-{} failed", element.topic, element.partition, e);
                 BrokerException failure = new BrokerException(ErrorCode.INTERNAL_ERROR, "internal error: " + e, e);
@@ -214,21 +214,21 @@ final class ProduceHandler implements Handler<Produce.Request, Produce.Result> {
                 built = jsonBatches.build(access, element, request.transaction);
             }
             for (TopicPartition id : List.copyOf(built.keySet())) {
-                append(id, element.topicId, built.get(id), work);
+                append(id, element, built.get(id), work);
                 built.remove(id);
             }
         }
 
-        private void append(TopicPartition id, Optional<String> topicId, ByteBuffer batches, WorkBudget work)
+        private void append(TopicPartition id, Produce.Partition element, ByteBuffer batches, WorkBudget work)
                 throws SlowWriteException {
             try {
-                Partition partition = registry.partition(access, AclOperation.WRITE, id, topicId);
+                Partition partition = registry.partition(access, AclOperation.WRITE, id, element.topicId);
                 BatchWriter.Written batch = writes.append(written.size(), partition, batches, work);
                 AppendResult appended = batch.appended();
                 written.add(new Produce.Written(
                         id, appended.baseOffset(), batch.count(), appended.logAppendTimeMs(), Optional.empty()));
             } catch (BrokerException e) {
-                written.add(failed(id, e));
+                written.add(refused(id, element, e));
             }
         }
 
@@ -251,6 +251,13 @@ final class ProduceHandler implements Handler<Produce.Request, Produce.Result> {
     /** The partition is -1 if the broker should have chosen one, but failed before. */
     private static TopicPartition idOf(Produce.Partition element) {
         return new TopicPartition(element.topic, element.partition == Produce.ANY_PARTITION ? -1 : element.partition);
+    }
+
+    /** A failure before the append. The same error after it leaves open whether the next leader has the records. */
+    private static Produce.Written refused(TopicPartition id, Produce.Partition element, BrokerException e) {
+        return e.code() == ErrorCode.NOT_LEADER_OR_FOLLOWER && element.records.isPresent()
+                ? Produce.Written.unwritten(id, RpcError.of(e))
+                : failed(id, e);
     }
 
     private static Produce.Written failed(TopicPartition id, BrokerException e) {

@@ -63,12 +63,12 @@ public final class DataFolder implements AutoCloseable {
             List<Path> content = files.list(path);
             requireNoForeignFiles(path, content);
             boolean isLongUnchanged = FolderOrigin.isLongUnchanged(path, files);
-            restrictToOwner(path, files);
+            boolean isNew =
+                    !content.contains(path.resolve(FolderMeta.FILE)) && !content.contains(path.resolve("topics.json"));
+            restrictToOwner(path, files, isNew);
             lock = FolderLock.acquire(path, brokerId, files);
             FolderMeta meta = lock.readMeta(brokerId);
             boolean stoppedCleanly = files.exists(path.resolve(CLEAN_MARK));
-            boolean isNew =
-                    !content.contains(path.resolve(FolderMeta.FILE)) && !content.contains(path.resolve("topics.json"));
             boolean mayBeSnapshot = !stoppedCleanly && (!lock.isOfSameBoot() || isLongUnchanged);
             FolderOrigin origin = FolderOrigin.open(
                     path, files, isNew, mayBeSnapshot && FolderOrigin.suspectsSnapshot(path, content));
@@ -120,17 +120,22 @@ public final class DataFolder implements AutoCloseable {
         }
     }
 
-    /** Earlier versions created folders that everybody could read. */
-    private static void restrictToOwner(Path path, FileSystem files) {
+    /**
+     * Earlier versions created folders that everybody could read. A volume often belongs to another user, and is shared through
+     * its group. The broker cannot change that, and says so only at its first start.
+     */
+    private static void restrictToOwner(Path path, FileSystem files, boolean isNew) {
         try {
-            if (files.restrictToOwner(path)) {
+            if (files.restrictToOwner(path) && !isNew) {
                 LOG.warn("Others could read data folder {}; now only its owner can", path);
             }
         } catch (IOException e) {
-            LOG.warn(
-                    "Others than its owner may read data folder {}, and that cannot be changed: {}",
-                    path,
-                    e.toString());
+            if (isNew) {
+                LOG.warn(
+                        "Others than its owner may read data folder {}, and that cannot be changed: {}",
+                        path,
+                        e.toString());
+            }
         }
     }
 

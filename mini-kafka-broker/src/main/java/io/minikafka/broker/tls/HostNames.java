@@ -48,7 +48,7 @@ final class HostNames {
             if (!isValid(name)) {
                 throw new ConfigException(
                         "tls=auto cannot make a certificate for the host \"" + host
-                                + "\"; allowed in host and advertised.host: an IP address, or up to 253 letters, digits, '.', '-' and '_'");
+                                + "\"; allowed in host, host.aliases and advertised.host: an IP address, or up to 253 letters, digits, '.', '-' and '_'");
             }
             names.add(name);
         }

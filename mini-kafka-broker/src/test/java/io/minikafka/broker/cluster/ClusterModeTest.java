@@ -77,7 +77,8 @@ final class ClusterModeTest {
                 1,
                 Long.MAX_VALUE,
                 ElectionConfig.DEFAULT,
-                true);
+                true,
+                Optional.empty());
         Member member = new Member(id, ports.get(id - 1), folder.resolve("broker-" + id), config, quorum);
         members.put(id, member);
         return member;
@@ -225,7 +226,8 @@ final class ClusterModeTest {
                 1,
                 Long.MAX_VALUE,
                 ElectionConfig.DEFAULT,
-                true);
+                true,
+                Optional.empty());
         Member twin = new Member(3, ports.get(3), folder.resolve("twin"), config, quorum);
 
         assertThatThrownBy(twin.joined::join)

@@ -48,7 +48,8 @@ final class MembershipTest {
                     1,
                     Long.MAX_VALUE,
                     ElectionConfig.DEFAULT,
-                    true);
+                    true,
+                    Optional.empty());
             ClusterContext context = new ClusterContext(
                     2, config, BrokerClock.system(), thread.loop(), thread.loop(), Optional.empty(), true);
             CompletableFuture<Void> noticed = new CompletableFuture<>();

@@ -268,6 +268,7 @@ final class BrokerConfigTest {
                 "controller.listener.names", "",
                 "cluster.tag", "green",
                 "cluster.fixed.voters", "false",
+                "cluster.removal.file", "removed",
                 "cluster.joinable", "true"));
         properties.putAll(Map.of(
                 "group.share.max.size",
@@ -310,7 +311,7 @@ final class BrokerConfigTest {
                 .isEqualTo(
                         "ClusterConfig[name=orders, tag=green, rack=here, role=BROKER, brokers=[a/<unresolved>:1, b/<unresolved>:2], "
                                 + "sessionTimeout=PT1.043S, partitions=4, replicationFactor=2, replicaLagMax=PT1.044S, replicaFetchers=3, moveBytesPerSecond=1045, "
-                                + "elections=ElectionConfig[unclean=true, preferred=false], controlledShutdown=false]");
+                                + "elections=ElectionConfig[unclean=true, preferred=false], controlledShutdown=false, removalFile=Optional[removed]]");
         assertThat(config.batchingPauseMs()).isEqualTo(12);
         assertThat(config.network().toString())
                 .isEqualTo("NetworkConfig[host=::1, port=0, threads=5, maxRequestBytes=2048, maxQueuedBytes=4096, "

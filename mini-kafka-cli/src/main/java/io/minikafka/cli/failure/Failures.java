@@ -6,10 +6,18 @@ import io.minikafka.common.config.SettingText;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import io.minikafka.common.text.TextException;
+import java.io.UncheckedIOException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.DirectoryNotEmptyException;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.FileSystemException;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.NotDirectoryException;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateExpiredException;
 import java.security.cert.CertificateNotYetValidException;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
@@ -25,6 +33,12 @@ public final class Failures {
                     + " mechanism; a user of a listener's JAAS line or file needs PLAIN";
     private static final String RENEW =
             "the broker's certificate has expired or is not valid yet: renew it, or correct this machine's clock";
+    private static final Map<Class<?>, String> FILE_REASONS = Map.of(
+            AccessDeniedException.class, "this user has no permission",
+            NoSuchFileException.class, "no such file or directory",
+            FileAlreadyExistsException.class, "a file with this name exists",
+            NotDirectoryException.class, "not a directory",
+            DirectoryNotEmptyException.class, "the directory is not empty");
 
     private Failures() {}
 
@@ -55,7 +69,18 @@ public final class Failures {
         if (failure instanceof ConfigException) {
             return new CliException(ExitCode.USAGE, line(failure), aboutSettings(line(failure)), failure);
         }
-        return new CliException(ExitCode.FAILED, line(failure), "--verbose prints the stack trace", failure);
+        Throwable cause = failure instanceof UncheckedIOException ? failure.getCause() : failure;
+        String message = cause instanceof FileSystemException file ? withReason(file) : line(failure);
+        return new CliException(ExitCode.FAILED, message, "--verbose prints the stack trace", failure);
+    }
+
+    /** Java gives the most common reasons only by the exception's class. */
+    private static String withReason(FileSystemException failure) {
+        return failure.getReason() != null
+                ? line(failure)
+                : line(failure) + ": "
+                        + FILE_REASONS.getOrDefault(
+                                failure.getClass(), failure.getClass().getSimpleName());
     }
 
     /** A client retries until its time is up. What matters then is why the last attempt failed. */

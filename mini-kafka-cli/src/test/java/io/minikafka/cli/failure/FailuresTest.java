@@ -6,6 +6,9 @@ import io.minikafka.common.acl.AclOperation;
 import io.minikafka.common.config.ConfigException;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
+import java.io.UncheckedIOException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.FileSystemException;
 import java.util.concurrent.CompletionException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -13,6 +16,16 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 final class FailuresTest {
+    @Test
+    void aFileErrorStatesItsReason() {
+        AccessDeniedException denied = new AccessDeniedException("/home/ann");
+
+        assertThat(Failures.of(denied)).hasMessage("/home/ann: this user has no permission");
+        assertThat(Failures.of(new UncheckedIOException(denied))).hasMessage("/home/ann: this user has no permission");
+        assertThat(Failures.of(new FileSystemException("/a", null, "Read-only")))
+                .hasMessage("/a: Read-only");
+    }
+
     @ParameterizedTest
     @CsvSource({
         "NETWORK_EXCEPTION, 3",

@@ -179,14 +179,31 @@ public final class Produce {
         public final int count;
         public final long logAppendTimeMs;
         public final Optional<RpcError> error;
+        private final boolean unwritten;
 
         public Written(
                 TopicPartition partition, long baseOffset, int count, long logAppendTimeMs, Optional<RpcError> error) {
+            this(partition, baseOffset, count, logAppendTimeMs, error, false);
+        }
+
+        private Written(
+                TopicPartition partition,
+                long baseOffset,
+                int count,
+                long logAppendTimeMs,
+                Optional<RpcError> error,
+                boolean unwritten) {
+            this.unwritten = unwritten;
             this.partition = partition;
             this.baseOffset = baseOffset;
             this.count = count;
             this.logAppendTimeMs = logAppendTimeMs;
             this.error = error;
+        }
+
+        /** The refusal of a broker that does not lead the partition, and has stored none of the records. */
+        public static Written unwritten(TopicPartition partition, RpcError error) {
+            return new Written(partition, -1, 0, -1, Optional.of(error), true);
         }
 
         static Written read(JsonObject in) {
@@ -195,7 +212,8 @@ public final class Produce {
                     in.int64("baseOffset", -1, Long.MAX_VALUE, -1),
                     in.int32("count", 0, Integer.MAX_VALUE, 0),
                     in.int64("logAppendTimeMs", -1, Long.MAX_VALUE, -1),
-                    RpcError.readFrom(in));
+                    RpcError.readFrom(in),
+                    in.bool("unwritten", false));
         }
 
         @Override
@@ -204,6 +222,9 @@ public final class Produce {
             FieldName.BASE_OFFSET.write(out, baseOffset);
             FieldName.COUNT.write(out, count);
             FieldName.LOG_APPEND_TIME_MS.write(out, logAppendTimeMs);
+            if (unwritten) {
+                out.writeBooleanField("unwritten", true);
+            }
             RpcError.writeInto(out, error);
         }
     }

@@ -67,7 +67,7 @@ final class ClusterHealthTest {
     @Test
     void noBrokerIsReadyWithoutAMajorityOfTheVoters() throws Exception {
         for (int id : List.of(1, 2, 3)) {
-            await().atMost(LIMIT).until(() -> get(id, "/health/ready").statusCode() == 200);
+            await().atMost(LIMIT).until(() -> get(id, "/health/in-sync").statusCode() == 200);
         }
 
         cluster.quorum().cutOff(2);
@@ -79,6 +79,10 @@ final class ClusterHealthTest {
                 assertThat(response.statusCode()).isEqualTo(503);
                 assertThat(response.body()).contains("controller");
             });
+            assertThat(get(id, "/health/in-sync").statusCode()).isEqualTo(503);
+            assertThat(get(id, "/health/in-sync?ignoreController=true").body()).isEqualTo("{\"status\":\"in sync\"}");
+            assertThat(get(id, "/health/ready?ignoreController=true").statusCode())
+                    .isEqualTo(200);
         }
 
         cluster.quorum().reconnect(2);

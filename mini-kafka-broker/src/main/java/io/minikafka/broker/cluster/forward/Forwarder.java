@@ -232,9 +232,12 @@ public final class Forwarder implements Forwarding {
         }
         int waitMs = params.int32("timeoutMs", 0, Integer.MAX_VALUE, 30_000);
         return Optional.of((client, waits) -> produce.createMissing(params, brokers, client)
-                .thenCompose(created -> new Split<>(
-                                ApiMethod.PRODUCE, params, PARTITIONS, produce.withPartitions(params), this::leaderOf)
-                        .askAll(brokers, client, waitMs))
+                .thenCompose(created -> new ForwardedWrite(
+                                produce.withPartitions(params),
+                                some -> new Split<>(ApiMethod.PRODUCE, params, PARTITIONS, some, this::leaderOf)
+                                        .askAll(brokers, client, waitMs),
+                                client)
+                        .send(waitMs))
                 .thenApply(JsonResult::new));
     }
 
