@@ -1,22 +1,29 @@
 # Built in the folder of the unpacked archive: docker build -t mini-kafka -f config/Dockerfile .
 # docs/operate/containers.md explains it.
-FROM eclipse-temurin:17-jre
+ARG BASE=eclipse-temurin:25-jre-noble
+FROM $BASE
+# Our health check needs curl, and those of compose files also call wget. Temurin's images had both up to Java 21.
+RUN command -v curl || { apt-get update && apt-get install -y --no-install-recommends curl wget && rm -rf /var/lib/apt/lists/*; }
 RUN useradd --uid 10001 --no-create-home mini-kafka
 # A new volume gets the owner of the directory at which it is mounted. Other images of Kafka have their volumes at these.
-RUN install -d -o mini-kafka /var/lib/kafka /bitnami /bitnami/kafka /kafka
-RUN install -d -o mini-kafka -m 700 /data /var/lib/kafka/data /bitnami/kafka/data
+# A container that runs with another user id has the group 0.
+RUN install -d -o mini-kafka -g 0 -m 775 /var/lib/kafka /bitnami /bitnami/kafka /kafka
+RUN install -d -o mini-kafka -g 0 -m 770 /data /var/lib/kafka/data /bitnami/kafka/data
 # Each user may write to these, as to /tmp itself, because a container may run as another user.
 RUN install -d -o mini-kafka -m 1777 /tmp/kraft-combined-logs /tmp/kafka-logs
 COPY mini-kafka NOTICE /opt/mini-kafka/
 COPY licenses /opt/mini-kafka/licenses/
-COPY config/container-start.sh config/container-health.sh config/container-tools.sh config/container-links.sh /opt/mini-kafka/
+COPY config/container-start.sh config/container-health.sh config/container-tools.sh config/container-links.sh \
+    config/container-java.sh /opt/mini-kafka/
 COPY config/broker-jvm.options config/training.sh /opt/mini-kafka/config/
+# The training, and the brokers that commands start, get their options only from this file.
+RUN . /opt/mini-kafka/container-java.sh && printf '%s\n' $image_options >>/opt/mini-kafka/config/broker-jvm.options
 COPY lib/mini-kafka-broker.jar lib/mini-kafka-quorum.jar lib/mini-kafka-formats.jar lib/mini-kafka-s3.jar lib/mini-kafka-cli.jar /opt/mini-kafka/lib/
 # Earlier images had the jars here, and commands and derived images name them so.
 RUN ln -s lib/mini-kafka-broker.jar lib/mini-kafka-quorum.jar /opt/mini-kafka/
 # Compose files and Testcontainers call the start commands and tools of other images, and read or extend Confluent's bash-config.
 RUN /opt/mini-kafka/container-links.sh
-RUN install -o mini-kafka -m 644 /dev/null /etc/confluent/docker/bash-config
+RUN install -o mini-kafka -g 0 -m 664 /dev/null /etc/confluent/docker/bash-config
 ENV PATH=/opt/mini-kafka:$PATH:/opt/kafka/bin
 # Makes the archives that speed up starts. They only fit this Java, and the jars with these paths and modification times.
 RUN env MINI_KAFKA_TRAINING=foreground mini-kafka --version

@@ -6,6 +6,7 @@ name: mini-kafka-cluster
 x-broker: &broker
   image: mini-kafka
   pull_policy: never
+  restart: unless-stopped
   read_only: true
   stop_grace_period: 1m
   healthcheck:
@@ -20,6 +21,7 @@ x-settings: &settings
   KAFKA_LISTENER_SECURITY_PROTOCOL_MAP: CONTAINERS:PLAINTEXT,CONTROLLER:PLAINTEXT,HOST:PLAINTEXT
   KAFKA_INTER_BROKER_LISTENER_NAME: CONTAINERS
   KAFKA_CONTROLLER_LISTENER_NAMES: CONTROLLER
+  MINI_KAFKA_CLUSTER_REMOVAL_FILE: /var/tmp/removed # or the restart would make a removed broker join again
 
 services:
   kafka-1:

@@ -5,6 +5,7 @@ services:
   kafka:
     image: mini-kafka
     pull_policy: never
+    restart: unless-stopped
     read_only: true
     stop_grace_period: 1m
     ports:

@@ -41,6 +41,9 @@ if echo "$options ${JAVA_TOOL_OPTIONS:-}" | grep -Eq -- '-XX:\+Use(G1|Parallel|Z
 fi
 
 # The size of the heap follows that of the container.
+# shellcheck source=config/container-java.sh
+. /opt/mini-kafka/container-java.sh
+memory=$(memory_options "$options ${JAVA_TOOL_OPTIONS:-} ${JDK_JAVA_OPTIONS:-} ${_JAVA_OPTIONS:-}")
 defaults=$(grep -Ev '^(#|-Xm[sx])' /opt/mini-kafka/config/broker-jvm.options)
 
 # The launcher names the archive of the image, unless the jar or Java was replaced, or the options choose another archive.
@@ -51,5 +54,5 @@ case $archive in
 esac
 
 # shellcheck disable=SC2086 # the options are split at blanks
-exec java $defaults -XX:MaxRAMPercentage=50 -Djava.io.tmpdir=/var/tmp $options \
+exec java $defaults $memory $image_options $options \
     -jar /opt/mini-kafka/lib/mini-kafka-broker.jar "$@"

@@ -1,5 +1,16 @@
-# Three brokers in Kubernetes 1.28 or newer: kubectl apply -f config/kubernetes.yaml
-# Clients in the cluster connect to kafka:9092. docs/operate/containers.md explains this file.
+# Three brokers in Kubernetes 1.28 or newer. Set the image, and run: kubectl apply -f config/kubernetes.yaml
+# Clients in the cluster connect to kafka:9092. docs/operate/kubernetes.md explains this file.
+# It is generated from the Helm chart by mini-kafka-distribution/helm/manifest.sh.
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata:
+  name: kafka
+spec:
+  maxUnavailable: 1
+  selector:
+    matchLabels:
+      app: kafka
+---
 apiVersion: v1
 kind: Service
 metadata:
@@ -15,6 +26,8 @@ apiVersion: v1
 kind: Service
 metadata:
   name: kafka-brokers
+  labels:
+    app: kafka-brokers
 spec:
   clusterIP: None
   publishNotReadyAddresses: true # no broker is ready before it has found the others
@@ -26,16 +39,6 @@ spec:
     - name: controller
       port: 9093
 ---
-apiVersion: policy/v1
-kind: PodDisruptionBudget
-metadata:
-  name: kafka
-spec:
-  maxUnavailable: 1
-  selector:
-    matchLabels:
-      app: kafka
----
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:
@@ -44,6 +47,9 @@ spec:
   serviceName: kafka-brokers
   replicas: 3
   podManagementPolicy: Parallel # the brokers start together; an update still restarts one after the other
+  persistentVolumeClaimRetentionPolicy:
+    whenDeleted: Retain
+    whenScaled: Retain
   selector:
     matchLabels:
       app: kafka
@@ -54,11 +60,12 @@ spec:
     spec:
       terminationGracePeriodSeconds: 60
       automountServiceAccountToken: false
+      enableServiceLinks: false
       securityContext:
-        runAsNonRoot: true
-        runAsUser: 10001
         fsGroup: 10001
         fsGroupChangePolicy: OnRootMismatch
+        runAsNonRoot: true
+        runAsUser: 10001
         seccompProfile:
           type: RuntimeDefault
       topologySpreadConstraints:
@@ -70,8 +77,13 @@ spec:
               app: kafka
       containers:
         - name: kafka
-          image: mini-kafka # put the name in your registry here
+          image: mini-kafka
           imagePullPolicy: IfNotPresent
+          securityContext:
+            readOnlyRootFilesystem: true
+            allowPrivilegeEscalation: false
+            capabilities:
+              drop: ["ALL"]
           env:
             - name: POD
               valueFrom:
@@ -91,12 +103,25 @@ spec:
               value: 0@kafka-0.$(DOMAIN):9093,1@kafka-1.$(DOMAIN):9093,2@kafka-2.$(DOMAIN):9093
             - name: MINI_KAFKA_CLUSTER_FIXED_VOTERS # further pods do not vote, so scaling down keeps the majority
               value: "true"
+            - name: MINI_KAFKA_CLUSTER_JOINABLE # one broker is a cluster too, so it can grow
+              value: "true"
+            - name: MINI_KAFKA_CLUSTER_REMOVAL_FILE # a removed broker stays out until its pod is deleted
+              value: /var/tmp/removed
             - name: KAFKA_LISTENERS
               value: PLAINTEXT://:9092,CONTROLLER://:9093
             - name: KAFKA_ADVERTISED_LISTENERS
               value: PLAINTEXT://$(POD).$(DOMAIN):9092
             - name: KAFKA_CONTROLLER_LISTENER_NAMES
               value: CONTROLLER
+            - name: MINI_KAFKA_HOST_ALIASES
+              value: >-
+                kafka, kafka.$(NAMESPACE), kafka.$(NAMESPACE).svc,
+                kafka.$(NAMESPACE).svc.cluster.local, kafka.$(NAMESPACE).svc.cluster.local.,
+                kafka-brokers, kafka-brokers.$(NAMESPACE), kafka-brokers.$(NAMESPACE).svc,
+                kafka-brokers.$(NAMESPACE).svc.cluster.local, kafka-brokers.$(NAMESPACE).svc.cluster.local.,
+                $(POD).kafka-brokers, $(POD).kafka-brokers.$(NAMESPACE), $(POD).kafka-brokers.$(NAMESPACE).svc,
+                $(POD).kafka-brokers.$(NAMESPACE).svc.cluster.local, $(POD).kafka-brokers.$(NAMESPACE).svc.cluster.local.,
+                $(POD)
             - name: KAFKA_LOG_DIRS
               value: /var/lib/kafka/data
             - name: MINI_KAFKA_LOG_FORMAT
@@ -110,25 +135,22 @@ spec:
             httpGet:
               path: /health/live
               port: clients
+              scheme: HTTP
             timeoutSeconds: 5
             failureThreshold: 6
-          readinessProbe:
+          readinessProbe: # an update, and a drain, wait for it before they stop the next broker
             httpGet:
-              path: /health/in-sync # so an update, and a drain, wait before they stop the next broker
+              path: /health/in-sync?ignoreController=true
               port: clients
+              scheme: HTTP
             periodSeconds: 5
             timeoutSeconds: 5
           resources:
+            limits:
+              memory: 1Gi
             requests:
               cpu: 500m
               memory: 1Gi
-            limits:
-              memory: 1Gi
-          securityContext:
-            readOnlyRootFilesystem: true
-            allowPrivilegeEscalation: false
-            capabilities:
-              drop: ["ALL"]
           volumeMounts:
             - name: data
               mountPath: /var/lib/kafka/data
