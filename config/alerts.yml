@@ -62,6 +62,18 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: The group {{ $labels.group }} is more than 5 minutes behind in {{ $labels.topic }}.
+      - alert: MiniKafkaGroupNotKeepingUp
+        expr: max by (job, group) (minikafka_group_verdict{verdict=~"stalled|evicted|falling_behind"}) > 0
+        for: 10m
+        labels: { severity: warning }
+        annotations:
+          summary: The group {{ $labels.group }} is stalled, repeatedly evicted or falling behind. mini-kafka groups describe shows where.
+      - alert: MiniKafkaGroupRecordsExpiring
+        expr: max by (job, group) (minikafka_group_verdict{verdict="expiring"}) > 0
+        for: 1m
+        labels: { severity: warning }
+        annotations:
+          summary: Retention is about to delete records that the group {{ $labels.group }} has not read.
       - alert: MiniKafkaTransactionOpen
         expr: minikafka_transaction_oldest_open_seconds > 300
         for: 1m

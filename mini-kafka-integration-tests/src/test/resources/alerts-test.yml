@@ -13,6 +13,9 @@ tests:
       - { series: 'minikafka_connections_refused_total{job="mini-kafka"}', values: 7+0x20 8+1x40 }
       - { series: 'minikafka_certificate_remaining_seconds{job="mini-kafka"}', values: 1209600+0x20 1209599+0x40 }
       - { series: 'minikafka_group_lag_seconds{job="mini-kafka"}', values: 300+0x20 301+0x40 }
+      - { series: 'minikafka_group_verdict{job="mini-kafka",group="a",verdict="idle"}', values: 1+0x60 }
+      - { series: 'minikafka_group_verdict{job="mini-kafka",group="b",verdict="stalled"}', values: _x21 1+0x40 }
+      - { series: 'minikafka_group_verdict{job="mini-kafka",group="c",verdict="expiring"}', values: _x21 1+0x40 }
       - { series: 'minikafka_transaction_oldest_open_seconds{job="mini-kafka"}', values: 300+0x20 301+0x40 }
       - { series: 'minikafka_cluster_offline_partitions{job="mini-kafka"}', values: 0+0x20 1+0x40 }
       - { series: 'minikafka_cluster_under_min_isr_partitions{job="mini-kafka"}', values: 0+0x20 1+0x40 }
@@ -47,6 +50,8 @@ tests:
           - { labels: '{alertname="MiniKafkaConnectionsRefused"}', value: 1 }
           - { labels: '{alertname="MiniKafkaCertificateExpiring"}', value: 1 }
           - { labels: '{alertname="MiniKafkaGroupLagging"}', value: 1 }
+          - { labels: '{alertname="MiniKafkaGroupNotKeepingUp"}', value: 1 }
+          - { labels: '{alertname="MiniKafkaGroupRecordsExpiring"}', value: 1 }
           - { labels: '{alertname="MiniKafkaTransactionOpen"}', value: 1 }
           - { labels: '{alertname="MiniKafkaPartitionsOffline"}', value: 1 }
           - { labels: '{alertname="MiniKafkaUnderMinIsr"}', value: 1 }

@@ -15,7 +15,8 @@ import { poll } from './poll.js';
  * @typedef {{topic: string, partition: number, owner: string | null, committedOffset: number, logEndOffset: number,
  *   lag: number, stableLag: number, lagMs: number | null, lagUnknown?: boolean}} GroupPartition
  * @typedef {{groupId: string, state: string, type: string, assignor: string | null, epoch: number, members: any[],
- *   partitions: GroupPartition[], rebalances: any[], streams?: Streams, error?: object}} Group
+ *   partitions: GroupPartition[], rebalances: any[], streams?: Streams, verdict?: import('./components/verdict.js').Verdict,
+ *   error?: object}} Group
  * @typedef {{partition: number, memberId: string | null, processId: string | null, standbyProcessIds: string[], lag: number,
  *   lagUnknown?: boolean}} Task
  * @typedef {{subtopologyId: string, sourceTopics: string[], repartitionSourceTopics: string[], repartitionSinkTopics: string[],

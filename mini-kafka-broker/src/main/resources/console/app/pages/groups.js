@@ -2,6 +2,7 @@
 import { ageOf, groupLink, stateBadge, totalLagText } from '../components/groups.js';
 import { heading, panel } from '../components/panel.js';
 import { table } from '../components/table.js';
+import { VERDICT_COLUMN } from '../components/verdict.js';
 import { fill, h, setText } from '../dom.js';
 import { count, counted } from '../format.js';
 import { lagOf, oldestOf, onSamples } from '../samples.js';
@@ -31,6 +32,7 @@ function groupsPage({ root, signal, title }) {
                 update: (cell, g) => setText(/** @type {Node} */ (cell.querySelector('small')), streamsNote(g)),
             },
             { title: 'State', create: () => h('span', { class: 'badge' }), update: (cell, g) => stateBadge(cell.firstElementChild, g.state) },
+            VERDICT_COLUMN,
             { title: 'Members', numeric: true, text: (g) => count(g.members.length), sort: (g) => g.members.length },
             { title: 'Lag', numeric: true, text: (g) => totalLagText(g.partitions), sort: (g) => lagOf(g) },
             {

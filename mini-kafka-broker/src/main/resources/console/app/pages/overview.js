@@ -9,6 +9,7 @@ import { mirrorsPanel } from '../components/mirrors-panel.js';
 import { figure, heading, panel } from '../components/panel.js';
 import { describeQueues, queuesTable, total } from '../components/queues.js';
 import { table } from '../components/table.js';
+import { VERDICT_COLUMN } from '../components/verdict.js';
 import { isInternal } from '../components/topics.js';
 import { connection } from '../connection.js';
 import { fill, h, setText } from '../dom.js';
@@ -70,6 +71,7 @@ export function overviewPage({ root, signal, title }) {
         columns: [
             { title: 'Group', wide: true, create: groupLink },
             { title: 'State', text: (g) => g.state },
+            VERDICT_COLUMN,
             { title: 'Lag', numeric: true, text: (g) => totalLagText(g.partitions) },
             { title: 'Oldest', numeric: true, text: (g) => ageOf(oldestOf(g)) },
         ],

@@ -1,7 +1,6 @@
 package io.minikafka.broker;
 
 import static org.awaitility.Awaitility.await;
-
 import io.minikafka.broker.clock.BrokerClock;
 import io.minikafka.broker.cluster.FreePorts;
 import io.minikafka.broker.cluster.MemoryQuorum;
@@ -38,6 +37,7 @@ public final class TestCluster implements AutoCloseable {
     private final NavigableMap<Integer, CompletableFuture<Broker>> brokers = new TreeMap<>(); // that start or run
     private final Map<Integer, FileSystem> disks = new HashMap<>();
     private final Map<Integer, RequestHook> hooks = new HashMap<>();
+    private BrokerClock clock = BrokerClock.system();
 
     /**
      * @param size how many addresses the list of brokers has. Nobody listens there yet
@@ -80,6 +80,12 @@ public final class TestCluster implements AutoCloseable {
         return this;
     }
 
+/** For the brokers that start from now on. */
+public TestCluster withClock(BrokerClock shared) {
+clock = shared;
+return this;
+}
+
     /** The requests of the broker pass {@code hook} from its next start on. */
     public TestCluster withHook(int id, RequestHook hook) {
         hooks.put(id, hook);
@@ -103,7 +109,7 @@ public final class TestCluster implements AutoCloseable {
                         started.complete(Broker.start(
                                 config(id),
                                 disks.getOrDefault(id, FileSystem.local()),
-                                BrokerClock.system(),
+clock,
                                 Optional.ofNullable(hooks.get(id)),
                                 LoginPolicy.OPEN,
                                 () -> quorum));

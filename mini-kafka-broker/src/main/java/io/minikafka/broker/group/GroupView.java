@@ -9,6 +9,7 @@ import io.minikafka.common.api.PartitionLag;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.rpc.RpcError;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -123,13 +124,11 @@ public final class GroupView {
     Observed observed() {
         Map<String, Long> rebalances = new TreeMap<>();
         group.journal().history().counts().forEach((cause, count) -> rebalances.put(cause.wireName(), count));
-        GroupActivity activity = activity();
-        return new Observed(activity, group.members().size(), rebalances, partitions(activity.topics()));
+        return new Observed(activity(), group.members().size(), rebalances, partitions(group.members().subscribedTopics()));
     }
 
     GroupActivity activity() {
         Members members = group.members();
-        long nowMs = group.context().clock().epochMillis();
         long emptySinceMs = group.journal().metadata().emptySinceMs();
         Map<TopicPartition, Long> commitTimesMs = new HashMap<>();
         for (TopicPartition partition : group.offsets().all()) {
@@ -138,13 +137,19 @@ public final class GroupView {
                     .filter(commit -> commit.commitTimeMs() > emptySinceMs)
                     .ifPresent(commit -> commitTimesMs.put(partition, commit.commitTimeMs()));
         }
+Set<String> inUse = new HashSet<>(members.subscribedTopics());
+inUse.addAll(members.describedTopics());
         return new GroupActivity(
                 group.id(),
-                nowMs,
+                group.context().clock().epochMillis(),
                 members.size() > 0,
-                Set.copyOf(members.subscribedTopics()),
+                inUse,
                 commitTimesMs,
-                Evictions.in(group.journal().history().latest(), nowMs));
+                evictions());
+    }
+
+    private Map<TopicPartition, List<GroupActivity.Eviction>> evictions() {
+        return Evictions.in(group.journal().history().latest(), group.context().clock().epochMillis());
     }
 
     /** The source of a {@link GroupObservation}. */
@@ -184,6 +189,13 @@ public final class GroupView {
         SortedSet<TopicPartition> partitions = group.offsets().partitions();
         partitions.addAll(owners.keySet());
         Set<String> wholeTopics = new TreeSet<>(subscribed);
+        if (partitions.isEmpty()) { // its consumers may be evicted before their first commit
+            evictions().forEach((partition, all) -> {
+                if (all.size() >= GroupActivity.REPEATED_EVICTIONS) {
+                    wholeTopics.add(partition.topic());
+                }
+            });
+        }
         if (!hasOnlyOffsets(group)) {
             partitions.forEach(partition -> wholeTopics.add(partition.topic()));
         }

@@ -1,4 +1,5 @@
 // @ts-check
+import { verdictName } from '../../components/verdict.js';
 import { h, setLabel, setText } from '../../dom.js';
 import { counted, short } from '../../format.js';
 import { waitsForTransaction } from '../../samples.js';
@@ -63,10 +64,11 @@ export function board() {
             setLabel(l.root, 'title', id);
         });
         keep(tiles, partitions.map(tileKey), () => h('li', { class: 'tile' }), (t) => t.remove());
+        const problems = new Map([...group.verdict?.problems ?? []].reverse().map((problem) => [tileKey(problem), problem.code]));
         for (const p of partitions) {
             const tile = /** @type {HTMLElement} */ (tiles.get(tileKey(p)));
             const to = /** @type {ReturnType<typeof lane>} */ (lanes.get(p.owner !== null && names.has(p.owner) ? p.owner : NOBODY));
-            label(tile, p);
+            label(tile, p, problems.get(tileKey(p)));
             place(tile, to.tiles, p);
         }
         setText(note, group.partitions.length > MOST_TILES ? `… and ${group.partitions.length - MOST_TILES} more partitions below.`
@@ -87,15 +89,16 @@ function lane(id) {
 /**
  * @param {HTMLElement} tile
  * @param {import('../../samples.js').GroupPartition} p
+ * @param {string | undefined} problem the code of its most urgent one
  */
-function label(tile, p) {
+function label(tile, p, problem) {
     tile.dataset.partition = tileKey(p);
-    tile.dataset.state = p.lag === 0 && !p.lagUnknown ? 'good' : 'behind';
+    tile.dataset.state = problem || p.lagUnknown ? 'behind' : p.lag === 0 ? 'good' : 'plain';
     const text = `${p.topic}-${p.partition}`;
     if (!tile.firstChild) tile.append(h('span', {}), h('small', {}));
     setText(/** @type {Node} */ (tile.firstChild), text);
     setText(/** @type {Node} */ (tile.lastChild), p.lagUnknown ? 'lag unknown' : p.lag === 0 ? 'caught up'
-        : waitsForTransaction(p) ? 'waits for a transaction' : `${short(p.lag)} behind`);
+        : waitsForTransaction(p) ? 'waits for a transaction' : `${short(p.lag)} behind${problem ? `, ${verdictName(problem)}` : ''}`);
 }
 
 /**
@@ -113,7 +116,7 @@ function place(tile, list, p) {
     list.insertBefore(tile, next ?? null);
 }
 
-/** @param {import('../../samples.js').GroupPartition} p */
+/** @param {{topic: string, partition: number}} p */
 function tileKey(p) {
     return `${p.topic}-${p.partition}`;
 }

@@ -13,6 +13,7 @@ import { board, memberNames } from './board.js';
 import { historyOf } from './history.js';
 import { resetDialog } from './reset.js';
 import { streamsPanels } from './streams.js';
+import { verdictPanel } from './verdict.js';
 
 /**
  * One group: who owns what, how far it is behind, and why that changed.
@@ -32,6 +33,7 @@ export function groupPage({ root, path, signal, title }) {
     const owners = board();
     const history = historyOf();
     const streams = streamsPanels(() => describe);
+    const verdict = verdictPanel(() => describe);
     const lagChart = chart({
         label: `Records that ${name} has not committed yet`,
         series: [{ name: 'records behind', colour: '--series-1' }],
@@ -69,6 +71,7 @@ export function groupPage({ root, path, signal, title }) {
         h('p', { class: 'crumbs' }, h('a', { href: '#/groups' }, 'Groups')),
         heading([name, ' ', badge], actions),
         h('div', { class: 'figures' }, members.root, lag.root, oldest.root, epoch.root),
+        verdict.root,
         streams.root,
         ownersPanel.root,
         h('div', { class: 'columns' },
@@ -105,6 +108,7 @@ export function groupPage({ root, path, signal, title }) {
         setText(oldest.value, ageOf(oldestOf(g)));
         setText(epoch.value, count(g.epoch));
         setText(epoch.note, 'goes up with each change');
+        verdict.update(g.verdict);
         streams.update(g, names);
         owners.update(g);
         history.update(g.rebalances);

@@ -3,6 +3,7 @@ import { ageOf, groupLink, stateBadge, totalLagText } from '../../components/gro
 import { panel } from '../../components/panel.js';
 import { describeQueues, queuesTable } from '../../components/queues.js';
 import { table } from '../../components/table.js';
+import { VERDICT_COLUMN } from '../../components/verdict.js';
 import { fill, h } from '../../dom.js';
 import { count } from '../../format.js';
 import { lagOf, oldestOf, onSamples } from '../../samples.js';
@@ -24,6 +25,7 @@ export function groupsTab({ root, topic, signal }) {
                 create: groupLink,
             },
             { title: 'State', create: () => h('span', { class: 'badge' }), update: (cell, g) => stateBadge(cell.firstElementChild, g.state) },
+            VERDICT_COLUMN,
             { title: 'Members with partitions', numeric: true, text: (g) => count(owners(g)), sort: owners },
             { title: 'Lag', numeric: true, text: (g) => totalLagText(g.partitions), sort: lagOf },
             { title: 'Oldest unread', numeric: true, text: (g) => ageOf(oldestOf(g)), sort: (g) => oldestOf(g) ?? -1 },

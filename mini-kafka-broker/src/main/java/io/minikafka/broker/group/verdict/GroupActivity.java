@@ -9,7 +9,7 @@ import java.util.Set;
 /**
  * What the coordinator knows about the consumers of a group at one moment. Times are in ms since the epoch.
  *
- * @param topics those that the members subscribe to
+ * @param topics those that the members subscribe to, or that their topology names
  * @param commitTimesMs of the last commit in each partition; in an empty group, only of commits after its last member left
  * @param evictions oldest first
  */
@@ -20,6 +20,9 @@ public record GroupActivity(
         Set<String> topics,
         Map<TopicPartition, Long> commitTimesMs,
         Map<TopicPartition, List<Eviction>> evictions) {
+/** So many evictions from one partition are a problem. */
+public static final int REPEATED_EVICTIONS = 3;
+
     private static final long RECENT_COMMIT_MS = 60_000;
 
     /** The owner of a partition has dropped out of the group. */

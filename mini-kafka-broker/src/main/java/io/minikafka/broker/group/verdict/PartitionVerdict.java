@@ -9,7 +9,6 @@ import java.util.function.Supplier;
 
 /** Applies the rules to one partition of a group. */
 final class PartitionVerdict {
-    private static final int REPEATED = 3;
     private static final long MIN_CALM_MS = 60_000;
 
     /**
@@ -104,12 +103,12 @@ final class PartitionVerdict {
     /** The verdict ends when the next eviction is long overdue. */
     private Optional<Finding> evicted() {
         List<GroupActivity.Eviction> all = group.evictions().getOrDefault(lag.partition, List.of());
-        if (all.size() < REPEATED) {
+        if (all.size() < GroupActivity.REPEATED_EVICTIONS) {
             return Optional.empty();
         }
         GroupActivity.Eviction last = all.get(all.size() - 1);
         long calmMs = Math.max(
-                MIN_CALM_MS, last.timeMs() - all.get(all.size() - REPEATED).timeMs());
+                MIN_CALM_MS, last.timeMs() - all.get(all.size() - GroupActivity.REPEATED_EVICTIONS).timeMs());
         return group.timeMs() - last.timeMs() > calmMs
                 ? Optional.empty()
                 : Optional.of(finding(

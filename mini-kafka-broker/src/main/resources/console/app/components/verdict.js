@@ -1,0 +1,43 @@
+// @ts-check
+import { h, setLabel, setText } from '../dom.js';
+
+/**
+ * The broker's verdict on whether a group keeps up.
+ *
+ * @typedef {{topic: string, partition: number, code: string, offset?: number, sinceMs?: number}} Problem
+ * @typedef {{code: string, detail: string, advice?: string, readPerMinute?: number, writtenPerMinute?: number,
+ *   caughtUpInMs?: number, problems: Problem[]}} Verdict
+ */
+
+const NAMES = new Map([['expiring', 'about to lose records'], ['evicted', 'repeatedly evicted']]);
+
+/** Most urgent first. */
+const KINDS = new Map([
+    ['expiring', 'bad'], ['evicted', 'bad'], ['stalled', 'bad'], ['falling_behind', 'warn'], ['catching_up', 'set'], ['unknown', 'plain'],
+    ['keeping_up', 'good'], ['idle', 'plain'],
+]);
+
+/** @param {string} code */
+export function verdictName(code) {
+    return NAMES.get(code) ?? code.replaceAll('_', ' ');
+}
+
+/**
+ * @param {any} badge
+ * @param {Verdict | undefined} verdict
+ */
+export function verdictBadge(badge, verdict) {
+    badge.hidden = !verdict;
+    if (!verdict) return;
+    setText(badge, verdictName(verdict.code));
+    setLabel(badge, 'title', verdict.detail);
+    badge.dataset.kind = KINDS.get(verdict.code) ?? 'plain';
+}
+
+/** For a table of groups. */
+export const VERDICT_COLUMN = {
+    title: 'Verdict',
+    create: () => h('span', { class: 'badge' }),
+    update: (/** @type {HTMLElement} */ cell, /** @type {{verdict?: Verdict}} */ group) => verdictBadge(cell.firstElementChild, group.verdict),
+    sort: (/** @type {{verdict?: Verdict}} */ group) => group.verdict ? [...KINDS.keys()].indexOf(group.verdict.code) : KINDS.size,
+};

@@ -1,0 +1,52 @@
+// @ts-check
+import { panel } from '../../components/panel.js';
+import { table } from '../../components/table.js';
+import { verdictBadge, verdictName } from '../../components/verdict.js';
+import { h, setText } from '../../dom.js';
+import { clock, count } from '../../format.js';
+import { recordLink } from '../queue/problems.js';
+
+/**
+ * The verdict of a group with its reason, and the partitions that need attention.
+ *
+ * @param {() => import('../../api.js').Call} calls
+ */
+export function verdictPanel(calls) {
+    const badge = h('span', { class: 'badge' });
+    const detail = h('span', {});
+    const rates = h('small', {});
+    const advice = h('p', { class: 'hint' });
+    const problems = table({
+        caption: 'Partitions that need attention',
+        columns: [
+            { title: 'Partition', text: (p) => `${p.topic}-${p.partition}` },
+            { title: 'Problem', text: (p) => verdictName(p.code) },
+            { title: 'Since', text: (p) => p.sinceMs === undefined ? '–' : clock(p.sinceMs) },
+            {
+                title: 'First unread',
+                create: (p) => p.offset === undefined ? h('span', {}, '–') : recordLink(p.topic, p.partition, p.offset, `record at offset ${p.offset}`),
+            },
+        ],
+        key: (p) => `${p.code}/${p.topic}-${p.partition}/${p.offset}`,
+        empty: 'No partition needs attention.',
+        cards: true,
+    });
+    const { root } = panel('Verdict', { id: 'verdict', calls },
+        h('div', { class: 'reads' }, h('p', {}, badge, ' ', detail), rates, advice), problems.root);
+    root.hidden = true;
+
+    /** @param {import('../../components/verdict.js').Verdict | undefined} verdict */
+    function update(verdict) {
+        root.hidden = !verdict;
+        if (!verdict) return;
+        verdictBadge(badge, verdict);
+        setText(detail, verdict.detail);
+        rates.hidden = verdict.readPerMinute === undefined;
+        setText(rates, `Read ${count(verdict.readPerMinute ?? 0)}/min, written ${count(verdict.writtenPerMinute ?? 0)}/min`);
+        advice.hidden = !verdict.advice;
+        setText(advice, `What to do: ${verdict.advice ?? 'nothing'}.`);
+        problems.root.hidden = verdict.problems.length === 0;
+        problems.update(verdict.problems);
+    }
+    return { root, update };
+}

@@ -1,0 +1,206 @@
+package io.minikafka.it.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import com.fasterxml.jackson.databind.JsonNode;
+import io.minikafka.admin.GroupVerdict;
+import io.minikafka.admin.MiniKafkaAdmin;
+import io.minikafka.broker.Broker;
+import io.minikafka.broker.TestCluster;
+import io.minikafka.broker.clock.TestClock;
+import io.minikafka.broker.storage.FileSystem;
+import io.minikafka.cli.terminal.Interrupts;
+import io.minikafka.cli.terminal.Terminals;
+import io.minikafka.doubles.RawHttp;
+import io.minikafka.it.TestBroker;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.common.serialization.StringDeserializer;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The verdict of the group billing, which reads the topic orders. */
+@Timeout(300)
+final class GroupVerdictTest {
+    private static final Duration WAIT = Duration.ofSeconds(90);
+
+    private final TestClock clock = TestClock.ticking();
+
+    @TempDir
+    Path folder;
+
+    @Test
+    void everyBrokerAndEveryToolNamesTheStall() throws Exception {
+        try (TestCluster cluster = new TestCluster(folder, 2, Map.of()).withClock(clock)) {
+            cluster.start(1, 2);
+            Broker first = cluster.broker(1);
+            rpc(first, "createTopics", "{topics:[{name:'orders',partitions:2}]}");
+            cluster.awaitMetadata();
+            produce(first, 0, "{value:'a'},{value:'poison'}");
+            produce(first, 1, "{value:'a'},{value:'poison'}");
+
+            assertThat(repeatCommit(first, 1, 0, 1)).isEqualTo("stalled");
+
+            StringBuilder metrics = new StringBuilder();
+            for (Broker broker : List.of(first, cluster.broker(2))) {
+                assertThat(verdict(broker).findValuesAsText("offset")).containsExactly("1", "1");
+                metrics.append(broker.metrics().scrape().get());
+            }
+            assertThat(metrics).containsOnlyOnce("minikafka_group_verdict{group=\"billing\",verdict=\"stalled\"} 1");
+            String show = "consume orders -p 0 --from 1 -n 1";
+            assertThat(ask(first, "groups describe billing")).contains("verdict: stalled: orders-0 has been at offset 1 for", "read 0/min", show).containsPattern("stalled +orders-1 +1 +20");
+            assertThat(ask(first, show)).isEqualTo("poison\n");
+            assertThat(ask(first, "groups list --json")).contains("\"verdict\":\"stalled\"");
+            assertThat(ask(first, "doctor")).contains("billing is stalled: orders-0");
+            try (MiniKafkaAdmin admin = new MiniKafkaAdmin(Map.of("bootstrap.servers", cluster.bootstrap()))) {
+                GroupVerdict verdict = admin.describeGroup("billing").get().verdict().orElseThrow();
+                assertThat(verdict.kind()).isEqualTo(GroupVerdict.Kind.STALLED);
+                assertThat(verdict.readPerSecond()).hasValue(0);
+                assertThat(verdict.problems().get(0).offset()).hasValue(1);
+                assertThat(verdict.problems().get(0).since()).isPresent();
+            }
+        }
+    }
+
+    @Test
+    void onlyACommittedRecordStallsAGroupAndARestartBeginsAgain() throws Exception {
+        try (Broker broker = startWithTopic("")) {
+            rpc(broker, "endTxn", "{" + begin(broker) + ",committed:true}");
+            assertThat(repeatCommit(broker, 1, 0)).as("a marker").isEqualTo("keeping_up");
+            rpc(broker, "endTxn", "{" + begin(broker) + ",committed:false}");
+            assertThat(repeatCommit(broker, 1, 0)).as("aborted").isEqualTo("keeping_up");
+            String open = begin(broker);
+            assertThat(repeatCommit(broker, 1, 0)).as("open").isEqualTo("keeping_up");
+
+            rpc(broker, "endTxn", "{" + open + ",committed:true}");
+
+            await().atMost(WAIT).until(() -> repeatCommit(broker, 1, 0).equals("stalled"));
+            assertThat(verdict(broker).at("/problems/0/offset").asLong()).isEqualTo(4);
+        }
+        try (Broker restarted = start()) {
+            assertThat(verdict(restarted).get("code").asText()).isEqualTo("unknown");
+        }
+    }
+
+    @Test
+    void aStallInACompactionGapNamesTheNextRecord() throws Exception {
+        try (Broker broker = startWithTopic("'cleanup.policy':'compact','max.compaction.lag.ms':'1000'")) {
+            produce(broker, 0, "{key:'k',value:'a'},{key:'k',value:'b'},{key:'k',value:'c'}");
+            await().atMost(WAIT).until(() -> {
+                clock.advanceMs(60_000);
+                return ask(broker, "consume orders --from 0 -n 1").equals("c\n");
+            });
+
+            assertThat(repeatCommit(broker, 0, 0)).isEqualTo("stalled");
+            assertThat(verdict(broker).at("/problems/0/offset").asLong()).isEqualTo(2);
+        }
+    }
+
+    @Test
+    void anIdleGroupIsWarnedOfEitherRetentionLimit() throws Exception {
+        try (Broker broker = startWithTopic("'segment.bytes':'1048576'")) {
+            long sixDaysAgo = clock.millis() - Duration.ofDays(6).toMillis();
+            for (int i = 0; i < 2; i++) {
+                produce(broker, 0, "{timestamp:" + sixDaysAgo + ",value:'" + "x".repeat(600_000) + "'}");
+            }
+            commit(broker, 0, 0);
+            clock.moveWallClock(Duration.ofMinutes(2));
+
+            assertThat(ask(broker, "groups describe billing")).contains("about to lose records: retention.ms may delete the unread record at offset 0 of orders-0 in 23 h");
+            ask(broker, "configs set orders retention.ms=-1 retention.bytes=700000");
+            assertThat(verdict(broker).get("detail").asText()).startsWith("retention.bytes may delete");
+            ask(broker, "configs set orders retention.bytes=900000");
+            assertThat(verdict(broker).get("code").asText()).isEqualTo("idle");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"classic", "consumer"})
+    void kafkasConsumerThatPollsTooLateIsRepeatedlyEvicted(String protocol) throws Exception {
+        try (Broker broker = startWithTopic("")) {
+            produce(broker, 0, "{value:'slow'}");
+            Map<String, Object> config = Map.of("bootstrap.servers", TestBroker.addressOf(broker), "group.id", "billing", "group.protocol", protocol, "max.poll.interval.ms", 200, "enable.auto.commit", false, "auto.offset.reset", "earliest", "fetch.max.wait.ms", 10);
+            try (var consumer = new KafkaConsumer<>(config, new StringDeserializer(), new StringDeserializer())) {
+                consumer.subscribe(List.of("orders"));
+                for (int i = 0; i < 4; i++) {
+                    await().atMost(WAIT).until(() -> group(broker).get("members").isEmpty());
+                    await().atMost(WAIT).pollInSameThread().pollInterval(Duration.ofMillis(1)).until(() -> !consumer.poll(Duration.ofMillis(20)).isEmpty());
+                }
+
+                assertThat(verdict(broker).path("code").asText()).isEqualTo("evicted");
+                await().atMost(WAIT).until(() -> group(broker).get("members").isEmpty());
+                assertThat(verdict(broker).path("code").asText()).as("while it is away").isEqualTo("evicted");
+            }
+        }
+    }
+
+    private Broker start() throws IOException {
+        return TestBroker.start(FileSystem.local(), clock, folder, "offsets.topic.num.partitions=1", "group.initial.rebalance.delay.ms=0");
+    }
+
+    private Broker startWithTopic(String configs) throws IOException {
+        Broker broker = start();
+        rpc(broker, "createTopics", "{topics:[{name:'orders',partitions:1,configs:{" + configs + "}}]}");
+        return broker;
+    }
+
+    /** Commits the same offset for 80 seconds, and returns the last verdict. */
+    private String repeatCommit(Broker broker, long offset, int... partitions) {
+        String code = "";
+        for (int i = 0; i < 9; i++) {
+            clock.moveWallClock(Duration.ofSeconds(10));
+            for (int partition : partitions) {
+                commit(broker, partition, offset);
+            }
+            code = verdict(broker).get("code").asText();
+        }
+        return code;
+    }
+
+    private static void commit(Broker broker, int partition, long offset) {
+        rpc(broker, "offsetCommit", "{groupId:'billing',partitions:[{topic:'orders',partition:" + partition + ",offset:" + offset + "}]}");
+    }
+
+    private static void produce(Broker broker, int partition, String records) {
+        rpc(broker, "produce", "{partitions:[{topic:'orders',partition:" + partition + ",records:[" + records + "]}]}");
+    }
+
+    /** Writes one record in a transaction. Returns the fields that name the producer. */
+    private static String begin(Broker broker) {
+        JsonNode ids = rpc(broker, "initProducerId", "{transactionalId:'shop',transactionTimeoutMs:900000}");
+        String producer = "transactionalId:'shop',producerId:" + ids.get("producerId") + ",producerEpoch:" + ids.get("producerEpoch");
+        rpc(broker, "produce", "{" + producer + ",partitions:[{topic:'orders',partition:0,baseSequence:0,records:[{value:'a'}]}]}");
+        return producer;
+    }
+
+    private static JsonNode verdict(Broker broker) {
+        return group(broker).path("verdict");
+    }
+
+    private static JsonNode group(Broker broker) {
+        return rpc(broker, "describeGroups", "{groups:['billing']}").at("/groups/0");
+    }
+
+    /** Retries while a coordinator or a leader is not ready. */
+    private static JsonNode rpc(Broker broker, String method, String params) {
+        JsonNode answer = await().atMost(WAIT).pollDelay(Duration.ZERO).pollInSameThread().until(() -> {
+            try (RawHttp http = new RawHttp(broker.address())) {
+                return http.rpc(method, params);
+            }
+        }, got -> !got.findPath("retriable").asBoolean() && !got.findPath("lagUnknown").asBoolean());
+        assertThat(answer.findValues("error")).isEmpty();
+        return answer.get("result");
+    }
+
+    private static String ask(Broker broker, String command) {
+        String line = command + " --bootstrap-server " + TestBroker.addressOf(broker);
+        return CliTestBase.runAsIs("", Terminals.NONE, new Interrupts(), line.split(" ", -1)).out();
+    }
+}

@@ -1,0 +1,58 @@
+package io.minikafka.it.console;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import io.minikafka.broker.Broker;
+import io.minikafka.broker.clock.TestClock;
+import io.minikafka.broker.storage.FileSystem;
+import io.minikafka.it.TestBroker;
+import java.nio.file.Path;
+import java.time.Duration;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The verdicts of groups in the console. */
+@Timeout(300)
+@Tag("browser")
+final class ConsoleVerdictTest {
+    @RegisterExtension
+    static final SharedChromium CHROMIUM = new SharedChromium();
+
+    @Test
+    void oneClickLeadsFromAStalledPartitionToItsRecord(@TempDir Path folder) throws Exception {
+        TestClock clock = TestClock.ticking();
+        try (Browser browser = CHROMIUM.openTab(); Broker broker = TestBroker.start(FileSystem.local(), clock, folder)) {
+            Rpc rpc = new Rpc(broker.address());
+            rpc.createTopic("orders", 2);
+            rpc.produce("orders", 0, "[{'value':'harmless'},{'value':'poison'},{'value':'later'}]");
+            rpc.produce("orders", 1, "[{'value':'first'}]");
+            rpc.commit("nightly", "orders", 0, 0);
+            Rpc.Member member = rpc.settle("billing", "orders", "worker").get(0);
+            String console = "http://" + TestBroker.addressOf(broker) + "/#/";
+            browser.open(console + "groups");
+            for (int i = 1; i < 10; i++) {
+                clock.moveWallClock(Duration.ofSeconds(10));
+                rpc.produce("orders", 1, "[{'value':'next'}]");
+                rpc.commit(member, "orders", 0, 1);
+                rpc.commit(member, "orders", 1, i);
+                rpc.call("describeGroups", "{'groups':['billing']}");
+            }
+
+            browser.awaitText("tr[data-key=billing] [data-title=Verdict] [data-kind=bad]", "stalled");
+            browser.awaitText("tr[data-key=nightly] [data-title=Verdict]", "idle");
+            browser.click("tr[data-key=billing] a");
+            browser.awaitText("#verdict", "orders-0 has been at offset 1");
+            browser.awaitText(".tile[data-state=behind]", "2 behind, stalled");
+            browser.awaitText(".tile[data-state=plain]", "1 behind");
+            java.nio.file.Files.write(Path.of("/tmp/s/verdict.png"), browser.screenshot());
+            browser.assertFitsAPhone();
+            browser.usualScreen();
+            browser.click("#verdict td a");
+            browser.awaitText("#records tbody tr", "poison");
+            assertThat(browser.textOf("#records")).doesNotContain("harmless");
+            browser.assertNoComplaints();
+        }
+    }
+}
