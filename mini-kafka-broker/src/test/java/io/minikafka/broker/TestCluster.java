@@ -1,6 +1,7 @@
 package io.minikafka.broker;
 
 import static org.awaitility.Awaitility.await;
+
 import io.minikafka.broker.clock.BrokerClock;
 import io.minikafka.broker.cluster.FreePorts;
 import io.minikafka.broker.cluster.MemoryQuorum;
@@ -80,11 +81,11 @@ public final class TestCluster implements AutoCloseable {
         return this;
     }
 
-/** For the brokers that start from now on. */
-public TestCluster withClock(BrokerClock shared) {
-clock = shared;
-return this;
-}
+    /** For the brokers that start from now on. */
+    public TestCluster withClock(BrokerClock shared) {
+        clock = shared;
+        return this;
+    }
 
     /** The requests of the broker pass {@code hook} from its next start on. */
     public TestCluster withHook(int id, RequestHook hook) {
@@ -109,7 +110,7 @@ return this;
                         started.complete(Broker.start(
                                 config(id),
                                 disks.getOrDefault(id, FileSystem.local()),
-clock,
+                                clock,
                                 Optional.ofNullable(hooks.get(id)),
                                 LoginPolicy.OPEN,
                                 () -> quorum));

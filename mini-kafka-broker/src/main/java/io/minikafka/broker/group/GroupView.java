@@ -124,7 +124,11 @@ public final class GroupView {
     Observed observed() {
         Map<String, Long> rebalances = new TreeMap<>();
         group.journal().history().counts().forEach((cause, count) -> rebalances.put(cause.wireName(), count));
-        return new Observed(activity(), group.members().size(), rebalances, partitions(group.members().subscribedTopics()));
+        return new Observed(
+                activity(),
+                group.members().size(),
+                rebalances,
+                partitions(group.members().subscribedTopics()));
     }
 
     GroupActivity activity() {
@@ -137,8 +141,8 @@ public final class GroupView {
                     .filter(commit -> commit.commitTimeMs() > emptySinceMs)
                     .ifPresent(commit -> commitTimesMs.put(partition, commit.commitTimeMs()));
         }
-Set<String> inUse = new HashSet<>(members.subscribedTopics());
-inUse.addAll(members.describedTopics());
+        Set<String> inUse = new HashSet<>(members.subscribedTopics());
+        inUse.addAll(members.describedTopics());
         return new GroupActivity(
                 group.id(),
                 group.context().clock().epochMillis(),
@@ -149,7 +153,8 @@ inUse.addAll(members.describedTopics());
     }
 
     private Map<TopicPartition, List<GroupActivity.Eviction>> evictions() {
-        return Evictions.in(group.journal().history().latest(), group.context().clock().epochMillis());
+        return Evictions.in(
+                group.journal().history().latest(), group.context().clock().epochMillis());
     }
 
     /** The source of a {@link GroupObservation}. */

@@ -4,6 +4,7 @@ import { chart } from '../../components/chart.js';
 import { ageOf, confirmGroupDeletion, groupName, stateBadge, totalLagText } from '../../components/groups.js';
 import { figure, heading, panel } from '../../components/panel.js';
 import { table } from '../../components/table.js';
+import { verdictBadge } from '../../components/verdict.js';
 import { fill, h, setText } from '../../dom.js';
 import { count, counted, short } from '../../format.js';
 import { poll } from '../../poll.js';
@@ -26,6 +27,7 @@ export function groupPage({ root, path, signal, title }) {
     title(name);
     const describe = { method: 'describeGroups', params: { groups: [groupId] } };
     const badge = h('span', { class: 'badge', id: 'group-state' });
+    const pace = h('span', { class: 'badge', hidden: true });
     const members = figure('Members');
     const lag = figure('Lag', 'lag');
     const oldest = figure('Oldest unread');
@@ -69,7 +71,7 @@ export function groupPage({ root, path, signal, title }) {
 
     fill(root,
         h('p', { class: 'crumbs' }, h('a', { href: '#/groups' }, 'Groups')),
-        heading([name, ' ', badge], actions),
+        heading([name, ' ', badge, ' ', pace], actions),
         h('div', { class: 'figures' }, members.root, lag.root, oldest.root, epoch.root),
         verdict.root,
         streams.root,
@@ -108,6 +110,7 @@ export function groupPage({ root, path, signal, title }) {
         setText(oldest.value, ageOf(oldestOf(g)));
         setText(epoch.value, count(g.epoch));
         setText(epoch.note, 'goes up with each change');
+        verdictBadge(pace, g.verdict);
         verdict.update(g.verdict);
         streams.update(g, names);
         owners.update(g);

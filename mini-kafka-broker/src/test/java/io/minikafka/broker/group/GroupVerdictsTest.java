@@ -1,6 +1,7 @@
 package io.minikafka.broker.group;
 
 import static org.assertj.core.api.Assertions.assertThat;
+
 import io.minikafka.broker.group.verdict.GroupActivity;
 import io.minikafka.broker.group.verdict.GroupVerdicts;
 import io.minikafka.common.TopicPartition;
@@ -23,7 +24,8 @@ final class GroupVerdictsTest {
 
     private final GroupVerdicts verdicts = new GroupVerdicts();
     private final List<Rebalance> rebalances = new ArrayList<>();
-    private LongFunction<Optional<UnreadRecord>> unread = offset -> Optional.of(new UnreadRecord(offset, Optional.empty(), 0));
+    private LongFunction<Optional<UnreadRecord>> unread =
+            offset -> Optional.of(new UnreadRecord(offset, Optional.empty(), 0));
     private boolean hasMembers = true;
     private boolean repeatsCommits;
     private long second;
@@ -41,13 +43,15 @@ final class GroupVerdictsTest {
 
     @Test
     void aSmallDeficitShowsButASteadyDelayDoesNot() {
-        assertThat(until(600, t -> 100 * t, t -> 100 * t + 20_000 + t % 3 * 200)).containsExactly("unknown", "keeping_up");
+        assertThat(until(600, t -> 100 * t, t -> 100 * t + 20_000 + t % 3 * 200))
+                .containsExactly("unknown", "keeping_up");
         assertThat(until(1200, t -> 100 * t, t -> 105 * t + 17_000)).endsWith("falling_behind");
     }
 
     @Test
     void rareCommitsAreNeitherAStallNorATrend() {
-        assertThat(until(3600, t -> t / 300 * 3000, t -> 10 * t)).containsExactly("keeping_up", "unknown", "keeping_up");
+        assertThat(until(3600, t -> t / 300 * 3000, t -> 10 * t))
+                .containsExactly("keeping_up", "unknown", "keeping_up");
     }
 
     @Test
@@ -110,7 +114,12 @@ final class GroupVerdictsTest {
     }
 
     private void drop(Cause.Kind kind, String member) {
-        rebalances.add(new Rebalance(START_MS + second * 1000, 1, Cause.of(kind, member, member + " left"), List.of(new Rebalance.Move(ORDERS, Optional.of(member), Optional.empty())), Map.of()));
+        rebalances.add(new Rebalance(
+                START_MS + second * 1000,
+                1,
+                Cause.of(kind, member, member + " left"),
+                List.of(new Rebalance.Move(ORDERS, Optional.of(member), Optional.empty())),
+                Map.of()));
     }
 
     /** Returns the sequence of different verdicts. */
@@ -121,8 +130,16 @@ final class GroupVerdictsTest {
             long offset = committed.applyAsLong(second);
             long end = written.applyAsLong(second);
             long first = Math.max(0, offset);
-            PartitionLag lag = new PartitionLag(ORDERS, Optional.empty(), offset, end, end, end - first, Optional.of(0L)).withUnread(unread.apply(first));
-            GroupActivity group = new GroupActivity("billing", nowMs, hasMembers, Set.of("orders"), Map.of(ORDERS, repeatsCommits ? nowMs : 0), Evictions.in(rebalances, nowMs));
+            PartitionLag lag = new PartitionLag(
+                            ORDERS, Optional.empty(), offset, end, end, end - first, Optional.of(0L))
+                    .withUnread(unread.apply(first));
+            GroupActivity group = new GroupActivity(
+                    "billing",
+                    nowMs,
+                    hasMembers,
+                    Set.of("orders"),
+                    Map.of(ORDERS, repeatsCommits ? nowMs : 0),
+                    Evictions.in(rebalances, nowMs));
             last = verdicts.judge(group, List.of(lag)).orElseThrow();
             if (codes.isEmpty() || !codes.get(codes.size() - 1).equals(last.code)) {
                 codes.add(last.code);

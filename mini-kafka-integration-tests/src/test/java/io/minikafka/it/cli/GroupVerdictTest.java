@@ -2,6 +2,7 @@ package io.minikafka.it.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import io.minikafka.admin.GroupVerdict;
 import io.minikafka.admin.MiniKafkaAdmin;
@@ -20,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.serialization.StringDeserializer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -37,6 +39,7 @@ final class GroupVerdictTest {
     Path folder;
 
     @Test
+    @Tag("cluster")
     void everyBrokerAndEveryToolNamesTheStall() throws Exception {
         try (TestCluster cluster = new TestCluster(folder, 2, Map.of()).withClock(clock)) {
             cluster.start(1, 2);
@@ -46,7 +49,17 @@ final class GroupVerdictTest {
             produce(first, 0, "{value:'a'},{value:'poison'}");
             produce(first, 1, "{value:'a'},{value:'poison'}");
 
-            assertThat(repeatCommit(first, 1, 0, 1)).isEqualTo("stalled");
+            for (long ageMs :
+                    new long[] {0, 35_000, 70_000}) { // a cluster follows a jump after it has compared its clocks
+                clock.moveWallClock(Duration.ofMillis(Math.min(ageMs, 35_000)));
+                await().atMost(WAIT).until(() -> {
+                    commit(first, 0, 1);
+                    commit(first, 1, 1);
+                    return group(first).findValues("lagMs").stream().allMatch(lag -> lag.asLong() >= ageMs);
+                });
+            }
+            commit(first, 0, 1);
+            commit(first, 1, 1);
 
             StringBuilder metrics = new StringBuilder();
             for (Broker broker : List.of(first, cluster.broker(2))) {
@@ -55,12 +68,15 @@ final class GroupVerdictTest {
             }
             assertThat(metrics).containsOnlyOnce("minikafka_group_verdict{group=\"billing\",verdict=\"stalled\"} 1");
             String show = "consume orders -p 0 --from 1 -n 1";
-            assertThat(ask(first, "groups describe billing")).contains("verdict: stalled: orders-0 has been at offset 1 for", "read 0/min", show).containsPattern("stalled +orders-1 +1 +20");
+            assertThat(ask(first, "groups describe billing"))
+                    .contains("verdict: stalled: orders-0 has been at offset 1 for", "read 0/min", show)
+                    .containsPattern("stalled +orders-1 +1 +20");
             assertThat(ask(first, show)).isEqualTo("poison\n");
             assertThat(ask(first, "groups list --json")).contains("\"verdict\":\"stalled\"");
             assertThat(ask(first, "doctor")).contains("billing is stalled: orders-0");
             try (MiniKafkaAdmin admin = new MiniKafkaAdmin(Map.of("bootstrap.servers", cluster.bootstrap()))) {
-                GroupVerdict verdict = admin.describeGroup("billing").get().verdict().orElseThrow();
+                GroupVerdict verdict =
+                        admin.describeGroup("billing").get().verdict().orElseThrow();
                 assertThat(verdict.kind()).isEqualTo(GroupVerdict.Kind.STALLED);
                 assertThat(verdict.readPerSecond()).hasValue(0);
                 assertThat(verdict.problems().get(0).offset()).hasValue(1);
@@ -73,15 +89,15 @@ final class GroupVerdictTest {
     void onlyACommittedRecordStallsAGroupAndARestartBeginsAgain() throws Exception {
         try (Broker broker = startWithTopic("")) {
             rpc(broker, "endTxn", "{" + begin(broker) + ",committed:true}");
-            assertThat(repeatCommit(broker, 1, 0)).as("a marker").isEqualTo("keeping_up");
+            assertThat(repeatCommit(broker, 1)).as("a marker").isEqualTo("keeping_up");
             rpc(broker, "endTxn", "{" + begin(broker) + ",committed:false}");
-            assertThat(repeatCommit(broker, 1, 0)).as("aborted").isEqualTo("keeping_up");
+            assertThat(repeatCommit(broker, 1)).as("aborted").isEqualTo("keeping_up");
             String open = begin(broker);
-            assertThat(repeatCommit(broker, 1, 0)).as("open").isEqualTo("keeping_up");
+            assertThat(repeatCommit(broker, 1)).as("open").isEqualTo("keeping_up");
 
             rpc(broker, "endTxn", "{" + open + ",committed:true}");
 
-            await().atMost(WAIT).until(() -> repeatCommit(broker, 1, 0).equals("stalled"));
+            await().atMost(WAIT).until(() -> repeatCommit(broker, 1).equals("stalled"));
             assertThat(verdict(broker).at("/problems/0/offset").asLong()).isEqualTo(4);
         }
         try (Broker restarted = start()) {
@@ -98,7 +114,7 @@ final class GroupVerdictTest {
                 return ask(broker, "consume orders --from 0 -n 1").equals("c\n");
             });
 
-            assertThat(repeatCommit(broker, 0, 0)).isEqualTo("stalled");
+            assertThat(repeatCommit(broker, 0)).isEqualTo("stalled");
             assertThat(verdict(broker).at("/problems/0/offset").asLong()).isEqualTo(2);
         }
     }
@@ -113,7 +129,9 @@ final class GroupVerdictTest {
             commit(broker, 0, 0);
             clock.moveWallClock(Duration.ofMinutes(2));
 
-            assertThat(ask(broker, "groups describe billing")).contains("about to lose records: retention.ms may delete the unread record at offset 0 of orders-0 in 23 h");
+            assertThat(ask(broker, "groups describe billing"))
+                    .contains(
+                            "about to lose records: retention.ms may delete the unread record at offset 0 of orders-0 in 23 h");
             ask(broker, "configs set orders retention.ms=-1 retention.bytes=700000");
             assertThat(verdict(broker).get("detail").asText()).startsWith("retention.bytes may delete");
             ask(broker, "configs set orders retention.bytes=900000");
@@ -126,23 +144,48 @@ final class GroupVerdictTest {
     void kafkasConsumerThatPollsTooLateIsRepeatedlyEvicted(String protocol) throws Exception {
         try (Broker broker = startWithTopic("")) {
             produce(broker, 0, "{value:'slow'}");
-            Map<String, Object> config = Map.of("bootstrap.servers", TestBroker.addressOf(broker), "group.id", "billing", "group.protocol", protocol, "max.poll.interval.ms", 200, "enable.auto.commit", false, "auto.offset.reset", "earliest", "fetch.max.wait.ms", 10);
+            Map<String, Object> config = Map.of(
+                    "bootstrap.servers",
+                    TestBroker.addressOf(broker),
+                    "group.id",
+                    "billing",
+                    "group.protocol",
+                    protocol,
+                    "max.poll.interval.ms",
+                    200,
+                    "enable.auto.commit",
+                    false,
+                    "auto.offset.reset",
+                    "earliest",
+                    "fetch.max.wait.ms",
+                    10);
             try (var consumer = new KafkaConsumer<>(config, new StringDeserializer(), new StringDeserializer())) {
                 consumer.subscribe(List.of("orders"));
                 for (int i = 0; i < 4; i++) {
-                    await().atMost(WAIT).until(() -> group(broker).get("members").isEmpty());
-                    await().atMost(WAIT).pollInSameThread().pollInterval(Duration.ofMillis(1)).until(() -> !consumer.poll(Duration.ofMillis(20)).isEmpty());
+                    await().atMost(WAIT)
+                            .until(() -> group(broker).get("members").isEmpty());
+                    await().atMost(WAIT)
+                            .pollInSameThread()
+                            .pollInterval(Duration.ofMillis(1))
+                            .until(() -> !consumer.poll(Duration.ofMillis(20)).isEmpty());
                 }
 
                 assertThat(verdict(broker).path("code").asText()).isEqualTo("evicted");
                 await().atMost(WAIT).until(() -> group(broker).get("members").isEmpty());
-                assertThat(verdict(broker).path("code").asText()).as("while it is away").isEqualTo("evicted");
+                assertThat(verdict(broker).path("code").asText())
+                        .as("while it is away")
+                        .isEqualTo("evicted");
             }
         }
     }
 
     private Broker start() throws IOException {
-        return TestBroker.start(FileSystem.local(), clock, folder, "offsets.topic.num.partitions=1", "group.initial.rebalance.delay.ms=0");
+        return TestBroker.start(
+                FileSystem.local(),
+                clock,
+                folder,
+                "offsets.topic.num.partitions=1",
+                "group.initial.rebalance.delay.ms=0");
     }
 
     private Broker startWithTopic(String configs) throws IOException {
@@ -152,20 +195,21 @@ final class GroupVerdictTest {
     }
 
     /** Commits the same offset for 80 seconds, and returns the last verdict. */
-    private String repeatCommit(Broker broker, long offset, int... partitions) {
+    private String repeatCommit(Broker broker, long offset) {
         String code = "";
         for (int i = 0; i < 9; i++) {
             clock.moveWallClock(Duration.ofSeconds(10));
-            for (int partition : partitions) {
-                commit(broker, partition, offset);
-            }
+            commit(broker, 0, offset);
             code = verdict(broker).get("code").asText();
         }
         return code;
     }
 
     private static void commit(Broker broker, int partition, long offset) {
-        rpc(broker, "offsetCommit", "{groupId:'billing',partitions:[{topic:'orders',partition:" + partition + ",offset:" + offset + "}]}");
+        rpc(
+                broker,
+                "offsetCommit",
+                "{groupId:'billing',partitions:[{topic:'orders',partition:" + partition + ",offset:" + offset + "}]}");
     }
 
     private static void produce(Broker broker, int partition, String records) {
@@ -175,8 +219,12 @@ final class GroupVerdictTest {
     /** Writes one record in a transaction. Returns the fields that name the producer. */
     private static String begin(Broker broker) {
         JsonNode ids = rpc(broker, "initProducerId", "{transactionalId:'shop',transactionTimeoutMs:900000}");
-        String producer = "transactionalId:'shop',producerId:" + ids.get("producerId") + ",producerEpoch:" + ids.get("producerEpoch");
-        rpc(broker, "produce", "{" + producer + ",partitions:[{topic:'orders',partition:0,baseSequence:0,records:[{value:'a'}]}]}");
+        String producer = "transactionalId:'shop',producerId:" + ids.get("producerId") + ",producerEpoch:"
+                + ids.get("producerEpoch");
+        rpc(
+                broker,
+                "produce",
+                "{" + producer + ",partitions:[{topic:'orders',partition:0,baseSequence:0,records:[{value:'a'}]}]}");
         return producer;
     }
 
@@ -190,17 +238,24 @@ final class GroupVerdictTest {
 
     /** Retries while a coordinator or a leader is not ready. */
     private static JsonNode rpc(Broker broker, String method, String params) {
-        JsonNode answer = await().atMost(WAIT).pollDelay(Duration.ZERO).pollInSameThread().until(() -> {
-            try (RawHttp http = new RawHttp(broker.address())) {
-                return http.rpc(method, params);
-            }
-        }, got -> !got.findPath("retriable").asBoolean() && !got.findPath("lagUnknown").asBoolean());
+        JsonNode answer = await().atMost(WAIT)
+                .pollDelay(Duration.ZERO)
+                .pollInSameThread()
+                .until(
+                        () -> {
+                            try (RawHttp http = new RawHttp(broker.address())) {
+                                return http.rpc(method, params);
+                            }
+                        },
+                        got -> !got.findPath("retriable").asBoolean()
+                                && !got.findPath("lagUnknown").asBoolean());
         assertThat(answer.findValues("error")).isEmpty();
         return answer.get("result");
     }
 
     private static String ask(Broker broker, String command) {
         String line = command + " --bootstrap-server " + TestBroker.addressOf(broker);
-        return CliTestBase.runAsIs("", Terminals.NONE, new Interrupts(), line.split(" ", -1)).out();
+        return CliTestBase.runAsIs("", Terminals.NONE, new Interrupts(), line.split(" ", -1))
+                .out();
     }
 }

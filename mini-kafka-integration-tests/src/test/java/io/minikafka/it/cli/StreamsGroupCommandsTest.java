@@ -46,6 +46,7 @@ final class StreamsGroupCommandsTest extends CliTestBase {
 
             assertThat(out("groups", "describe", "counter"))
                     .containsPattern("^counter: stable, 2 members, .*streams protocol\n")
+                    .contains("verdict: unknown: ")
                     .contains("""
                             subtopology 0: 2 tasks, lag 3
                               sources: words

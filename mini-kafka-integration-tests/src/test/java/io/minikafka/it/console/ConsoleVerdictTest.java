@@ -1,6 +1,7 @@
 package io.minikafka.it.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
+
 import io.minikafka.broker.Broker;
 import io.minikafka.broker.clock.TestClock;
 import io.minikafka.broker.storage.FileSystem;
@@ -23,7 +24,8 @@ final class ConsoleVerdictTest {
     @Test
     void oneClickLeadsFromAStalledPartitionToItsRecord(@TempDir Path folder) throws Exception {
         TestClock clock = TestClock.ticking();
-        try (Browser browser = CHROMIUM.openTab(); Broker broker = TestBroker.start(FileSystem.local(), clock, folder)) {
+        try (Browser browser = CHROMIUM.openTab();
+                Broker broker = TestBroker.start(FileSystem.local(), clock, folder)) {
             Rpc rpc = new Rpc(broker.address());
             rpc.createTopic("orders", 2);
             rpc.produce("orders", 0, "[{'value':'harmless'},{'value':'poison'},{'value':'later'}]");
@@ -46,7 +48,6 @@ final class ConsoleVerdictTest {
             browser.awaitText("#verdict", "orders-0 has been at offset 1");
             browser.awaitText(".tile[data-state=behind]", "2 behind, stalled");
             browser.awaitText(".tile[data-state=plain]", "1 behind");
-            java.nio.file.Files.write(Path.of("/tmp/s/verdict.png"), browser.screenshot());
             browser.assertFitsAPhone();
             browser.usualScreen();
             browser.click("#verdict td a");

@@ -20,8 +20,8 @@ public record GroupActivity(
         Set<String> topics,
         Map<TopicPartition, Long> commitTimesMs,
         Map<TopicPartition, List<Eviction>> evictions) {
-/** So many evictions from one partition are a problem. */
-public static final int REPEATED_EVICTIONS = 3;
+    /** So many evictions from one partition are a problem. */
+    public static final int REPEATED_EVICTIONS = 3;
 
     private static final long RECENT_COMMIT_MS = 60_000;
 

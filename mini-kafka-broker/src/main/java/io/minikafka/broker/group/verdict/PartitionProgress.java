@@ -18,7 +18,7 @@ final class PartitionProgress {
     private static final long MIN_PATIENCE_MS = 60_000;
     private static final long MAX_PATIENCE_MS = 3_600_000;
 
-    /** A minute more than the default of {@code max.poll.interval.ms}, for which one batch may take. */
+    /** A minute more than the default of {@code max.poll.interval.ms}, which limits the time for one batch. */
     private static final long SILENT_PATIENCE_MS = 360_000;
 
     private final List<Trend.Mark> marks = new ArrayList<>(); // oldest first
@@ -80,8 +80,9 @@ final class PartitionProgress {
                         || latest.timeMs() - waitingSinceMs > SILENT_PATIENCE_MS);
     }
 
-    boolean hasReadFirstBacklog() {
-        return !new Trend(marks.get(0), moved).isBehind();
+    /** Whether the last commit has not reached the records that were there at least half a minute before it, or at the first sample. */
+    boolean isBehind() {
+        return moved.position() < marks.get(Math.max(0, lastOldMark())).end();
     }
 
     /** The shortest recent trend that is conclusive, or else the longest. Empty while the history is too short. */
@@ -89,17 +90,19 @@ final class PartitionProgress {
         if (isOverdue()) {
             return Optional.of(new Trend(moved, new Trend.Mark(latest.timeMs(), moved.position(), latest.end(), 0)));
         }
-        Optional<Trend> found = Optional.empty();
-        for (int i = marks.size() - 1; i >= 0; i--) {
+        for (int i = lastOldMark(); i >= 0; i--) {
             Trend trend = new Trend(marks.get(i), moved);
-            if (trend.spanMs() >= MARK_INTERVAL_MS) {
-                found = Optional.of(trend);
-                if (!trend.isBehind() || trend.isSignificant()) {
-                    break;
-                }
+            if (i == 0 || !isBehind() || trend.isSignificant()) {
+                return Optional.of(trend);
             }
         }
-        return found;
+        return Optional.empty();
+    }
+
+    /** The index of the latest mark that is old enough to compare with, or -1. */
+    private int lastOldMark() {
+        int last = marks.size() - 1;
+        return moved.timeMs() - marks.get(last).timeMs() >= MARK_INTERVAL_MS ? last : last - 1;
     }
 
     private long patienceMs() {

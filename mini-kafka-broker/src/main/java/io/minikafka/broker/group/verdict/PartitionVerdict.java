@@ -78,10 +78,10 @@ final class PartitionVerdict {
 
     private Finding moving(PartitionProgress known) {
         Optional<Trend> measured = known.trend();
-        if (measured.isEmpty() && !known.hasReadFirstBacklog()) {
+        if (measured.isEmpty() && known.isBehind()) {
             return finding(VerdictCode.UNKNOWN, 0, () -> "the coordinator has not followed the group for long enough");
         }
-        return measured.filter(trend -> trend.isBehind() && trend.isSignificant())
+        return measured.filter(trend -> known.isBehind() && trend.isSignificant())
                 .map(this::behind)
                 .orElseGet(() -> finding(VerdictCode.KEEPING_UP, 2, () -> "the commits follow the writes"));
     }
@@ -108,7 +108,9 @@ final class PartitionVerdict {
         }
         GroupActivity.Eviction last = all.get(all.size() - 1);
         long calmMs = Math.max(
-                MIN_CALM_MS, last.timeMs() - all.get(all.size() - GroupActivity.REPEATED_EVICTIONS).timeMs());
+                MIN_CALM_MS,
+                last.timeMs()
+                        - all.get(all.size() - GroupActivity.REPEATED_EVICTIONS).timeMs());
         return group.timeMs() - last.timeMs() > calmMs
                 ? Optional.empty()
                 : Optional.of(finding(

@@ -16,11 +16,6 @@ record Trend(Mark from, Mark to) {
         return Math.max(1, to.timeMs - from.timeMs);
     }
 
-    /** Whether the group has not yet read what was there at the beginning. */
-    boolean isBehind() {
-        return to.position < from.end;
-    }
-
     long growth() {
         return to.backlog() - from.backlog();
     }
