@@ -237,6 +237,7 @@
         <prometheus.version>1.7.0</prometheus.version>
         <opentelemetry.version>1.67.0</opentelemetry.version>
         <jspecify.version>1.0.1</jspecify.version>
+        <fastcsv.version>4.1.0</fastcsv.version>
         <picocli.version>4.7.7</picocli.version>
         <re2j.version>1.8</re2j.version>
         <jose4j.version>0.9.7</jose4j.version>
@@ -493,6 +494,11 @@
                 <groupId>org.jspecify</groupId>
                 <artifactId>jspecify</artifactId>
                 <version>${jspecify.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>de.siegmar</groupId>
+                <artifactId>fastcsv</artifactId>
+                <version>${fastcsv.version}</version>
             </dependency>
             <dependency>
                 <groupId>info.picocli</groupId>
