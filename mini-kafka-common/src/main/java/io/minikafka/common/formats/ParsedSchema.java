@@ -201,6 +201,11 @@ public abstract class ParsedSchema {
      */
     public abstract byte[] encode(String json, String message);
 
+    /** What a top-level field of the values of {@link #encode} takes. Empty if the schema has no such field. */
+    public Set<FieldKind> fieldKinds(String field, String message) {
+        return Set.of();
+    }
+
     /** Throws a {@link FormatException} unless the payload decodes, and satisfies the schema if that is a JSON Schema. */
     public void validate(ByteBuffer payload) {
         decode(payload);

@@ -1,6 +1,7 @@
 package io.minikafka.formats.avro;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.minikafka.common.formats.FieldKind;
 import io.minikafka.common.formats.FormatException;
 import io.minikafka.common.formats.HeapUse;
 import io.minikafka.common.formats.ParseMode;
@@ -195,6 +196,11 @@ final class AvroSchema extends ParsedSchema {
     @Override
     public String decode(ByteBuffer payload) {
         return AvroDecoder.decode(schema, payload);
+    }
+
+    @Override
+    public Set<FieldKind> fieldKinds(String field, String message) {
+        return AvroFieldKinds.of(schema, field);
     }
 
     @Override

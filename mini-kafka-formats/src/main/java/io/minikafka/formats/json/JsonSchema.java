@@ -5,6 +5,7 @@ import com.networknt.schema.Error;
 import com.networknt.schema.Schema;
 import com.networknt.schema.SchemaLocation;
 import com.networknt.schema.SchemaRegistry;
+import io.minikafka.common.formats.FieldKind;
 import io.minikafka.common.formats.FormatException;
 import io.minikafka.common.formats.HeapUse;
 import io.minikafka.common.formats.ParseMode;
@@ -16,6 +17,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /** A JSON Schema. Any JSON decodes; only encoding and validation ask the schema. */
@@ -114,6 +116,12 @@ final class JsonSchema extends ParsedSchema {
         String json = JsonText.utf8(payload);
         JsonText.read(json, new Steps());
         return JsonText.compact(json);
+    }
+
+    @Override
+    public Set<FieldKind> fieldKinds(String field, String message) {
+        Compiled own = compiled();
+        return Validation.counting(new Steps(), () -> JsonFieldKinds.of(new Subschema(own.documents, own.tree), field));
     }
 
     @Override

@@ -149,7 +149,7 @@ final class ProtobufCodec {
     }
 
     /** The name may lack the package. The empty name is that of the first message. */
-    private Descriptor find(String name) {
+    Descriptor find(String name) {
         if (name.isEmpty() && !file.getMessageTypes().isEmpty()) {
             return file.getMessageTypes().get(0);
         }

@@ -4,6 +4,7 @@ import com.google.protobuf.DescriptorProtos.DescriptorProto;
 import com.google.protobuf.DescriptorProtos.FileDescriptorProto;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FileDescriptor;
+import io.minikafka.common.formats.FieldKind;
 import io.minikafka.common.formats.FormatException;
 import io.minikafka.common.formats.ParseMode;
 import io.minikafka.common.formats.ParsedSchema;
@@ -148,6 +149,11 @@ final class ProtobufSchema extends ParsedSchema {
         return afterMap.contains(message)
                 || (message.startsWith(inPackage + ".")
                         && afterMap.contains(message.substring(inPackage.length() + 1)));
+    }
+
+    @Override
+    public Set<FieldKind> fieldKinds(String field, String message) {
+        return ProtobufFieldKinds.of(codec().find(message), field);
     }
 
     @Override
