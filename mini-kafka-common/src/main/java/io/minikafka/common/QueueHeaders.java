@@ -1,9 +1,10 @@
 package io.minikafka.common;
 
+import io.minikafka.common.config.TimeText;
 import io.minikafka.common.record.Header;
 import java.nio.charset.StandardCharsets;
-import java.time.DateTimeException;
-import java.time.OffsetDateTime;
+import java.time.Instant;
+import java.util.Optional;
 import java.util.OptionalLong;
 
 /** The names of the record headers that share groups read and write. All values are text in UTF-8. */
@@ -38,11 +39,14 @@ public final class QueueHeaders {
             return OptionalLong.empty();
         }
         String text = new String(header.value(), StandardCharsets.UTF_8).strip();
+        if (header.key().equals(DELIVER_AT) && text.contains(":")) {
+            return TimeText.instantOf(text, Optional.empty()).stream()
+                    .mapToLong(Instant::toEpochMilli)
+                    .findAny();
+        }
         try {
-            boolean isDate = header.key().equals(DELIVER_AT) && text.contains(":");
-            return OptionalLong.of(
-                    isDate ? OffsetDateTime.parse(text).toInstant().toEpochMilli() : Long.parseLong(text));
-        } catch (NumberFormatException | DateTimeException | ArithmeticException e) {
+            return OptionalLong.of(Long.parseLong(text));
+        } catch (NumberFormatException e) {
             return OptionalLong.empty();
         }
     }

@@ -5,6 +5,7 @@ import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import io.minikafka.common.record.AbortedFilter;
 import io.minikafka.common.record.AbortedTransaction;
+import io.minikafka.common.record.EndTransactionMarker;
 import io.minikafka.common.record.RecordBatch;
 import io.minikafka.common.record.RecordBatches;
 import io.minikafka.common.record.RecordCursor;
@@ -40,6 +41,7 @@ final class CompletedFetch implements AutoCloseable {
     private TimestampType timestampType;
     private int batchEpoch;
     private int readOfBatch;
+    private int abortMarkers;
     private Runnable onClose = () -> {};
 
     /** Takes ownership of {@code records}, fetched from {@code startOffset} on. */
@@ -84,6 +86,11 @@ final class CompletedFetch implements AutoCloseable {
     /** The leader epochs of the batches, by the offset at which each begins. */
     Map<Long, Integer> epochs() {
         return epochs;
+    }
+
+    /** How many markers of aborted transactions were passed. */
+    int abortMarkers() {
+        return abortMarkers;
     }
 
     /** The approximate number of bytes that are not read yet. */
@@ -157,6 +164,9 @@ final class CompletedFetch implements AutoCloseable {
                 readOfBatch = 0;
                 cursor = next.records();
                 return true;
+            }
+            if (next.nextOffset() > nextOffset && EndTransactionMarker.isAbort(next)) {
+                abortMarkers++;
             }
             nextOffset = Math.max(nextOffset, next.nextOffset());
             at += next.sizeInBytes();

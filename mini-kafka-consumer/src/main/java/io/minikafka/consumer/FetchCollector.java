@@ -215,6 +215,7 @@ final class FetchCollector<K, V> {
         partitions.fetchesDue = true;
         CompletedFetch fetch = state.firstRecords();
         int recordsBefore = list.size();
+        int abortsBefore = fetch.abortMarkers();
         int bytesBefore = fetch.remainingBytes();
         try {
             boolean more = fetch.read(list, max, parser);
@@ -234,6 +235,7 @@ final class FetchCollector<K, V> {
             state.rewind(state.position());
             throw e;
         } finally {
+            metrics.passedAborts(fetch.abortMarkers() - abortsBefore);
             metrics.consumed(state, list.size() - recordsBefore, Math.max(0, bytesBefore - fetch.remainingBytes()));
         }
     }

@@ -12,11 +12,12 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.LongAdder;
 
 /**
  * The metrics of fetches and consumed records: in total, for each topic, and for each partition.
  *
- * <p>Threads: the event loop calls {@link #fetched}, and the polling thread all other methods.
+ * <p>Threads: the event loop calls {@link #fetched} and {@link #searched}, and the polling thread all other methods.
  */
 final class FetchMetrics {
     private static final String GROUP = "consumer-fetch-manager-metrics";
@@ -30,6 +31,8 @@ final class FetchMetrics {
     private final Traffic total;
     private final Map<String, Traffic> topics = new HashMap<>();
     private final Map<TopicPartition, Distances> partitions = new HashMap<>();
+    private final LongAdder aborts = new LongAdder();
+    private final LongAdder incomparable = new LongAdder();
     private long lastSampleNanos = System.nanoTime();
 
     FetchMetrics(ClientMetrics metrics, PrefetchMemory memory) {
@@ -44,6 +47,14 @@ final class FetchMetrics {
                 .addAvgAndMax("fetch-size", "Bytes of records in a response", responseBytes)
                 .add("records-lag-max", "Lag of any partition, maximum", anyLag::max)
                 .add("records-lead-min", "Lead of any partition, minimum", anyLead::min)
+                .add(
+                        "aborted-transactions-total",
+                        "Aborted transactions whose end was read, once for each partition",
+                        aborts::doubleValue)
+                .add(
+                        "records-incomparable-total",
+                        "Records that did not match fetch.where and had a value that it could not compare",
+                        incomparable::doubleValue)
                 .add("prefetched-bytes", "Memory of records that were fetched but not yet returned", () ->
                         (double) memory.heldBytes()));
     }
@@ -51,6 +62,16 @@ final class FetchMetrics {
     void fetched(int bytes, long latencyNanos) {
         latencyMs.record(latencyNanos / 1e6);
         responseBytes.record(bytes);
+    }
+
+    void searched(int incomparableRecords) {
+        incomparable.add(incomparableRecords);
+    }
+
+    void passedAborts(int markers) {
+        if (markers > 0) {
+            aborts.add(markers);
+        }
     }
 
     void consumed(PartitionState state, int records, int bytes) {

@@ -27,13 +27,21 @@ final class FetchResponses {
     private final Backoff backoff;
     private final FetchLimits limits;
     private final PrefetchMemory memory;
+    private final FetchMetrics metrics;
 
-    FetchResponses(FetchSlots slots, Leaders leaders, Backoff backoff, FetchLimits limits, PrefetchMemory memory) {
+    FetchResponses(
+            FetchSlots slots,
+            Leaders leaders,
+            Backoff backoff,
+            FetchLimits limits,
+            PrefetchMemory memory,
+            FetchMetrics metrics) {
         this.slots = slots;
         this.leaders = leaders;
         this.backoff = backoff;
         this.limits = limits;
         this.memory = memory;
+        this.metrics = metrics;
     }
 
     List<FetchResult> answered(FetchInFlight sent, Reply<Fetch.Result> reply) {
@@ -88,6 +96,7 @@ final class FetchResponses {
             slots.due.add(slot);
         } else if (isFound(element)) {
             boolean skips = limits.search.map(search -> search.skipsUntestable).orElse(false);
+            element.searched.ifPresent(progress -> metrics.searched(progress.incomparable));
             answers.add(FoundRecords.of(slots.finish(slot), element, skips));
         } else if (element.size > 0) {
             ByteBuf records = attachment.retainedSlice(attachment.readerIndex(), element.size);

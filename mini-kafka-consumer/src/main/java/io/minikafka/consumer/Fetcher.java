@@ -65,7 +65,7 @@ final class Fetcher {
         this.limits = limits;
         this.inbox = inbox;
         this.slots = new FetchSlots(loop, this::dispatch);
-        this.responses = new FetchResponses(slots, leaders, backoff, limits, inbox.memory);
+        this.responses = new FetchResponses(slots, leaders, backoff, limits, inbox.memory, inbox.metrics);
     }
 
     /** Fetches these targets. Each replaces the previous target of its partition. */

@@ -5,6 +5,7 @@ import static io.minikafka.formats.Samples.json;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.minikafka.common.config.TimeText;
 import io.minikafka.common.formats.FormatException;
 import io.minikafka.common.formats.ParsedSchema;
 import io.minikafka.common.formats.SchemaType;

@@ -26,6 +26,7 @@ final class Candidate {
     private Map<String, Object> headers; // null until needed
     private long steps;
     private boolean isUndecoded;
+    private boolean hasIncomparable;
 
     /** The record is beyond a bound. That is no failure, so there is no stack trace. */
     static final class TooMuchWork extends RuntimeException {
@@ -98,6 +99,15 @@ final class Candidate {
     /** Whether a part that was needed has a schema but no JSON form, so that only its stored bytes were tested. */
     boolean isUndecoded() {
         return isUndecoded;
+    }
+
+    void noteIncomparable() {
+        hasIncomparable = true;
+    }
+
+    /** Whether a value could not be converted to the type that it was compared with. */
+    boolean hasIncomparable() {
+        return hasIncomparable;
     }
 
     void work(long more) {

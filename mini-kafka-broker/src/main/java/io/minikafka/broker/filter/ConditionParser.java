@@ -1,6 +1,8 @@
 package io.minikafka.broker.filter;
 
 import io.minikafka.common.error.BrokerException;
+import java.time.Instant;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -16,20 +18,22 @@ import java.util.function.Supplier;
  * or       = and {"||" and}
  * and      = relation {"&amp;&amp;" relation}
  * relation = operand [("==" | "!=" | "&lt;" | "&lt;=" | "&gt;" | "&gt;=") operand | "in" (list | operand)]
- * operand  = "!" operand | "(" or ")" | literal | function "(" argument ")" | path ["." method "(" arguments ")"]
+ * operand  = "!" operand | "(" or ")" | literal | time | function "(" argument ")" | path ["." method "(" arguments ")"]
+ * time     = ("now" "(" ")" | "timestamp" "(" text ")") [("+" | "-") "duration" "(" text ")"]
  * path     = name {"." name | "[" (text | index) "]"}
  * </pre>
  */
 final class ConditionParser {
     private static final int MAX_DEPTH = 32;
     private static final String OPERAND =
-            "key, value, headers, timestamp, offset, partition, has(), size(), a text in quotes, a number, true, false, null";
+            "key, value, headers, timestamp, offset, partition, has(), size(), a text in quotes, a number, true, false, null, now()";
     private static final Map<String, IntPredicate> ORDERS =
             Map.of("<", sign -> sign < 0, "<=", sign -> sign <= 0, ">", sign -> sign > 0, ">=", sign -> sign >= 0);
 
     private static final Expression TIMESTAMP = Candidate::timestamp;
 
     private final Tokens tokens;
+    private final TimeParser times;
     private final boolean matchCase;
     private final Projection key = new Projection();
     private final Projection value = new Projection();
@@ -55,6 +59,7 @@ final class ConditionParser {
 
     private ConditionParser(String source, boolean matchCase) {
         this.tokens = new Tokens(source);
+        this.times = new TimeParser(tokens, InstantSource.system());
         this.matchCase = matchCase;
     }
 
@@ -99,13 +104,15 @@ final class ConditionParser {
         if (tokens.peek().equals("==") || tokens.peek().equals("!=")) {
             boolean wanted = tokens.next().equals("==");
             Expression right = comparedWith(left, operand());
-            return record -> Values.areEqual(left.of(record), right.of(record), record) == wanted;
+            Expression first = comparedWith(right, left);
+            return record -> Values.areEqual(first.of(record), right.of(record), record) == wanted;
         }
         if (ORDERS.containsKey(tokens.peek())) {
             IntPredicate wanted = ORDERS.get(tokens.next());
             Expression right = comparedWith(left, operand());
+            Expression first = comparedWith(right, left);
             return record -> {
-                Integer sign = Values.compare(left.of(record), right.of(record), record);
+                Integer sign = Values.compare(first.of(record), right.of(record), record);
                 return sign != null && wanted.test(sign);
             };
         }
@@ -115,21 +122,25 @@ final class ConditionParser {
         return left;
     }
 
-    /** Returns {@code right}. Refuses a text that the time of no record can be compared with. */
-    private Expression comparedWith(Expression left, Expression right) {
-        Expression other = left.equals(TIMESTAMP) ? right : right.equals(TIMESTAMP) ? left : null;
-        if (other instanceof Literal literal && literal.constant instanceof String text) {
-            time(literal.position, text);
+    /** Returns {@code operand}, as a time if it is a literal and {@code other} is the record's timestamp, whose unit is known. */
+    private Expression comparedWith(Expression other, Expression operand) {
+        return operand instanceof Literal literal ? new Literal(constant(other, literal), literal.position) : operand;
+    }
+
+    private Object constant(Expression other, Literal literal) {
+        if (!other.equals(TIMESTAMP)) {
+            return literal.constant;
         }
-        return right;
+        if (Values.number(literal.constant.toString()) instanceof Long ms) {
+            return Instant.ofEpochMilli(ms);
+        }
+        return literal.constant instanceof String text ? times.instant(literal.position, text) : literal.constant;
     }
 
     private Expression list(Expression left) {
         List<Object> elements = new ArrayList<>();
         do {
-            Literal element = literal("a text in quotes, a number, true, false, null");
-            comparedWith(left, element);
-            elements.add(element.constant);
+            elements.add(constant(left, literal("a text in quotes, a number, true, false, null")));
         } while (tokens.skip(","));
         tokens.expect("]");
         return record -> elements;
@@ -163,7 +174,9 @@ final class ConditionParser {
             Expression sized = asJson(argument());
             return record -> Values.size(sized.of(record), record);
         } else if (tokens.skip("timestamp")) {
-            return tokens.skip("(") ? closed(time(tokens.position(), tokens.text())) : TIMESTAMP;
+            return tokens.skip("(") ? times.timestamp() : TIMESTAMP;
+        } else if (tokens.skip("now")) {
+            return times.now();
         } else if (tokens.skip("offset")) {
             return Candidate::offset;
         } else if (tokens.skip("partition")) {
@@ -194,17 +207,6 @@ final class ConditionParser {
         }
         tokens.next();
         return new Literal(literal, at);
-    }
-
-    private Expression time(int at, String text) {
-        Object time = Values.time(text);
-        if (time == null) {
-            throw tokens.wrong(
-                    at,
-                    "a text that is no time",
-                    "a time such as \"2026-01-31T12:00:00Z\", or in UTC \"2026-01-31T12:00\" or \"2026-01-31\"");
-        }
-        return record -> time;
     }
 
     private Expression argument() {

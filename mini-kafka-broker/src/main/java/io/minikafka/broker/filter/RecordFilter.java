@@ -18,6 +18,8 @@ public final class RecordFilter {
     public enum Verdict {
         MATCH,
         NO_MATCH,
+        /** No match, and a value could not be compared, such as a text that is no time. */
+        INCOMPARABLE,
         /** It is too much work to find out, or the record has a schema but no JSON form. */
         SKIPPED
     }
@@ -47,7 +49,10 @@ public final class RecordFilter {
             if (matches) {
                 return Verdict.MATCH;
             }
-            return candidate.isUndecoded() ? Verdict.SKIPPED : Verdict.NO_MATCH;
+            if (candidate.isUndecoded()) {
+                return Verdict.SKIPPED;
+            }
+            return candidate.hasIncomparable() ? Verdict.INCOMPARABLE : Verdict.NO_MATCH;
         } catch (Candidate.TooMuchWork e) {
             return Verdict.SKIPPED;
         }

@@ -1,16 +1,14 @@
 package io.minikafka.broker.filter;
 
+import io.minikafka.common.config.TimeText;
 import java.math.BigDecimal;
 import java.time.Instant;
-import java.time.LocalDateTime;
+import java.time.ZoneId;
 import java.time.ZoneOffset;
-import java.time.format.DateTimeFormatter;
-import java.time.format.DateTimeParseException;
-import java.time.temporal.ChronoField;
-import java.time.temporal.TemporalAccessor;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
@@ -29,7 +27,7 @@ final class Values {
     /** What it costs to read a text as a number or a time, or to compare two decimals. */
     private static final int CONVERSION_STEPS = 100;
 
-    private static final int DATE_CHARS = "2026-01-31".length();
+    private static final Optional<ZoneId> UTC = Optional.of(ZoneOffset.UTC);
 
     private Values() {}
 
@@ -68,6 +66,14 @@ final class Values {
             return truth(left) instanceof Boolean a && truth(right) instanceof Boolean b ? a.compareTo(b) : null;
         }
         record.work(CONVERSION_STEPS);
+        Integer sign = compareConverted(left, right);
+        if (sign == null && left != null && left != NULL && right != null && right != NULL) {
+            record.noteIncomparable();
+        }
+        return sign;
+    }
+
+    private static Integer compareConverted(Object left, Object right) {
         if (left instanceof Instant || right instanceof Instant) {
             return time(left) instanceof Instant a && time(right) instanceof Instant b ? a.compareTo(b) : null;
         }
@@ -93,24 +99,19 @@ final class Values {
         return NUMBER.matcher(text).matches() ? new BigDecimal(text) : null;
     }
 
-    /** A whole number counts milliseconds since the epoch, and a text without a zone is in UTC. Null if the value is no time. */
+    /**
+     * A text without a zone is in UTC. A whole number whose digits do not show its unit counts milliseconds. Null if the value is no time.
+     */
     static Object time(Object value) {
         if (value instanceof String text) {
-            try {
-                return number(text) instanceof Long ms ? time(ms) : text.length() > 50 ? null : instant(text);
-            } catch (DateTimeParseException e) {
-                return null;
-            }
+            Object number = number(text);
+            return number != null ? time(number) : TimeText.instantOf(text, UTC).orElse(null);
         }
-        return value instanceof Long ms ? Instant.ofEpochMilli(ms) : value;
-    }
-
-    private static Instant instant(String text) {
-        TemporalAccessor time =
-                DateTimeFormatter.ISO_DATE_TIME.parse(text.length() == DATE_CHARS ? text + "T00:00" : text);
-        return time.isSupported(ChronoField.INSTANT_SECONDS)
-                ? Instant.from(time)
-                : LocalDateTime.from(time).toInstant(ZoneOffset.UTC);
+        if (value instanceof Number) {
+            return TimeText.since1970(value.toString())
+                    .orElse(value instanceof Long ms ? Instant.ofEpochMilli(ms) : null);
+        }
+        return value;
     }
 
     private static Object decimal(Object value) {

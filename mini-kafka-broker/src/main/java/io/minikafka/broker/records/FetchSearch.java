@@ -39,6 +39,7 @@ final class FetchSearch {
     private boolean hasMoved;
     private boolean isOver;
     private int skipped; // of the current partition
+    private int incomparable; // the same
     private long matchedBytes; // the same
     private long untestable; // the same: the offset at which the search has stopped for good, or -1
 
@@ -65,6 +66,7 @@ final class FetchSearch {
         List<JsonRecord> records = List.of();
         long offset = asked.offset;
         skipped = 0;
+        incomparable = 0;
         matchedBytes = 0;
         untestable = -1;
         while (records.isEmpty() && untestable < 0 && !isOver()) {
@@ -90,7 +92,7 @@ final class FetchSearch {
             }
         }
         if (offset > asked.offset) {
-            fetched.addFound(partition, records, matchedBytes, new Search.Progress(offset, skipped));
+            fetched.addFound(partition, records, matchedBytes, new Search.Progress(offset, skipped, incomparable));
         } else if (untestable >= 0) {
             throw BrokerException.ofElement(
                     ErrorCode.INVALID_RECORD,
@@ -136,6 +138,7 @@ final class FetchSearch {
             }
             moved();
             skipped += verdict == RecordFilter.Verdict.SKIPPED ? 1 : 0;
+            incomparable += verdict == RecordFilter.Verdict.INCOMPARABLE ? 1 : 0;
             matchedBytes += verdict == RecordFilter.Verdict.MATCH ? record.sizeInBytes() : 0;
             return verdict == RecordFilter.Verdict.MATCH ? Choice.TAKE : Choice.PASS;
         } catch (RecordDecoder.SchemaPending e) {

@@ -22,7 +22,9 @@ public final class FilterFuzz {
         try {
             Verdict plain = Records.test(new Search("", condition, false), value, value);
             Verdict negated = Records.test(new Search("", "!(" + condition + ")", false), value, value);
-            if (plain == negated && plain != Verdict.SKIPPED) {
+            if ((plain == Verdict.MATCH) == (negated == Verdict.MATCH)
+                    && plain != Verdict.SKIPPED
+                    && negated != Verdict.SKIPPED) {
                 throw new IllegalStateException(condition + " and its negation are both " + plain);
             }
         } catch (BrokerException e) {

@@ -37,11 +37,14 @@ final class RecordFilterTest {
             headers["trace-id"] == "last" && headers.empty == null
             offset == 42 && partition == 3 && timestamp == 1769860800000
             timestamp == timestamp("2026-01-31T12:00:00Z") && timestamp < "2026-02-01T00:00:00Z" && value.at == timestamp
+            timestamp == "2026-01-31 13:00:00+0100" && timestamp == "2026-01-31T13:00+01:00[Europe/Paris]" && timestamp < "2026-01-31T24:00:00Z"
+            timestamp("2026-01-31 12:00") in [1769860800] && 1769860800000000 == timestamp("2026/01/31 12:00") && 1769860800.5 > timestamp("2026-01-31 12:00")
+            timestamp > 9999999999 && 9999999999 < timestamp && timestamp == timestamp("2026-01-31") + duration("12h")
+            now() - duration("2h") < timestamp("1h") && timestamp("1h") < now() && now() < now() + duration("1d")
             timestamp > "2026-01-31" && timestamp < timestamp("2026-02-01") && timestamp in ["2026-01-31T12:00"]
             value.at == timestamp("2026-01-31T14:00+02:00") && "2026-01-31" == timestamp("2026-01-31T00:00:00Z")
             true || false && false
             !((true || false) && false)
-            !(value.customer > 1) && !(value.customer <= 1) && !(key > 1) && !(value.nothing < 1)
             """;
 
     private static final String WRONG = """
@@ -58,6 +61,7 @@ final class RecordFilterTest {
             value[-1] | "-1" at column 7
             key.matches("a") | the function "matches" at column 5, after "key."; allowed: contains
             timestamp > timestamp("today") | a text that is no time at column 23
+            timestamp > now() - duration("soon") | a text that is no duration at column 30
             timestamp > "31.1.2026" | a text that is no time at column 13
             "2026-02-30" == timestamp | a text that is no time at column 1
             timestamp in [1, "2h"] | a text that is no time at column 18
@@ -197,5 +201,14 @@ final class RecordFilterTest {
                     .as("seed %d", seed)
                     .doesNotThrowAnyException();
         }
+    }
+
+    @Test
+    void aValueThatCannotBeComparedIsToldApartFromAMissingOne() {
+        for (String condition : List.of("value.customer > 1", "value.customer <= 1", "key > 1", "key < now()")) {
+            assertThat(where(condition, ORDER)).as(condition).isEqualTo(Verdict.INCOMPARABLE);
+            assertThat(where("!(" + condition + ")", ORDER)).as(condition).isEqualTo(Verdict.MATCH);
+        }
+        assertThat(where("value.nothing < 1", ORDER)).isEqualTo(Verdict.NO_MATCH);
     }
 }

@@ -1,18 +1,13 @@
 package io.minikafka.cli.connection;
 
 import io.minikafka.cli.failure.CliException;
-import io.minikafka.common.config.DurationText;
-import java.time.Duration;
+import io.minikafka.common.config.TimeText;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.time.LocalDate;
-import java.time.LocalDateTime;
-import java.time.OffsetDateTime;
 import java.time.ZoneId;
-import java.time.format.DateTimeParseException;
 import java.util.Optional;
 
-/** A place in a log as users write it. {@code GET /topics/{t}/stream} accepts the first three forms, too. */
+/** A place in a log as users write it. {@code GET /topics/{t}/stream} accepts the same forms. */
 public record StartPlace(Kind kind, long number) {
     /** The meaning of {@link #number}. */
     public enum Kind {
@@ -48,24 +43,7 @@ public record StartPlace(Kind kind, long number) {
 
     /** Empty unless the text is a time or an age. */
     public static Optional<StartPlace> parseTime(String text, InstantSource clock, ZoneId zone) {
-        Optional<Duration> age = DurationText.parse(text);
-        if (age.isPresent()) {
-            return Optional.of(time(clock.instant().minus(age.get())));
-        }
-        try {
-            return Optional.of(time(instant(text, zone)));
-        } catch (DateTimeParseException e) {
-            return Optional.empty();
-        }
-    }
-
-    private static Instant instant(String text, ZoneId zone) {
-        if (!text.contains("T")) {
-            return LocalDate.parse(text).atStartOfDay(zone).toInstant();
-        }
-        return text.matches(".*(Z|[+-][0-9:]{2,6})")
-                ? OffsetDateTime.parse(text).toInstant()
-                : LocalDateTime.parse(text).atZone(zone).toInstant();
+        return TimeText.instantOrAge(text, Optional.of(zone), clock.instant()).map(StartPlace::time);
     }
 
     private static StartPlace time(Instant instant) {

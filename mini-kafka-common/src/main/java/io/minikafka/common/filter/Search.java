@@ -49,20 +49,34 @@ public final class Search {
         /** The records that were left out because they were too much work to test. */
         public final int skipped;
 
+        /** The records that did not match, and had a value that could not be compared. */
+        public final int incomparable;
+
         public Progress(long nextOffset, int skipped) {
+            this(nextOffset, skipped, 0);
+        }
+
+        public Progress(long nextOffset, int skipped, int incomparable) {
+            this.incomparable = incomparable;
             this.nextOffset = nextOffset;
             this.skipped = skipped;
         }
 
         /** Reads the fields of an element that has them. */
         public static Progress read(JsonObject element) {
-            return new Progress(element.int64("nextOffset"), element.int32("skipped", 0, Integer.MAX_VALUE, 0));
+            return new Progress(
+                    element.int64("nextOffset"),
+                    element.int32("skipped", 0, Integer.MAX_VALUE, 0),
+                    element.int32("incomparable", 0, Integer.MAX_VALUE, 0));
         }
 
         public void writeFields(JsonGenerator out) throws IOException {
             out.writeNumberField("nextOffset", nextOffset);
             if (skipped > 0) {
                 out.writeNumberField("skipped", skipped);
+            }
+            if (incomparable > 0) {
+                out.writeNumberField("incomparable", incomparable);
             }
         }
     }

@@ -36,7 +36,7 @@ public final class EndTransactionMarker {
     }
 
     /** Whether {@code batch} is the marker of an aborted transaction. */
-    static boolean isAbort(RecordBatch batch) {
+    public static boolean isAbort(RecordBatch batch) {
         if (!batch.isControl() || batch.recordCount() == 0) {
             return false;
         }

@@ -2,8 +2,8 @@ package io.minikafka.formats.avro;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.databind.JsonNode;
+import io.minikafka.common.config.TimeText;
 import io.minikafka.formats.JsonText;
-import io.minikafka.formats.TimeText;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.math.BigInteger;

@@ -150,14 +150,17 @@ final class MergedStream implements Ongoing {
         long scanned = 0;
         long found = 0;
         long skipped = 0;
+        long incomparable = 0;
         List<JsonObject> partitions = new ArrayList<>();
         for (LeaderEvents leader : leaders) {
             scanned += leader.summary().int64("scanned", 0, Long.MAX_VALUE, 0);
             found += leader.summary().int64("matched", 0, Long.MAX_VALUE, 0);
             skipped += leader.summary().int64("skipped", 0, Long.MAX_VALUE, 0);
+            incomparable += leader.summary().int64("incomparable", 0, Long.MAX_VALUE, 0);
             partitions.addAll(leader.summary().listOrEmpty("partitions", partition -> partition));
         }
-        return (skipped == 0 ? JsonObject.EMPTY : JsonObject.EMPTY.with("skipped", skipped))
+        JsonObject counts = skipped == 0 ? JsonObject.EMPTY : JsonObject.EMPTY.with("skipped", skipped);
+        return (incomparable == 0 ? counts : counts.with("incomparable", incomparable))
                 .with("scanned", Math.max(scanned, matched))
                 .with("matched", Math.max(found, matched))
                 .with("partitions", partitions);

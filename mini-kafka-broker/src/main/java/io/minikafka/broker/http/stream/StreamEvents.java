@@ -30,8 +30,8 @@ final class StreamEvents {
 
     private StreamEvents() {}
 
-    /** How many records were read, how many of them matched the filter, and how many were too much work for it. */
-    record Counts(long scanned, long matched, long skipped) {}
+    /** How many records were read, how many of them matched the filter, were too much work for it, or had a value that it could not compare. */
+    record Counts(long scanned, long matched, long skipped, long incomparable) {}
 
     /** The last offset that was sent of each partition, as {@code partition:offset}; -1 for none. */
     static String id(List<PartitionTail> tails) {
@@ -113,6 +113,9 @@ final class StreamEvents {
             out.writeNumberField("matched", counts.matched());
             if (counts.skipped() > 0) {
                 out.writeNumberField("skipped", counts.skipped());
+            }
+            if (counts.incomparable() > 0) {
+                out.writeNumberField("incomparable", counts.incomparable());
             }
             out.writeArrayFieldStart("partitions");
             for (PartitionTail tail : tails) {

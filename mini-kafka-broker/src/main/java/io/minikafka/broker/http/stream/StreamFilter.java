@@ -20,6 +20,7 @@ final class StreamFilter {
     private final boolean decodes;
     private final RecordDecoder decoder;
     private long skipped;
+    private long incomparable;
 
     enum Outcome {
         SEND,
@@ -64,12 +65,17 @@ final class StreamFilter {
         RecordFilter.Verdict verdict =
                 search.isEmpty() ? RecordFilter.Verdict.MATCH : search.get().test(partition, record, decoder);
         skipped += verdict == RecordFilter.Verdict.SKIPPED ? 1 : 0;
+        incomparable += verdict == RecordFilter.Verdict.INCOMPARABLE ? 1 : 0;
         return verdict == RecordFilter.Verdict.MATCH;
     }
 
     /** How many records were too much work. */
     long skipped() {
         return skipped;
+    }
+
+    long incomparable() {
+        return incomparable;
     }
 
     void forgetSchemas() {

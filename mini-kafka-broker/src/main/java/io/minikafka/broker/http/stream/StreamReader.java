@@ -223,7 +223,8 @@ final class StreamReader {
     }
 
     private StreamEvents.Counts counts() {
-        return new StreamEvents.Counts(scanned, matched, filter == null ? 0 : filter.skipped());
+        return new StreamEvents.Counts(
+                scanned, matched, filter == null ? 0 : filter.skipped(), filter == null ? 0 : filter.incomparable());
     }
 
     private void add(ByteBuf event) {

@@ -4,8 +4,10 @@ import io.minikafka.broker.log.segment.TimestampOffset;
 import io.minikafka.broker.records.OffsetSearch;
 import io.minikafka.broker.topic.Partition;
 import io.minikafka.common.IsolationLevel;
-import java.time.Instant;
-import java.time.format.DateTimeParseException;
+import io.minikafka.common.config.TimeText;
+import java.time.InstantSource;
+import java.time.ZoneOffset;
+import java.util.Optional;
 
 /** A position in a partition, as the parameters {@code from} and {@code until} give it. */
 record StreamStart(Kind kind, long number) {
@@ -25,14 +27,18 @@ record StreamStart(Kind kind, long number) {
         if (text.equals("latest")) {
             return new StreamStart(Kind.LATEST, 0);
         }
-        try {
-            return text.matches("[0-9]{1,18}")
-                    ? new StreamStart(Kind.OFFSET, Long.parseLong(text))
-                    : new StreamStart(Kind.TIME, Instant.parse(text).toEpochMilli());
-        } catch (DateTimeParseException | ArithmeticException e) {
-            throw StreamRequest.wrong(
-                    parameter, text, "earliest, latest, an offset, or a time such as 2026-01-31T12:00:00Z");
+        if (text.matches("[0-9]{1,18}")) {
+            return new StreamStart(Kind.OFFSET, Long.parseLong(text));
         }
+        return TimeText.instantOrAge(
+                        text,
+                        Optional.of(ZoneOffset.UTC),
+                        InstantSource.system().instant())
+                .map(time -> new StreamStart(Kind.TIME, time.toEpochMilli()))
+                .orElseThrow(() -> StreamRequest.wrong(
+                        parameter,
+                        text,
+                        "earliest, latest, an offset, or a time such as 2026-01-31T12:00:00Z or an age such as 30m"));
     }
 
     /** The offset of this position, within the current records. A time after the last record gives the end offset. */

@@ -37,7 +37,7 @@ public final class RestoreCommand {
               --take-over          Fills an empty data directory, which then owns the bucket. Earlier brokers can no longer
                                    write to it. To restore a cluster, run this for one broker, and start the others empty.
               --copy               Fills an empty data directory, and only reads the bucket. Start the copy without bucket.url.
-              --at TIME            Restores the newest restore point up to this time, such as 2026-03-01T11:58:00Z.
+              --at TIME            Restores the newest restore point up to this time or age: 2026-03-01T11:58:00Z, 30m.
               --topics PATTERN     Copies only these topics and the internal ones, as in 'orders*,payments'.
               --if-empty           Does nothing, and succeeds, if the directory has data or the bucket has no restore point.
               --accept-incomplete  Also accepts a restore point in which some partitions have an earlier state, and

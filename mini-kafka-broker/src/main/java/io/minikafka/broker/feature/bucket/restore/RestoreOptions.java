@@ -5,9 +5,9 @@ import io.minikafka.broker.feature.bucket.core.PointChoice;
 import io.minikafka.broker.metadata.TopicImage;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.config.ConfigException;
+import io.minikafka.common.config.TimeText;
 import java.time.Duration;
-import java.time.OffsetDateTime;
-import java.time.format.DateTimeParseException;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -136,21 +136,14 @@ record RestoreOptions(
         return given.stream().findFirst();
     }
 
-    /** Takes the forms of ISO 8601 and of {@code date --rfc-3339}. A time without an offset could mean any zone, so it is refused. */
+    /** A time without an offset is refused, because a server often has another zone than its operator. */
     private static long time(String text) {
-        String iso = text.strip()
-                .replaceFirst("^(\\d{4}-\\d\\d-\\d\\d) ", "$1T")
-                .replaceFirst(" ?UTC$", "Z")
-                .replaceFirst("(:\\d\\d(?:[.,]\\d+)?) ?([+-]\\d\\d):?(\\d\\d)$", "$1$2:$3")
-                .replace(',', '.');
-        try {
-            return OffsetDateTime.parse(iso).toInstant().toEpochMilli();
-        } catch (DateTimeParseException | ArithmeticException e) {
-            throw new ConfigException(
-                    AT + " is \"" + text + "\"; allowed: a time with its zone, such as 2026-03-01T11:58:00Z or"
-                            + " 2026-03-01T12:58:00+01:00",
-                    e);
-        }
+        return TimeText.instantOrAge(
+                        text, Optional.empty(), InstantSource.system().instant())
+                .orElseThrow(() -> new ConfigException(
+                        AT + " is \"" + text + "\"; allowed: a time with its zone, such as 2026-03-01T11:58:00Z or"
+                                + " 2026-03-01T12:58:00+01:00, or an age such as 30m"))
+                .toEpochMilli();
     }
 
     private static Duration seconds(String text) {

@@ -34,7 +34,7 @@ public final class VerifyCommand {
             tiered topics, and checks each object and each batch. It needs no broker and no disk space, and only reads the bucket.
 
               URL                  s3://BUCKET/PREFIX or file:///DIRECTORY. Without it, the setting bucket.url applies.
-              --at TIME            Verifies the newest restore point up to this time, such as 2026-03-01T11:58:00Z.
+              --at TIME            Verifies the newest restore point up to this time or age: 2026-03-01T11:58:00Z, 30m.
               --topics PATTERN     Verifies only these topics and the internal ones, as in 'orders*,payments'.
               --max-wait SECONDS   How long a failing request to the store is repeated. Default: 600.
               OPTION               An option of the broker, such as --config FILE or --set bucket.endpoint=ADDRESS.

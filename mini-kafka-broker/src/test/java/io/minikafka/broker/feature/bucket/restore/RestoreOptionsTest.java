@@ -63,4 +63,14 @@ final class RestoreOptionsTest {
                 .isInstanceOf(ConfigException.class)
                 .hasMessageContaining(hint);
     }
+
+    @Test
+    void anAgeCountsBackFromNow() {
+        long before = System.currentTimeMillis();
+
+        long atMs =
+                RestoreOptions.parse(List.of("--copy", "--at", "30m")).choice().atMs();
+
+        assertThat(atMs + 1_800_000).isBetween(before, System.currentTimeMillis());
+    }
 }
