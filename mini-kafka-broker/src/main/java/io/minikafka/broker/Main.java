@@ -8,6 +8,7 @@ import io.minikafka.broker.config.ValueOrigins;
 import io.minikafka.broker.feature.bucket.restore.RestoreCommand;
 import io.minikafka.broker.feature.bucket.restore.VerifyCommand;
 import io.minikafka.broker.log.LogRepair;
+import io.minikafka.broker.network.ListenException;
 import io.minikafka.broker.tls.TlsConfig;
 import io.minikafka.broker.tool.AcceptLoss;
 import io.minikafka.broker.tool.ExitStatus;
@@ -23,7 +24,6 @@ import io.minikafka.common.text.StandardStreams;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;
-import java.net.BindException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.Arrays;
@@ -115,8 +115,8 @@ public final class Main {
             Logger log = LoggerFactory.getLogger(Main.class);
             log.debug("Start failed", e);
             System.err.println("mini-kafka cannot start: " + origins.addTo(String.valueOf(e.getMessage())));
-            if (e instanceof BindException) {
-                System.err.println("Try another --port, or stop the program that uses it.");
+            if (e instanceof ListenException failure) {
+                System.err.println(failure.advice());
             }
             return ExitStatus.FAILED;
         } catch (OutOfMemoryError e) {
