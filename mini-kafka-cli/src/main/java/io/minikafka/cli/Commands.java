@@ -69,6 +69,8 @@ import io.minikafka.cli.schemas.SchemasImport;
 import io.minikafka.cli.schemas.SchemasList;
 import io.minikafka.cli.schemas.SchemasSet;
 import io.minikafka.cli.schemas.SchemasShow;
+import io.minikafka.cli.setup.ApplyCommand;
+import io.minikafka.cli.setup.ExportCommand;
 import io.minikafka.cli.terminal.Streams;
 import io.minikafka.cli.tokens.TokensAdd;
 import io.minikafka.cli.tokens.TokensCommand;
@@ -124,6 +126,8 @@ final class Commands {
             "context",
             "acls",
             "quotas",
+            "export",
+            "apply",
             "produce",
             "consume",
             "clients",
@@ -240,6 +244,8 @@ final class Commands {
                         .addSubcommand(new QuotasList(streams))
                         .addSubcommand(new QuotasSet(streams))
                         .addSubcommand(new QuotasUnset(streams));
+            case "export" -> new CommandLine(new ExportCommand(streams));
+            case "apply" -> new CommandLine(new ApplyCommand(streams));
             case "produce" -> new CommandLine(new Produce(streams));
             case "consume" -> new CommandLine(new Consume(streams));
             case "clients" -> new CommandLine(new Clients(streams));

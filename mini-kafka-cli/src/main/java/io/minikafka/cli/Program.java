@@ -45,7 +45,7 @@ public final class Program {
             footer = {
                 "",
                 "COMMAND --help explains a command. Exit codes: 0 success, 1 failed, 2 wrong command line, 3 no broker,"
-                        + " 4 no such topic, group, subject or config, 5 not confirmed."
+                        + " 4 no such topic, group, subject or config, 5 not confirmed, 6 apply --dry-run found differences."
             })
     static final class Root {
         @Option(

@@ -8,6 +8,7 @@ import io.minikafka.common.acl.Acl;
 import io.minikafka.common.acl.AclOperation;
 import io.minikafka.common.acl.AclPermission;
 import io.minikafka.common.acl.ResourceType;
+import io.minikafka.common.acl.UserRules;
 import io.minikafka.common.api.CreateUser;
 import io.minikafka.common.config.Secret;
 import io.minikafka.common.error.BrokerException;
@@ -25,7 +26,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.regex.Pattern;
 
 /**
  * The users and their tokens. The future of a change completes when the change is stored, or fails with a {@link BrokerException}.
@@ -33,20 +33,12 @@ import java.util.regex.Pattern;
  * <p>Threads: any. What makes keys of a password takes about 20 ms.
  */
 public final class Users {
-    private static final int MIN_PASSWORD_CHARS = 12;
-    private static final int MAX_PASSWORD_CHARS = 1000;
     private static final int NEW_PASSWORD_CHARS = 24;
     private static final int TOKEN_BYTES = 32;
     private static final int ID_CHARS = 10;
 
     /** Without letters and digits that look alike. */
     private static final String ALPHABET = "ABCDEFGHJKLMNPQRSTUVWXYZabcdefghijkmnopqrstuvwxyz23456789";
-
-    /** Basic logins over HTTP end a name at a colon, {@code super.users} at a semicolon. */
-    private static final Pattern NAME = Pattern.compile("[^\\s\\p{Cntrl}:;]{1,200}");
-
-    /** They stand for everybody, for clients without a login, and for the broker itself. */
-    private static final List<String> RESERVED = List.of("*", "ANONYMOUS", "broker");
 
     private static final SecureRandom RANDOM = new SecureRandom();
 
@@ -129,7 +121,8 @@ public final class Users {
             List<Acl> acls) {
         long replaces = before.map(UserImage::passwordVersion).orElse(0L);
         long version = Math.max(clock.millis(), replaces + 1);
-        return change(new PutUser(new UserImage(checkName(name), admin, version, credentials), replaces, acls));
+        return change(
+                new PutUser(new UserImage(UserRules.checkName(name), admin, version, credentials), replaces, acls));
     }
 
     /**
@@ -191,13 +184,7 @@ public final class Users {
     }
 
     private static Secret password(Optional<Secret> chosen) {
-        int chars = chosen.map(password -> password.value().length()).orElse(MIN_PASSWORD_CHARS);
-        if (chars < MIN_PASSWORD_CHARS || chars > MAX_PASSWORD_CHARS) {
-            throw BrokerException.ofElement(
-                    ErrorCode.UNACCEPTABLE_CREDENTIAL,
-                    "the password has " + chars + " characters; allowed: " + MIN_PASSWORD_CHARS + " to "
-                            + MAX_PASSWORD_CHARS);
-        }
+        chosen.map(Secret::value).ifPresent(UserRules::checkPassword);
         return chosen.orElseGet(Users::randomPassword);
     }
 
@@ -209,15 +196,5 @@ public final class Users {
         StringBuilder text = new StringBuilder();
         RANDOM.ints(chars, 0, ALPHABET.length()).forEach(index -> text.append(ALPHABET.charAt(index)));
         return text.toString();
-    }
-
-    private static String checkName(String name) {
-        if (!NAME.matcher(name).matches() || RESERVED.contains(name)) {
-            throw BrokerException.ofElement(
-                    ErrorCode.UNACCEPTABLE_CREDENTIAL,
-                    "the name of the user is \"" + name + "\"; allowed: 1 to 200 characters without blanks, colons and"
-                            + " semicolons, but not " + String.join(" or ", RESERVED));
-        }
-        return name;
     }
 }

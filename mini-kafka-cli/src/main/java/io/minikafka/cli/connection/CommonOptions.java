@@ -132,7 +132,7 @@ public final class CommonOptions {
     }
 
     /** The settings of the admin client that every command has. */
-    Map<String, String> adminSettings() {
+    public Map<String, String> adminSettings() {
         Map<String, String> settings = clientSettings();
         settings.putAll(adminTimeouts());
         return settings;

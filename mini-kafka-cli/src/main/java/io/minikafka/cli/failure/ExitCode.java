@@ -14,6 +14,8 @@ public final class ExitCode {
     public static final int NOT_FOUND = 4;
     /** The user has not confirmed; nothing was changed. */
     public static final int DECLINED = 5;
+    /** {@code apply --dry-run} has found differences. */
+    public static final int DRIFT = 6;
     /** Ctrl-C has ended the command early. Shells use the same number. */
     public static final int INTERRUPTED = 130;
 

@@ -19,12 +19,7 @@ import picocli.CommandLine.Option;
 
 /** The options of {@code queues create} and {@code queues set}. Each stands for a config of the group. */
 final class QueueOptions {
-    /** The configs of a topic that deletes no record by itself, whatever the defaults of the broker are. */
-    static final Map<String, String> KEEPS_RECORDS =
-            Map.of("retention.ms", "-1", "retention.bytes", "-1", "cleanup.policy", "delete");
-
     private static final String NONE = "none";
-    private static final String TAKES_DEAD_LETTERS = "errors.deadletterqueue.group.enable";
 
     /** A dead letter is larger than its record. Only older brokers hold it to the limit of its topic. */
     private static final int HEADER_BYTES = 64 << 10;
@@ -109,8 +104,7 @@ final class QueueOptions {
 
     /** Makes the topic take the dead records of {@code sources}. Returns whether it is new; then it keeps them for ever. */
     static boolean provideDeadLetterTopic(Session session, NewTopic topic, Set<String> sources) {
-        Map<String, String> configs = new HashMap<>(KEEPS_RECORDS);
-        configs.put(TAKES_DEAD_LETTERS, "true");
+        Map<String, String> configs = QueueDefaults.ofDeadLetterTopic();
         sources.stream()
                 .map(source -> session.getOfTopic(source, session.admin().describeConfigs(source)))
                 .mapToLong(entries -> Long.parseLong(QueueQuery.value(entries, QueueQuery.MAX_BYTES)))
@@ -120,7 +114,8 @@ final class QueueOptions {
         if (create(session, topic.withConfigs(configs))) {
             return true;
         }
-        session.get(session.admin().alterConfigs(topic.name(), ConfigChanges.NONE.set(TAKES_DEAD_LETTERS, "true")));
+        session.get(session.admin()
+                .alterConfigs(topic.name(), ConfigChanges.NONE.set(QueueDefaults.TAKES_DEAD_LETTERS, "true")));
         return false;
     }
 

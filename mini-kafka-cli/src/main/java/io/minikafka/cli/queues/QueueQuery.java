@@ -21,8 +21,8 @@ import java.util.TreeSet;
 
 /** Finds and describes share groups. */
 public final class QueueQuery {
-    static final String DEAD_LETTER_TOPIC = "errors.deadletterqueue.topic.name";
-    static final String CONSUMED_BY = "retention.consumed.by";
+    public static final String DEAD_LETTER_TOPIC = "errors.deadletterqueue.topic.name";
+    public static final String CONSUMED_BY = "retention.consumed.by";
     static final String MAX_BYTES = "max.message.bytes";
 
     /** Why a partition delivers nothing, if {@link #isRefusedLoad}. */
@@ -76,7 +76,7 @@ public final class QueueQuery {
     }
 
     /** For an id that no share group has. */
-    static void requireNoConsumerGroup(Session session, String id) {
+    public static void requireNoConsumerGroup(Session session, String id) {
         if (session.groupIds().contains(id)) {
             throw new CliException(
                     ExitCode.FAILED, id + " is a consumer group, not a queue", "mini-kafka groups describe shows it");
@@ -84,7 +84,7 @@ public final class QueueQuery {
     }
 
     /** The topics that the group has read or subscribes to. */
-    static Set<String> topics(DescribeQueues.Group group) {
+    public static Set<String> topics(DescribeQueues.Group group) {
         Set<String> topics = new TreeSet<>();
         group.partitions.forEach(partition -> topics.add(partition.partition.topic()));
         group.members.forEach(member -> topics.addAll(member.subscribedTopics));

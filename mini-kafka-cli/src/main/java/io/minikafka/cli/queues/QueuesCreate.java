@@ -37,8 +37,6 @@ import picocli.CommandLine.Parameters;
         },
         footer = {"Example:", "  mini-kafka queues create mailers jobs --backoff 1s,10s,1m --deliveries 4"})
 public final class QueuesCreate implements Callable<Integer> {
-    private static final String SEGMENT_BYTES = Integer.toString(16 << 20); // disk space returns by segments
-
     private final Streams streams;
 
     @Mixin
@@ -74,9 +72,7 @@ public final class QueuesCreate implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        if (!groupId.matches("[^,\\s]+")) { // it becomes an element of retention.consumed.by
-            throw CliException.usage("the group is '" + groupId + "'", "allowed: a name without commas and spaces");
-        }
+        checkName(groupId);
         try (Session session = new Session(common)) {
             Optional<DescribeQueues.Group> existing =
                     QueueQuery.find(session, List.of(groupId)).stream().findFirst();
@@ -99,7 +95,7 @@ public final class QueuesCreate implements Callable<Integer> {
             configs.put(QueueQuery.DEAD_LETTER_TOPIC, deadLetters);
             session.get(session.admin().alterGroupConfigs(groupId, QueueOptions.setting(configs), Execution.APPLY));
             if (existing.map(this::isIdleWithoutTopic).orElse(true)) {
-                begin(session);
+                begin(session, groupId, topic);
             }
             List<ConfigEntry> changed = before.stream()
                     .filter(old -> existing.isPresent()
@@ -116,16 +112,16 @@ public final class QueuesCreate implements Callable<Integer> {
         return ExitCode.OK;
     }
 
+    public static void checkName(String groupId) {
+        if (!groupId.matches("[^,\\s]+")) { // it becomes an element of retention.consumed.by
+            throw CliException.usage("the group is '" + groupId + "'", "allowed: a name without commas and spaces");
+        }
+    }
+
     /** The options count most, then what is set for the group already, then the defaults of a queue. */
     private Map<String, String> configs(List<ConfigEntry> before) {
-        Map<String, String> configs = new HashMap<>(Map.of(
-                "share.auto.offset.reset",
-                "earliest",
-                "share.isolation.level",
-                "read_committed", // or workers get the copies of an interrupted redrive
-                "share.delay.enable",
-                "true"));
-        configs.put(QueueQuery.DEAD_LETTER_TOPIC, "dlq." + TopicName.check(topic));
+        Map<String, String> configs = new HashMap<>(QueueDefaults.GROUP);
+        configs.put(QueueQuery.DEAD_LETTER_TOPIC, QueueDefaults.deadLetterTopic(TopicName.check(topic)));
         before.stream()
                 .filter(config -> config.source() == ConfigEntry.Source.GROUP)
                 .forEach(config -> configs.replace(config.name(), config.value()));
@@ -136,8 +132,7 @@ public final class QueuesCreate implements Callable<Integer> {
 
     /** Returns whether the topic deletes finished records. One that keeps them may have other readers, and stays as it is. */
     private boolean provideTopic(Session session) {
-        Map<String, String> configs = new HashMap<>(QueueOptions.KEEPS_RECORDS);
-        configs.putAll(Map.of(QueueQuery.CONSUMED_BY, groupId, "segment.bytes", SEGMENT_BYTES));
+        Map<String, String> configs = QueueDefaults.ofTopic(List.of(groupId));
         if (QueueOptions.create(session, new NewTopic(topic, partitions, replicationFactor).withConfigs(configs))) {
             return true;
         }
@@ -158,7 +153,7 @@ public final class QueuesCreate implements Callable<Integer> {
     }
 
     /** Creates the group, so that it can be seen before its first worker comes. */
-    private void begin(Session session) {
+    public static void begin(Session session, String groupId, String topic) {
         Map<TopicPartition, OffsetSpec> starts = new HashMap<>();
         session.getOfTopic(topic, session.admin().describeTopic(topic))
                 .partitions()

@@ -9,14 +9,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /** The text of a file that a parameter names. {@code -} is standard input. */
-final class InputFile {
+public final class InputFile {
     private InputFile() {}
 
-    static String name(String file) {
+    public static String name(String file) {
         return file.equals("-") ? "standard input" : file;
     }
 
-    static String read(Streams streams, String file, int maxBytes) throws IOException {
+    public static String read(Streams streams, String file, int maxBytes) throws IOException {
         boolean isFile = !file.equals("-");
         if (isFile && (Files.isDirectory(Path.of(file)) || !Files.isReadable(Path.of(file)))) {
             throw CliException.usage(

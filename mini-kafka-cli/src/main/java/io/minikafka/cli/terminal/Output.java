@@ -13,8 +13,8 @@ import java.nio.charset.StandardCharsets;
 public final class Output {
     private static final int BUFFER_BYTES = 32 * 1024;
 
-    private final BufferedOutputStream stream;
     private final boolean terminal;
+    private OutputStream stream;
 
     public Output(OutputStream stream, boolean terminal) {
         this.stream = new BufferedOutputStream(stream, BUFFER_BYTES);
@@ -44,6 +44,11 @@ public final class Output {
         } catch (IOException e) {
             throw new BrokenPipe(e);
         }
+    }
+
+    /** Drops all further output, for a command that must go on after a {@link BrokenPipe}. */
+    public void discard() {
+        stream = OutputStream.nullOutputStream();
     }
 
     public void flush() {

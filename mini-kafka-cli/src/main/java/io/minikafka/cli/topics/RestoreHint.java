@@ -18,14 +18,14 @@ import java.util.stream.Collectors;
  * @param topics those that the backup has
  * @param isCurrent whether it has their last records
  */
-record RestoreHint(Set<String> topics, long savedUpToMs, boolean isCurrent) {
+public record RestoreHint(Set<String> topics, long savedUpToMs, boolean isCurrent) {
     static final RestoreHint NONE = new RestoreHint(Set.of(), -1, false);
 
     /** A deletion may be needed to free a disk, so it does not wait long for the store. */
     private static final int WAIT_MS = 5_000;
 
     /** Saves the last records, if there is a bucket and the user may. No failure keeps the topics from being deleted. */
-    static RestoreHint beforeDeletion(Session session, Set<String> names) {
+    public static RestoreHint beforeDeletion(Session session, Set<String> names) {
         DescribeBucket.Request request = new DescribeBucket.Request();
         // This request is not forwarded, so a cluster without a bucket does not wait for a broker that has failed.
         if (ifAnswered(session.admin().rpc(request.methodName(), "{}"))
@@ -57,7 +57,7 @@ record RestoreHint(Set<String> topics, long savedUpToMs, boolean isCurrent) {
                 .join();
     }
 
-    Optional<String> command(String topic) {
+    public Optional<String> command(String topic) {
         return topics.contains(topic)
                 ? Optional.of("mini-kafka topics restore " + topic + " --at " + Instant.ofEpochMilli(savedUpToMs))
                 : Optional.empty();

@@ -14,11 +14,11 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /** Keeps {@code topics grow} from a topic whose number of partitions a streams group depends on. */
-final class StreamsGuard {
+public final class StreamsGuard {
     private final Session session;
     private final String topic;
 
-    StreamsGuard(Session session, String topic) {
+    public StreamsGuard(Session session, String topic) {
         this.session = session;
         this.topic = topic;
     }
@@ -29,7 +29,7 @@ final class StreamsGuard {
      *
      * @return why some groups were not checked
      */
-    Optional<String> check() {
+    public Optional<String> check() {
         Optional<ListGroups.Result> listed;
         try {
             if (!session.call(new Metadata.Request(Optional.of(List.of()), false)).mayHaveStreamsGroups) {

@@ -5,6 +5,7 @@ import io.minikafka.admin.NewTopic;
 import io.minikafka.cli.connection.CommonOptions;
 import io.minikafka.cli.connection.Session;
 import io.minikafka.cli.failure.ExitCode;
+import io.minikafka.cli.terminal.SafeText;
 import io.minikafka.cli.terminal.Streams;
 import io.minikafka.common.config.SettingText;
 import io.minikafka.common.error.BrokerException;
@@ -49,7 +50,9 @@ public final class TopicsCreate implements Callable<Integer> {
             description = "A config of the topics, for example retention.ms=7d. May be repeated.")
     private Map<String, String> configs = new LinkedHashMap<>();
 
-    @Option(names = "--if-not-exists", description = "Accepts topics that already exist.")
+    @Option(
+            names = "--if-not-exists",
+            description = "Accepts topics that already exist, and warns if they differ from the options.")
     private boolean ifNotExists;
 
     @Option(names = "--dry-run", description = "Lets the broker check everything, and changes nothing.")
@@ -73,7 +76,14 @@ public final class TopicsCreate implements Callable<Integer> {
             Map<String, CompletableFuture<Void>> created = session.admin()
                     .createTopics(wanted, dryRun ? Execution.DRY_RUN : Execution.APPLY)
                     .values();
-            created.forEach((name, future) -> report(name, session.get(isNew(future))));
+            for (NewTopic topic : wanted) {
+                boolean isNew = session.get(isNew(created.get(topic.name())));
+                report(topic.name(), isNew);
+                if (!isNew) {
+                    TopicDifferences.warning(session, topic)
+                            .ifPresent(text -> streams.err().println(SafeText.of("warning: " + text)));
+                }
+            }
         }
         return ExitCode.OK;
     }

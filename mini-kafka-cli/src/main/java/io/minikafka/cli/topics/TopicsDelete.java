@@ -79,7 +79,7 @@ public final class TopicsDelete implements Callable<Integer> {
     }
 
     /** In a cluster, both the broker that is asked and the controller must allow the deletion. */
-    private static void validate(Session session, List<String> names) {
+    public static void validate(Session session, List<String> names) {
         DeleteTopics.Request request = new DeleteTopics.Request(List.of(), names);
         requireAllowed(session, session.call(request));
         Metadata.Result cluster = session.call(new Metadata.Request(Optional.of(List.of()), false));

@@ -31,16 +31,24 @@ public final class SettingText {
      * and those that are no whole number of seconds or KiB.
      */
     public static String withUnit(String setting, String value) {
+        return unitText(setting, value).map(unit -> value + " (" + unit + ")").orElse(value);
+    }
+
+    /** The reverse of {@link #toNumber}: {@code 7d} for {@code 604800000}. Returns a value unchanged if no unit fits it. */
+    public static String shortest(String setting, String value) {
+        return unitText(setting, value)
+                .filter(text -> toNumber(setting, text).equals(value))
+                .orElse(value);
+    }
+
+    private static Optional<String> unitText(String setting, String value) {
         if (!NUMBER.matcher(value).matches()) {
-            return value;
+            return Optional.empty();
         }
-        Optional<String> text = Optional.empty();
         if (setting.endsWith(".ms")) {
-            text = DurationText.of(Long.parseLong(value));
-        } else if (BYTES.matcher(setting).matches()) {
-            text = SizeText.of(Long.parseLong(value));
+            return DurationText.of(Long.parseLong(value));
         }
-        return text.map(unit -> value + " (" + unit + ")").orElse(value);
+        return BYTES.matcher(setting).matches() ? SizeText.of(Long.parseLong(value)) : Optional.empty();
     }
 
     /** What to say about an error; empty if the message is not about milliseconds or bytes. */

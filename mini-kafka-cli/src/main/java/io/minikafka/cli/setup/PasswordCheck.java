@@ -1,0 +1,79 @@
+package io.minikafka.cli.setup;
+
+import io.minikafka.admin.Admin;
+import io.minikafka.admin.MiniKafkaAdmin;
+import io.minikafka.cli.failure.Failures;
+import io.minikafka.common.api.DescribeUsers;
+import io.minikafka.common.client.Credentials;
+import io.minikafka.common.config.Key;
+import io.minikafka.common.config.References;
+import io.minikafka.common.config.Secret;
+import io.minikafka.common.config.Settings;
+import io.minikafka.common.error.ErrorCode;
+import io.minikafka.common.tls.ClientTls;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletionException;
+
+/** Compares a password with the stored one by logging in, because the broker gives out no hashes. SCRAM does not send the password. */
+final class PasswordCheck {
+    private static final String JAAS = "sasl.jaas.config";
+
+    private final Map<String, String> ownSettings;
+
+    /** @param ownSettings those of the command's admin client */
+    PasswordCheck(Map<String, String> ownSettings) {
+        this.ownSettings = ownSettings;
+    }
+
+    boolean isOwnUser(String name) {
+        Map<String, String> login = new HashMap<>(ownSettings);
+        login.keySet().retainAll(Set.of("user", JAAS));
+        References.resolve(login);
+        login.put("security.protocol", "PLAINTEXT"); // so that no user is required
+        boolean usesPassword = !"OAUTHBEARER".equalsIgnoreCase(ownSettings.get("sasl.mechanism"));
+        List<Key<?>> keys = new ArrayList<>(Credentials.PASSWORD_KEYS);
+        keys.add(ClientTls.SECURITY_PROTOCOL);
+        return usesPassword
+                && Credentials.ofPassword(Settings.parse(keys, login))
+                        .filter(own -> own.user.equals(name))
+                        .isPresent();
+    }
+
+    /** Empty if the listener offers none of the user's mechanisms. */
+    Optional<Boolean> matches(DescribeUsers.User user, Secret password) {
+        for (DescribeUsers.Credential credential : user.credentials) {
+            try (Admin client = new MiniKafkaAdmin(settings(user.name, password, credential.mechanism))) {
+                client.rpc("apiVersions", "{}").join();
+                return Optional.of(true);
+            } catch (CompletionException e) {
+                if (Plan.hasCode(e, ErrorCode.SASL_AUTHENTICATION_FAILED)) {
+                    return Optional.of(false);
+                }
+                if (!Plan.hasCode(e, ErrorCode.UNSUPPORTED_SASL_MECHANISM, ErrorCode.ILLEGAL_SASL_STATE)) {
+                    throw Failures.of(e);
+                }
+            }
+        }
+        return Optional.empty();
+    }
+
+    private Map<String, String> settings(String user, Secret password, String mechanism) {
+        Map<String, String> settings = new HashMap<>(ownSettings);
+        settings.keySet().removeIf(name -> name.startsWith("sasl.") || name.equals("user") || name.equals("password"));
+        settings.put("sasl.mechanism", mechanism);
+        settings.put(
+                JAAS,
+                "ScramLoginModule required username=" + quoted(user) + " password=" + quoted(password.value()) + ";");
+        return settings;
+    }
+
+    /** In this form, the client neither trims the text nor takes a part of it as a reference. */
+    private static String quoted(String text) {
+        return '"' + text.replaceAll("[\"\\\\{]", "\\\\$0") + '"';
+    }
+}

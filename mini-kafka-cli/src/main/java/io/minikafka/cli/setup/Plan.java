@@ -1,0 +1,113 @@
+package io.minikafka.cli.setup;
+
+import io.minikafka.cli.connection.Session;
+import io.minikafka.cli.failure.CliException;
+import io.minikafka.cli.failure.ExitCode;
+import io.minikafka.cli.terminal.SafeText;
+import io.minikafka.cli.terminal.Streams;
+import io.minikafka.common.error.BrokerException;
+import io.minikafka.common.error.ErrorCode;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** The changes that the planners have found, and what they share while they look for them. */
+final class Plan {
+    /** The order of changes. A run that stops halfway has removed no deny ACL early, and left no queue without its topics. */
+    enum Stage {
+        ADD_DENY_ACLS,
+        TOPICS,
+        QUEUES,
+        QUOTAS,
+        USERS,
+        ADD_ALLOW_ACLS,
+        DELETE_QUEUES,
+        DELETE_TOPICS,
+        DELETE_USERS,
+        DELETE_ALLOW_ACLS,
+        DELETE_DENY_ACLS,
+        /** It ends the login of this command. */
+        OWN_PASSWORD
+    }
+
+    record Options(boolean prune, boolean dryRun, boolean force) {}
+
+    final Session session;
+    final ClusterState cluster;
+    final Setup setup;
+    final Problems problems;
+    final Streams streams;
+    final Options options;
+    private final Map<Stage, List<Change>> changes = new TreeMap<>();
+
+    Plan(Session session, Setup setup, Problems problems, Streams streams, Options options) {
+        this.session = session;
+        this.cluster = new ClusterState(session);
+        this.setup = setup;
+        this.problems = problems;
+        this.streams = streams;
+        this.options = options;
+    }
+
+    void add(Stage stage, Change change) {
+        changes.computeIfAbsent(stage, key -> new ArrayList<>()).add(change);
+    }
+
+    List<Change> changes() {
+        return changes.values().stream().flatMap(List::stream).toList();
+    }
+
+    boolean prunes(String section) {
+        return options.prune && setup.sections().contains(section);
+    }
+
+    void warn(String text) {
+        streams.err().println(SafeText.of("warning: " + text));
+    }
+
+    boolean validate(int line, Runnable request) {
+        return validate(line, Map.of(), request);
+    }
+
+    /**
+     * Sends a request that changes nothing, and returns whether the broker accepts it. A refusal becomes a problem. In a dry run, a missing
+     * permission is only a warning, so that a user who may only describe can look for drift.
+     *
+     * @param lines those of the settings; the problem gets the line of the first one that the refusal names
+     */
+    boolean validate(int line, Map<String, Integer> lines, Runnable request) {
+        try {
+            request.run();
+            return true;
+        } catch (CliException e) {
+            if (e.exitCode() == ExitCode.UNREACHABLE) {
+                throw e;
+            }
+            String text = e.getMessage() + (e.next().isEmpty() ? "" : "; " + e.next());
+            if (options.dryRun
+                    && hasCode(
+                            e,
+                            ErrorCode.TOPIC_AUTHORIZATION_FAILED,
+                            ErrorCode.GROUP_AUTHORIZATION_FAILED,
+                            ErrorCode.CLUSTER_AUTHORIZATION_FAILED)) {
+                warn(text);
+            } else {
+                problems.add(
+                        Arrays.stream(e.getMessage().split("[^\\w.-]+", -1))
+                                .filter(lines::containsKey)
+                                .findFirst()
+                                .map(lines::get)
+                                .orElse(line),
+                        text);
+            }
+            return false;
+        }
+    }
+
+    static boolean hasCode(Throwable failure, ErrorCode... codes) {
+        return failure.getCause() instanceof BrokerException refusal
+                && List.of(codes).contains(refusal.code());
+    }
+}

@@ -1,0 +1,179 @@
+package io.minikafka.cli.setup;
+
+import io.minikafka.admin.Admin;
+import io.minikafka.admin.ConfigChanges;
+import io.minikafka.admin.ConfigEntry;
+import io.minikafka.admin.Execution;
+import io.minikafka.cli.connection.Session;
+import io.minikafka.cli.queues.QueueDefaults;
+import io.minikafka.cli.queues.QueueQuery;
+import io.minikafka.cli.queues.QueuesCreate;
+import io.minikafka.common.TopicName;
+import io.minikafka.common.api.DescribeQueues;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Plans the section {@code queues}. */
+final class QueuePlanner {
+    private static final String KIND = "queue";
+    private static final String DEAD_LETTERS = QueueQuery.DEAD_LETTER_TOPIC;
+
+    private final Plan plan;
+    private final Session session;
+    private final Admin admin;
+    private final ClusterState cluster;
+    private final QueueTopics topics;
+
+    QueuePlanner(Plan plan) {
+        this.plan = plan;
+        this.session = plan.session;
+        this.admin = session.admin();
+        this.cluster = plan.cluster;
+        this.topics = new QueueTopics(plan);
+    }
+
+    /** The configs in which a new queue differs from a plain share group. */
+    static Map<String, String> defaults(List<String> topics) {
+        Map<String, String> configs = new HashMap<>(QueueDefaults.GROUP);
+        configs.put(DEAD_LETTERS, topics.isEmpty() ? "" : QueueDefaults.deadLetterTopic(topics.get(0)));
+        return configs;
+    }
+
+    /** Returns the topics that queues need and the file does not list. */
+    Map<String, Setup.Topic> plan() {
+        plan.setup.queues().forEach(this::provide);
+        if (plan.prunes(Setup.QUEUES)) {
+            cluster.queues().keySet().forEach(this::prune);
+        } else if (plan.prunes(Setup.TOPICS)) {
+            for (String id : cluster.queues().keySet()) {
+                cluster.topicsOfQueue(id).forEach(topics::keep);
+                topics.keep(ConfigDiff.values(cluster.groupConfigs(id)).get(DEAD_LETTERS));
+            }
+        }
+        return topics.unlisted();
+    }
+
+    private void provide(String id, Setup.Queue queue) {
+        boolean isNew = !cluster.queues().containsKey(id);
+        if (isNew && !plan.validate(queue.line(), () -> requireFreeName(id))) {
+            return;
+        }
+        ConfigDiff diff = configs(id, queue, isNew);
+        provideTopics(id, queue, diff.after().get(DEAD_LETTERS));
+        if (!diff.fields().isEmpty()) {
+            // The dead-letter topic may not exist yet.
+            plan.validate(
+                    queue.line(),
+                    queue.configs().lines(),
+                    () -> alter(id, diff.changes().unset(DEAD_LETTERS), Execution.DRY_RUN));
+        }
+        Set<String> read = cluster.topicsOfQueue(id);
+        List<String> added =
+                queue.topics().stream().filter(topic -> !read.contains(topic)).toList();
+        List<Change.Field> fields = new ArrayList<>();
+        if (!added.isEmpty()) {
+            requireNoWorkers(id, queue.line(), "get the topic " + added.get(0));
+            String all = Stream.concat(read.stream(), added.stream()).collect(Collectors.joining(","));
+            fields.add(new Change.Field("topics", String.join(",", read), all));
+        }
+        fields.addAll(diff.fields());
+        Runnable requests = () -> {
+            alter(id, diff.changes(), Execution.APPLY);
+            added.forEach(topic -> QueuesCreate.begin(session, id, topic));
+        };
+        if (!fields.isEmpty()) {
+            plan.add(
+                    Plan.Stage.QUEUES,
+                    isNew
+                            ? Change.create(KIND, id, fields, requests)
+                            : Change.update(KIND, id, fields, requests).withLoss(RecordLoss.ofQueue(diff)));
+        }
+    }
+
+    private void requireFreeName(String id) {
+        QueuesCreate.checkName(id);
+        QueueQuery.requireNoConsumerGroup(session, id);
+    }
+
+    private ConfigDiff configs(String id, Setup.Queue queue, boolean isNew) {
+        List<ConfigEntry> current = cluster.groupConfigs(id);
+        Map<String, String> own = ConfigDiff.own(current);
+        Map<String, String> values = ConfigDiff.values(current);
+        Map<String, String> wanted = new HashMap<>(queue.configs().values());
+        defaults(queue.topics()).forEach((name, value) -> {
+            if (plan.options.prune() || (isNew && !own.containsKey(name))) {
+                wanted.putIfAbsent(name, value);
+            }
+            if (!own.containsKey(name)) {
+                wanted.remove(name, values.get(name)); // an export has these even if they are not set
+            }
+        });
+        return ConfigDiff.of(current, wanted, plan.options.prune());
+    }
+
+    private void provideTopics(String id, Setup.Queue queue, String deadLetters) {
+        queue.topics().forEach(topic -> topics.addReader(topic, id, queue.line()));
+        int line = queue.configs().lines().getOrDefault(DEAD_LETTERS, queue.line());
+        if (queue.topics().contains(deadLetters)) {
+            plan.problems.add(
+                    line, "queue " + id + " reads " + deadLetters + ", so its dead letters need another topic");
+        } else if (!deadLetters.isEmpty()) {
+            plan.problems.check(line, () -> topics.addDeadLetters(TopicName.check(deadLetters), id, line));
+        }
+    }
+
+    private void prune(String id) {
+        Setup.Queue wanted = plan.setup.queues().get(id);
+        Set<String> read = cluster.topicsOfQueue(id);
+        List<String> dropped = read.stream()
+                .filter(topic -> cluster.topics().containsKey(topic)
+                        && (wanted == null || !wanted.topics().contains(topic)))
+                .toList();
+        dropped.forEach(topic -> topics.removeReader(topic, id));
+        if (wanted == null) {
+            delete(id);
+        } else if (!dropped.isEmpty()) {
+            requireNoWorkers(id, wanted.line(), "lose the topic " + dropped.get(0));
+            List<Change.Field> fields =
+                    List.of(new Change.Field("topics", String.join(",", read), String.join(",", wanted.topics())));
+            Change change = Change.update(
+                    KIND,
+                    id,
+                    fields,
+                    () -> session.get(admin.deleteShareGroupOffsets(id, dropped).all()));
+            plan.add(
+                    Plan.Stage.DELETE_QUEUES,
+                    change.withLoss(Optional.of("this deletes its progress in " + String.join(", ", dropped))));
+        }
+    }
+
+    private void delete(String id) {
+        requireNoWorkers(id, Problems.NO_LINE, "be deleted");
+        ConfigChanges unset =
+                ConfigDiff.of(cluster.groupConfigs(id), Map.of(), true).changes();
+        plan.validate(Problems.NO_LINE, () -> alter(id, unset, Execution.DRY_RUN));
+        plan.add(Plan.Stage.DELETE_QUEUES, Change.delete(KIND, id, () -> {
+            session.get(admin.deleteGroup(id));
+            alter(id, unset, Execution.APPLY);
+        }));
+    }
+
+    private void alter(String id, ConfigChanges changes, Execution execution) {
+        if (!changes.toSet().isEmpty() || !changes.toUnset().isEmpty()) {
+            session.get(admin.alterGroupConfigs(id, changes, execution));
+        }
+    }
+
+    private void requireNoWorkers(String id, int line, String purpose) {
+        DescribeQueues.Group group = cluster.queues().get(id);
+        if (group != null && !group.members.isEmpty()) {
+            plan.problems.add(line, "queue " + id + " cannot " + purpose + " while it has workers; stop them first");
+        }
+    }
+}

@@ -1,0 +1,70 @@
+package io.minikafka.cli.setup;
+
+import io.minikafka.common.api.AlterQuotas;
+import io.minikafka.common.config.SettingText;
+import java.math.BigDecimal;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** Plans the section {@code quotas}. */
+final class QuotaPlanner {
+    private static final String KIND = "quota";
+
+    private final Plan plan;
+
+    QuotaPlanner(Plan plan) {
+        this.plan = plan;
+    }
+
+    static String text(String name, double limit) {
+        return SettingText.shortest(
+                name, BigDecimal.valueOf(limit).stripTrailingZeros().toPlainString());
+    }
+
+    void plan() {
+        Map<QuotaOwner, Setup.Quota> wanted = new LinkedHashMap<>(plan.setup.quotas());
+        if (wanted.isEmpty() && !plan.prunes(Setup.QUOTAS)) {
+            return;
+        }
+        Map<QuotaOwner, Map<String, Double>> existing = plan.cluster.quotas();
+        existing.keySet().forEach(owner -> wanted.putIfAbsent(owner, new Setup.Quota(Problems.NO_LINE, Map.of())));
+        wanted.forEach((owner, quota) -> compare(owner, existing.getOrDefault(owner, Map.of()), quota));
+    }
+
+    private void compare(QuotaOwner owner, Map<String, Double> now, Setup.Quota wanted) {
+        Map<String, Double> set = new TreeMap<>(wanted.limits());
+        set.entrySet().removeAll(now.entrySet());
+        List<String> remove = now.keySet().stream()
+                .filter(name -> plan.options.prune() && !wanted.limits().containsKey(name))
+                .toList();
+        List<Change.Field> fields = Stream.concat(set.keySet().stream(), remove.stream())
+                .map(name -> new Change.Field(name, shown(name, now), shown(name, set)))
+                .toList();
+        if (fields.isEmpty()) {
+            return;
+        }
+        List<AlterQuotas.Change> changes = List.of(new AlterQuotas.Change(owner.user(), owner.clientId(), set, remove));
+        plan.validate(wanted.line(), () -> send(new AlterQuotas.Request(changes, true)));
+        Runnable request = () -> send(new AlterQuotas.Request(changes, false));
+        if (now.isEmpty()) {
+            plan.add(Plan.Stage.QUOTAS, Change.create(KIND, owner.toString(), fields, request));
+        } else if (wanted.limits().isEmpty()) {
+            plan.add(Plan.Stage.QUOTAS, Change.delete(KIND, owner.toString(), request));
+        } else {
+            plan.add(Plan.Stage.QUOTAS, Change.update(KIND, owner.toString(), fields, request));
+        }
+    }
+
+    private static String shown(String name, Map<String, Double> limits) {
+        return limits.containsKey(name) ? text(name, limits.get(name)) : "none";
+    }
+
+    private void send(AlterQuotas.Request request) {
+        plan.session.call(request).changes.get(0).error.ifPresent(error -> {
+            throw plan.session.failure(error.exception());
+        });
+    }
+}

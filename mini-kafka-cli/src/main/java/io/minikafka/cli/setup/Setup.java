@@ -1,0 +1,48 @@
+package io.minikafka.cli.setup;
+
+import io.minikafka.common.acl.Acl;
+import io.minikafka.common.config.Secret;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * What a file declares. Each {@code line} counts from 1.
+ *
+ * @param sections those that the file has, even if they are empty
+ * @param acls each with its line
+ */
+record Setup(
+        Set<String> sections,
+        Map<String, Topic> topics,
+        Map<String, Queue> queues,
+        Map<String, User> users,
+        Map<Acl, Integer> acls,
+        Map<QuotaOwner, Quota> quotas) {
+    static final String TOPICS = "topics";
+    static final String QUEUES = "queues";
+    static final String USERS = "users";
+    static final String ACLS = "acls";
+    static final String QUOTAS = "quotas";
+    static final List<String> SECTIONS = List.of(TOPICS, QUEUES, USERS, ACLS, QUOTAS);
+
+    record Topic(int line, Optional<Count> partitions, Optional<Count> replicas, Configs configs) {}
+
+    record Count(int line, int value) {}
+
+    record Queue(int line, List<String> topics, Configs configs) {}
+
+    record User(int line, Optional<Boolean> admin, Optional<Secret> password) {}
+
+    record Quota(int line, Map<String, Double> limits) {}
+
+    /** @param values without units, as the broker takes them */
+    record Configs(Map<String, String> values, Map<String, Integer> lines) {}
+
+    /** How the file writes an operation, a permission or a resource type: {@code alter-configs}. */
+    static String word(Enum<?> value) {
+        return value.name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+}

@@ -1,0 +1,131 @@
+package io.minikafka.cli.setup;
+
+import io.minikafka.cli.setup.YamlDocument.Fields;
+import io.minikafka.cli.setup.YamlDocument.Value;
+import io.minikafka.common.TopicName;
+import io.minikafka.common.acl.Acl;
+import io.minikafka.common.acl.UserRules;
+import io.minikafka.common.config.References;
+import io.minikafka.common.config.Secret;
+import io.minikafka.common.config.SettingText;
+import io.minikafka.common.config.SizeText;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** Reads a file, and makes the checks that need no broker. The result is incomplete if there are problems. */
+final class SetupReader {
+    private static final List<String> LIMITS =
+            List.of("producer_byte_rate", "consumer_byte_rate", "request_percentage");
+    private static final List<String> QUOTA_KEYS =
+            Stream.concat(Stream.of("user", "client-id"), LIMITS.stream()).toList();
+
+    private final Problems problems;
+
+    SetupReader(Problems problems) {
+        this.problems = problems;
+    }
+
+    Setup read(String text) {
+        Fields file = new YamlDocument(problems)
+                .parse(text)
+                .map(root -> root.fields(Setup.SECTIONS))
+                .orElse(new Fields(Map.of()));
+        Map<String, Setup.Topic> topics = new TreeMap<>();
+        file.entries(Setup.TOPICS).forEach((name, entry) -> topics.put(name, topic(name, entry)));
+        Map<String, Setup.Queue> queues = new TreeMap<>();
+        file.entries(Setup.QUEUES).forEach((name, entry) -> queues.put(name, queue(entry)));
+        Map<String, Setup.User> users = new TreeMap<>();
+        file.entries(Setup.USERS).forEach((name, entry) -> users.put(name, user(name, entry)));
+        Map<Acl, Integer> acls = new LinkedHashMap<>();
+        file.items(Setup.ACLS)
+                .forEach(entry -> AclEntries.read(entry).forEach(acl -> acls.putIfAbsent(acl, entry.line)));
+        Map<QuotaOwner, Setup.Quota> quotas = new LinkedHashMap<>();
+        file.items(Setup.QUOTAS).forEach(entry -> addQuota(entry, quotas));
+        return new Setup(file.all().keySet(), topics, queues, users, acls, quotas);
+    }
+
+    private Setup.Topic topic(String name, Value entry) {
+        problems.check(entry.line, () -> TopicName.check(name));
+        Fields fields = entry.fields(List.of("partitions", "replication-factor", "configs"));
+        return new Setup.Topic(
+                entry.line,
+                fields.get("partitions").flatMap(SetupReader::count),
+                fields.get("replication-factor").flatMap(SetupReader::count),
+                configs(fields));
+    }
+
+    private static Optional<Setup.Count> count(Value value) {
+        return value.text("[1-9][0-9]{0,8}", "a whole number from 1 to 999999999")
+                .map(text -> new Setup.Count(value.line, Integer.parseInt(text)));
+    }
+
+    private static Setup.Configs configs(Fields fields) {
+        Map<String, String> values = new TreeMap<>();
+        Map<String, Integer> lines = new HashMap<>();
+        fields.entries("configs").forEach((name, value) -> {
+            values.put(name, ConfigDiff.normalized(name, String.join(",", value.texts())));
+            lines.put(name, value.line);
+        });
+        return new Setup.Configs(values, lines);
+    }
+
+    private Setup.Queue queue(Value entry) {
+        Fields fields = entry.fields(List.of("topics", "configs"));
+        if (fields.get("topics").isEmpty()) {
+            entry.refuse("has no topics", "a list, such as topics: [jobs]");
+        }
+        List<String> topics = fields.get("topics").map(Value::texts).orElse(List.of());
+        topics.forEach(topic -> problems.check(fields.all().get("topics").line, () -> TopicName.check(topic)));
+        return new Setup.Queue(entry.line, topics.stream().distinct().toList(), configs(fields));
+    }
+
+    private Setup.User user(String name, Value entry) {
+        problems.check(entry.line, () -> UserRules.checkName(name));
+        Fields fields = entry.fields(List.of("admin", "password"));
+        return new Setup.User(
+                entry.line, fields.flag("admin"), fields.get("password").flatMap(this::password));
+    }
+
+    private Optional<Secret> password(Value value) {
+        Optional<String> reference = value.text().filter(text -> text.matches("\\$\\{(env|file):[^}]+}"));
+        if (reference.isEmpty()) {
+            value.refuse("is no reference", "${env:VARIABLE} or ${file:PATH}, so that this file holds no secret");
+            return Optional.empty();
+        }
+        Map<String, String> setting = new HashMap<>(Map.of("password", reference.get()));
+        problems.check(value.line, () -> {
+            References.resolve(setting);
+            UserRules.checkPassword(setting.get("password"));
+        });
+        return Optional.of(new Secret(setting.get("password")));
+    }
+
+    private static void addQuota(Value entry, Map<QuotaOwner, Setup.Quota> quotas) {
+        Fields fields = entry.fields(QUOTA_KEYS);
+        QuotaOwner owner = QuotaOwner.ofFile(fields.name("user"), fields.name("client-id"));
+        if (owner.fields().isEmpty()) {
+            entry.refuse("limits nobody", "user, client-id or both");
+        }
+        Map<String, Double> limits = new TreeMap<>();
+        for (String name : LIMITS) {
+            fields.get(name)
+                    .ifPresent(value -> value.text().ifPresent(text -> {
+                        String number = SettingText.toNumber(name, text);
+                        if (number.matches("[0-9]{1,308}(\\.[0-9]+)?")) {
+                            limits.put(name, Double.parseDouble(number));
+                        } else {
+                            value.refuse("is '" + text + "'", "a positive number; for bytes also " + SizeText.EXAMPLES);
+                        }
+                    }));
+        }
+        Setup.Quota first = quotas.putIfAbsent(owner, new Setup.Quota(entry.line, limits));
+        if (first != null) {
+            entry.refuse("repeats " + owner + " of line " + first.line(), "one entry for each");
+        }
+    }
+}
