@@ -72,7 +72,7 @@ has_transactions() {
 # name them. Otherwise the copy could give the id in a record to another schema.
 copy_in_order() {
     copy -name '__consumer_offsets-*'
-    copy ! -name '__consumer_offsets-*' ! -name '__schemas-*' ! -name '*-checkpoint'
+    copy ! -name '__consumer_offsets-*' ! -name '__schemas-*' ! -name '*-checkpoint' ! -name journal
     copy -name '__schemas-*'
 }
 
@@ -88,7 +88,7 @@ measure() (
 # Cuts all logs at one moment, so that each transaction is in the copy whole or not at all.
 copy_at_one_moment() {
     attempts=0
-    until link ! -name '*-checkpoint' && find_moment; do
+    until link ! -name '*-checkpoint' ! -name journal && find_moment; do
         count_attempt
     done
     cp -a "$links"/. "$copy"
@@ -121,10 +121,12 @@ mkdir -p "$copy"
 
 # Checkpoints say up to where logs are on the disk, so they must not be newer than the logs.
 copy -name '*-checkpoint'
+# Nor may the journal. After a power failure, it has records that the logs lack.
+[ ! -d "$data/journal" ] || copy -name journal
 
 has_transactions || copy_in_order
 if has_transactions; then # also if the first one has begun meanwhile
-    find "$copy" -mindepth 1 -maxdepth 1 ! -name '*-checkpoint' -exec rm -rf {} +
+    find "$copy" -mindepth 1 -maxdepth 1 ! -name '*-checkpoint' ! -name journal -exec rm -rf {} +
     copy_at_one_moment
 fi
 

@@ -64,6 +64,7 @@ final class LogsStart {
                 context.config.bucket().isEmpty()
                         ? Optional.empty()
                         : Optional.of(new EmptyLogGuard(folder, context.features.bucket::refusalOfEmptyLog)));
+        logs.useJournalFrom(context.config.journalMinPartitions());
         context.teardown.onClose("logs", logs::closeAll);
         context.metrics.with(new DiskMetrics(folder, log.stats()));
     }

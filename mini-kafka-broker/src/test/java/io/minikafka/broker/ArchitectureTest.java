@@ -72,7 +72,7 @@ final class ArchitectureTest {
             List.of("overload", "tool.training"),
             List.of("clock", "config.kafka", "storage", "stats", "group.classic", "group.assignor", "group.verdict"),
             List.of("health"),
-            List.of("log.segment"),
+            List.of("log.segment", "log.journal"),
             List.of("log.producer"),
             List.of("log", "security"),
             List.of("connection", "tls", "log.cleaner"),

@@ -127,6 +127,8 @@ final class PowerLossBrokerTest {
                 disk.root().resolve("data").toString(),
                 "log.flush.policy",
                 "commit",
+                "log.journal.min.partitions",
+                "2",
                 "log.segment.bytes",
                 "4096",
                 "log.flush.offset.checkpoint.interval.ms",

@@ -64,6 +64,7 @@ public record BrokerConfig(
         Duration checkpointInterval,
         Duration watchdogTimeout,
         int flushThreads,
+        int journalMinPartitions,
         int offsetsPartitions,
         int offsetsSegmentBytes,
         int offsetsReplicas,
@@ -196,6 +197,12 @@ public record BrokerConfig(
             Parser.int32(1, 256),
             "Number of threads that sync topics which use flush.messages, flush.ms, or the flush policy interval or"
                     + " commit. The threads start only if such a topic exists");
+    static final Key<Integer> JOURNAL_MIN_PARTITIONS = new Key<>(
+            "log.journal.min.partitions",
+            "3",
+            Parser.int32(0, 1_000_000),
+            "If at least so many partitions with flush.messages or the flush policy commit wait for the disk, they share one"
+                    + " fsync of the journal. With 0, the broker writes no journal");
     static final Key<Long> RETENTION_CHECK_MS = new Key<>(
             "log.retention.check.interval.ms",
             "300000",
@@ -262,7 +269,12 @@ public record BrokerConfig(
                     HttpKeys.KEYS,
                     List.of(AUTO_CREATE, DELETE_TOPICS, CREATE_TOPICS),
                     List.of(NUM_PARTITIONS, TOPIC_NAME_TEMPLATE, TOPIC_NAME_CASE),
-                    List.of(CHECKPOINT_MS, WATCHDOG_TIMEOUT_MS, FLUSH_THREADS, RETENTION_CHECK_MS),
+                    List.of(
+                            CHECKPOINT_MS,
+                            WATCHDOG_TIMEOUT_MS,
+                            FLUSH_THREADS,
+                            JOURNAL_MIN_PARTITIONS,
+                            RETENTION_CHECK_MS),
                     List.of(CLEANER_DEDUPE_BYTES, CLEANER_IO_BYTES, CLEANER_BACKOFF_MS, PRODUCER_ID_EXPIRATION_MS),
                     LogCheckKeys.KEYS,
                     List.of(OFFSETS_PARTITIONS, OFFSETS_SEGMENT_BYTES, OFFSETS_REPLICAS),
@@ -335,6 +347,7 @@ public record BrokerConfig(
                 Intervals.ofBusyTask(s.get(CHECKPOINT_MS)),
                 Duration.ofMillis(s.get(WATCHDOG_TIMEOUT_MS)),
                 s.get(FLUSH_THREADS),
+                s.get(JOURNAL_MIN_PARTITIONS),
                 s.get(OFFSETS_PARTITIONS),
                 Math.max(SMALLEST_SEGMENT_BYTES, s.get(OFFSETS_SEGMENT_BYTES)),
                 GroupKeys.offsetsReplicas(s.get(OFFSETS_REPLICAS), translation.others()),

@@ -3,6 +3,7 @@ package io.minikafka.broker.log;
 import io.minikafka.broker.health.FailureLog;
 import io.minikafka.broker.log.segment.FlushConfig;
 import io.minikafka.broker.log.segment.LogView;
+import io.minikafka.broker.storage.FileSystem;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
@@ -58,6 +59,9 @@ final class FlushScheduler {
     private volatile Future<?> timer = DONE; // written by the thread that set timed
     private final FailureLog syncs = new FailureLog();
     private volatile boolean closed; // written under the monitor
+    private volatile PartitionLog log; // written once by share, like the next; null without a journal
+    private volatile SharedSyncs shared;
+    private volatile JournaledLog journaled; // null before the first shared sync; written by whoever submits
 
     FlushScheduler(
             TopicPartition partition,
@@ -70,6 +74,29 @@ final class FlushScheduler {
         this.threads = threads;
         this.segments = segments;
         this.view = view;
+    }
+
+    /** Lets the commits of {@code own} share their fsyncs with other logs. */
+    void share(PartitionLog own, SharedSyncs with) {
+        log = own;
+        shared = with;
+    }
+
+    Optional<JournaledLog> journaled() {
+        return Optional.ofNullable(journaled);
+    }
+
+    /** See {@link PartitionLog#gatherSyncs}. */
+    boolean gather(int logs) {
+        boolean gathers = config.syncsCommits() && shared != null && shared.areEnough(logs);
+        if (gathers) {
+            shared.commits().gather();
+        }
+        return gathers;
+    }
+
+    void endGathering() {
+        shared.commits().endGathering();
     }
 
     /** Applies a new policy. What still waits under the old one is synced now. */
@@ -174,17 +201,42 @@ final class FlushScheduler {
 
     private void submit() {
         try {
-            threads.execute(this::sync);
-        } catch (RejectedExecutionException | OutOfMemoryError e) {
-            state.set(State.IDLE);
-            failWaiting(e);
+            if (shared != null && config.syncsCommits()) {
+                shared.commits().add(journaledLog());
+            } else {
+                syncLater(() -> segments.sync(view.get()));
+            }
+        } catch (OutOfMemoryError e) {
+            notSubmitted(e);
         }
     }
 
-    private void sync() {
+    private JournaledLog journaledLog() {
+        if (journaled == null) {
+            journaled = new JournaledLog(log, this);
+        }
+        return journaled;
+    }
+
+    /** Runs {@link #sync} on a flush thread. */
+    void syncLater(FileSystem.Change how) {
+        try {
+            threads.execute(() -> sync(how));
+        } catch (RejectedExecutionException | OutOfMemoryError e) {
+            notSubmitted(e);
+        }
+    }
+
+    private void notSubmitted(Throwable failure) {
+        state.set(State.IDLE);
+        failWaiting(failure);
+    }
+
+    /** Ends the sync that was requested, after {@code how} has made the records durable. */
+    void sync(FileSystem.Change how) {
         Throwable failure = null;
         try {
-            segments.sync(view.get());
+            how.run();
             syncs.succeeded(() -> LOG.info("{}: what is appended can be synced again", partition));
         } catch (IOException | RuntimeException | Error e) { // or the log would never be synced again
             failure = e;

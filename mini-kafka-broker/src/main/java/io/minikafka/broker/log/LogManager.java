@@ -38,6 +38,7 @@ public final class LogManager {
     private final LoggedFlushes flushes = new LoggedFlushes();
     private final FlushRotation rotation = new FlushRotation();
     private final OpenLogs logs;
+    private final SharedSyncs syncs;
     private final Set<TopicPartition> truncated = ConcurrentHashMap.newKeySet(); // since the start
     private final Set<TopicPartition> prepared = new HashSet<>(); // only for the thread that creates logs
     private final CleanerOffsets cleanerOffsets;
@@ -53,9 +54,10 @@ public final class LogManager {
         this.context = context.with(this::storeSoon, cleanerOffsets);
         this.folders = new LogFolders(folder, context.storage());
         this.logs = new OpenLogs(folder);
+        this.syncs = new SharedSyncs(folder, context);
     }
 
-    /** Opens no log yet. Folders that an earlier broker had to delete are deleted on the storage thread. */
+    /** Replays the journal, but opens no log yet. Folders that an earlier broker had to delete are deleted on the storage thread. */
     public static LogManager open(DataFolder folder, LogContext context) {
         return open(folder, context, Optional.empty());
     }
@@ -63,7 +65,13 @@ public final class LogManager {
     public static LogManager open(DataFolder folder, LogContext context, Optional<EmptyLogGuard> guard) {
         LogManager manager = new LogManager(folder, context, guard);
         manager.folders.deleteLeftovers();
+        manager.losses.putAll(manager.syncs.replay(manager.folders));
         return manager;
+    }
+
+    /** Lets so many waiting logs, or more, share one fsync of the journal; 0 for never. Before the first log is opened. */
+    public void useJournalFrom(int minLogs) {
+        syncs.useJournalFrom(minLogs);
     }
 
     /** The partitions that have a folder, whether their log is open or not. */
@@ -145,6 +153,7 @@ public final class LogManager {
             listing.invalidate();
         }
         folders.adopt(partition);
+        syncs.requireReplayed(partition);
         FlushProgress stored = logs.progress(partition);
         boolean isAsStopped = folder.stoppedCleanly() && !truncated.contains(partition);
         LastStop lastStop = isAsStopped ? LastStop.CLEAN : LastStop.UNCLEAN;
@@ -160,7 +169,7 @@ public final class LogManager {
         }
         if (log.hasLostRecords() && !spec.replicated() && log.outOfService().isEmpty()) {
             // recovery has logged it
-            losses.put(partition, lossOf(log, stored.syncedOffset()));
+            losses.putIfAbsent(partition, lossOf(log, stored.syncedOffset()));
         }
         return opened(log, stored);
     }
@@ -190,6 +199,7 @@ public final class LogManager {
         if (mayChange && log.flusher.progress().isBehind(stored)) {
             lowerRecoveryPoint(log);
         }
+        syncs.add(log);
         logs.add(log);
         if (mayChange && log.logEndOffset() < cleanerOffsets.cleanedUpTo(partition)) {
             cleanerOffsets.put(partition, log.logEndOffset());
@@ -226,7 +236,7 @@ public final class LogManager {
      * Removes the batches of a follower that have {@code offset} or a later one, because its leader has others. Returns the log to
      * use from now on. The old one is closed, unless there was nothing to remove. Not while anybody appends.
      *
-     * @throws BrokerException KAFKA_STORAGE_ERROR; then the log is closed, and {@link #openLog} opens what is left
+     * @throws BrokerException KAFKA_STORAGE_ERROR; then the log may be closed, and {@link #openLog} returns what is left
      */
     public PartitionLog cutTo(TopicPartition partition, long offset) {
         PartitionLog log = log(partition).orElseThrow();
@@ -281,6 +291,7 @@ public final class LogManager {
 
     private PartitionLog change(PartitionLog log, long keptUpTo, Change change) {
         TopicPartition partition = log.partition();
+        syncs.leaveJournal(log);
         FlushProgress kept = log.flusher.progress().upTo(keptUpTo);
         logs.withdraw(partition, kept);
         truncated.add(partition);
@@ -393,6 +404,7 @@ public final class LogManager {
         truncated.remove(partition);
         losses.remove(partition);
         log.ifPresent(PartitionLog::close);
+        syncs.deleted(partition, log);
     }
 
     /**
@@ -416,8 +428,10 @@ public final class LogManager {
                 .<ProducerSweep.Log>map(log -> log.transactions()::makeRoom)
                 .toList();
         ProducerSweep.run(producers, context.producerBudget());
+        syncs.beforeCheckpoint();
         // Without the lock: a truncation does not wait for that.
         boolean complete = flushes.flushChanged(openLogs(), isDue);
+        syncs.afterCheckpoint();
         return logs.storeRecoveryPoints() && complete;
     }
 
@@ -444,6 +458,7 @@ public final class LogManager {
         boolean complete = flushes.flushAll(openLogs());
         complete &= logs.storeRecoveryPoints();
         closeAll();
+        complete &= syncs.removeJournal(openLogs());
         // A log that could not be opened after a truncation is not flushed.
         complete &= truncated.stream().allMatch(partition -> log(partition).isPresent());
         if (complete && openLogs().stream().allMatch(log -> log.recoveryPoint() >= log.logEndOffset())) {
@@ -458,6 +473,7 @@ public final class LogManager {
     /** Closes the logs without a flush: the next start has to check them. */
     public void closeAll() {
         openLogs().forEach(PartitionLog::close);
+        syncs.close();
     }
 
     /** Whether the log is open, and its records before {@code offset} are compacted or deleted. May wait for the disk. */

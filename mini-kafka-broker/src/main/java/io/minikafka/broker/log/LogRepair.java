@@ -1,5 +1,7 @@
 package io.minikafka.broker.log;
 
+import io.minikafka.broker.log.journal.JournalFile;
+import io.minikafka.broker.log.journal.JournalMark;
 import io.minikafka.broker.log.segment.BatchScanner;
 import io.minikafka.broker.log.segment.BatchSearch;
 import io.minikafka.broker.log.segment.BatchWalker;
@@ -64,6 +66,11 @@ public final class LogRepair {
 
     private List<String> visitSegments(Mode mode) throws IOException {
         SegmentSwap.requireNone(files, folder); // its segments only seem to be missing
+        if (!JournalMark.in(files, folder).isEmpty()
+                && !JournalFile.in(files, folder.resolveSibling(JournalFile.FOLDER))
+                        .isEmpty()) {
+            throw new IOException("the journal may have records of " + folder + "; start and stop the broker first");
+        }
         TreeSet<Long> baseOffsets = new TreeSet<>();
         for (Path file : files.list(folder)) {
             SegmentFiles.baseOffset(file, SegmentFiles.LOG).ifPresent(baseOffsets::add);

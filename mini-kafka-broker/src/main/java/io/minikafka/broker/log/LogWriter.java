@@ -198,6 +198,7 @@ final class LogWriter {
             }
             appender.write(batches.duplicate(), nowMs);
         } catch (IOException e) {
+            sync.appendFailed(view.logEndOffset());
             reportIfChanged(e);
             throw PartitionLog.storageError(
                     "append of " + batches.remaining() + " bytes to " + partition + " at offset " + view.logEndOffset()

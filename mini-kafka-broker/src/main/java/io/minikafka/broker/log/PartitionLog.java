@@ -47,7 +47,7 @@ public final class PartitionLog implements AutoCloseable {
     final SegmentSync sync;
     private final LogWriter writer;
     private final LogReader reader;
-    private final FlushScheduler scheduler;
+    final FlushScheduler scheduler;
     final LogFlusher flusher;
     final LogTrim trim;
     private final LogTransactions transactions;
@@ -471,6 +471,26 @@ public final class PartitionLog implements AutoCloseable {
     /** Like {@link #whenDurable}, but completes when {@link #storedOffset} has reached {@code offset}, the end of an append. */
     public CompletableFuture<Void> whenStored(long offset) {
         return scheduler.whenStored(offset);
+    }
+
+    /**
+     * To be called before an append of a request that writes to so many {@code logs}, so that they share one fsync. If it returns true
+     * for any of them, call {@link #startGatheredSyncs} on that one after the last append. Otherwise they wait some milliseconds.
+     */
+    public boolean gatherSyncs(int logs) {
+        return scheduler.gather(logs);
+    }
+
+    public void startGatheredSyncs() {
+        scheduler.endGathering();
+    }
+
+    /** Has to succeed before a segment is cut or replaced, or a replay of the journal would undo that. Waits for the disk. */
+    public void leaveJournal() throws IOException {
+        Optional<JournaledLog> journaled = scheduler.journaled();
+        if (journaled.isPresent()) {
+            journaled.get().leave();
+        }
     }
 
     /** Runs {@code listener} after each sync, and when the log goes out of service. Set once, before the first append. */

@@ -36,22 +36,26 @@ final class SegmentSync {
     private final FileSystem files;
     private final InstantSource clock;
     private final DiskStats stats;
-    private final ReentrantLock syncLock = new ReentrantLock(); // guards the writing of the next four
-    private volatile long durableOffset;
+    private final ReentrantLock syncLock = new ReentrantLock(); // guards the writing of the next five
+    private volatile long syncedOffset;
+    private volatile LogView syncedView; // null before the first fsync of batches
     private volatile OutOfService outOfService; // null while the log is in service
     private volatile boolean folderChanged = true; // set before new batches are published
     private boolean folderMayBeNew;
+    private volatile LogView journaledView; // written by one round of the journal at a time, like the next
+    private volatile long journaledOffset;
+    private volatile long failedAppendOffset = -1; // written under the append lock
     private volatile boolean closed; // written by close
     private volatile Runnable listener = () -> {};
 
-    /** @param durableOffset the offset up to which the log is on the disk */
-    SegmentSync(TopicPartition partition, Path folder, LogContext context, long durableOffset, boolean folderMayBeNew) {
+    /** @param syncedOffset the offset up to which the log is on the disk */
+    SegmentSync(TopicPartition partition, Path folder, LogContext context, long syncedOffset, boolean folderMayBeNew) {
         this.partition = partition;
         this.folder = folder;
         this.files = context.files();
         this.clock = context.clock();
         this.stats = context.stats();
-        this.durableOffset = durableOffset;
+        this.syncedOffset = syncedOffset;
         this.folderMayBeNew = folderMayBeNew;
     }
 
@@ -60,9 +64,33 @@ final class SegmentSync {
         listener = newListener;
     }
 
-    /** All records below this offset are on the disk. */
+    /** All records below this offset are on the disk, in the segments or in the journal. */
     long durableOffset() {
-        return durableOffset;
+        return Math.max(syncedOffset, journaledOffset);
+    }
+
+    /** The segments have all records below this offset on the disk. */
+    long syncedOffset() {
+        return syncedOffset;
+    }
+
+    /** The durable state that the journal can extend; empty if the segments have to be synced first. */
+    Optional<LogView> durableView() {
+        return outOfService == null && syncedOffset > failedAppendOffset
+                ? Optional.ofNullable(journaledOffset > syncedOffset ? journaledView : syncedView)
+                : Optional.empty();
+    }
+
+    /** The journal has the rest of {@code view} on the disk. Does not wait for an fsync of the segments. */
+    void journaled(LogView view) {
+        journaledView = view;
+        journaledOffset = view.logEndOffset();
+        listener.run();
+    }
+
+    /** What an append has left at {@code offset} is cut off. Only an fsync of the segment keeps a power cut from undoing that. */
+    void appendFailed(long offset) {
+        failedAppendOffset = offset;
     }
 
     Optional<OutOfService> outOfService() {
@@ -91,14 +119,14 @@ final class SegmentSync {
      */
     void opened(LogView view, FlushConfig flush) throws IOException {
         TailRewrite rewrite = new TailRewrite(files, folder);
-        boolean again = durableOffset < view.logEndOffset() && rewrite.isAskedFor();
+        boolean again = syncedOffset < view.logEndOffset() && rewrite.isAskedFor();
         try {
             if (again) {
                 LOG.warn(
                         "{}: an fsync had failed; all records from offset {} on are written again",
                         partition,
-                        durableOffset);
-                rewrite.run(view, durableOffset);
+                        syncedOffset);
+                rewrite.run(view, syncedOffset);
             }
             if (again || flush.syncsCommits()) {
                 sync(view);
@@ -129,7 +157,7 @@ final class SegmentSync {
                 changed = false;
                 throw outOfService.asFailure();
             }
-            changed = view.logEndOffset() > durableOffset;
+            changed = view.logEndOffset() > syncedOffset;
             syncChanges(view);
         } catch (SyncFailedException | SegmentChangedException e) {
             changed = true;
@@ -159,7 +187,7 @@ final class SegmentSync {
                 throw e;
             }
         }
-        if (view.logEndOffset() > durableOffset) {
+        if (view.logEndOffset() > syncedOffset) {
             if (folderMayBeNew) {
                 files.syncFolder(folder.getParent());
                 folderMayBeNew = false;
@@ -167,14 +195,15 @@ final class SegmentSync {
             long begun = System.nanoTime();
             syncBatches(view);
             stats.flushed(System.nanoTime() - begun);
-            durableOffset = view.logEndOffset();
+            syncedView = view;
+            syncedOffset = view.logEndOffset();
         }
     }
 
     private void syncBatches(LogView view) throws IOException {
         // After a roll also the segment before: what a refused append left there was cut off, which a power cut could
         // undo.
-        for (int i = view.indexOf(durableOffset - 1); i < view.segmentCount(); i++) {
+        for (int i = view.indexOf(syncedOffset - 1); i < view.segmentCount(); i++) {
             Segment segment = view.segment(i);
             if (segment.tryRetain()) {
                 try {
@@ -198,7 +227,7 @@ final class SegmentSync {
      * the file from its cache meanwhile, and the error with it. Then reading shows what the disk has.
      */
     private void requireWritten(Segment segment, int bytes) throws IOException {
-        int start = segment.batches().endBefore(durableOffset, bytes).position();
+        int start = segment.batches().endBefore(syncedOffset, bytes).position();
         BatchScanner scanner = new BatchScanner(segment.channel(), start, bytes, segment.baseOffset(), Long.MAX_VALUE);
         while (scanner.position() < bytes) {
             if (scanner.next().isEmpty()) {
@@ -261,7 +290,7 @@ final class SegmentSync {
     OutOfService takeOutOfService(String reason) {
         syncLock.lock();
         try {
-            outOfService = new OutOfService(partition, clock.instant(), reason, durableOffset);
+            outOfService = new OutOfService(partition, clock.instant(), reason, durableOffset());
             LOG.error("{}", outOfService.message());
             return outOfService;
         } finally {
@@ -274,7 +303,7 @@ final class SegmentSync {
             return e.getMessage();
         }
         return e instanceof SyncFailedException
-                ? e.getMessage() + "; its records below offset " + durableOffset
+                ? e.getMessage() + "; its records below offset " + durableOffset()
                         + " are on the disk, of later ones nobody knows; check the disk"
                 : e.getMessage() + "; find out what did that, and bring back what is missing";
     }

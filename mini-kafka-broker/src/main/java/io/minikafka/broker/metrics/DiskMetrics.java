@@ -29,6 +29,11 @@ public record DiskMetrics(DataFolder folder, DiskStats stats) implements MetricS
                 "",
                 "Syncs that failed, each of which took a partition out of service",
                 stats::failedFlushes);
+        meters.counter(
+                "minikafka.log.journal.syncs",
+                "",
+                "Syncs of the journal, each of which replaced those of several partitions",
+                stats::journalSyncs);
         meters.histogram("minikafka_log_flush_duration_seconds", "Duration of log syncs", stats.flushes());
     }
 }

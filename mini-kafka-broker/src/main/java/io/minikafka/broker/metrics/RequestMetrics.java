@@ -18,6 +18,11 @@ public record RequestMetrics(RequestStats stats) implements MetricSet {
                 "error");
         meters.onScrape(() -> stats.all()
                 .forEach(method -> method.outcomes((error, count) -> requests.set(count, method.name(), error))));
+        meters.counter(
+                "minikafka.produce.batching.pauses",
+                "",
+                "Responses whose throttle time is produce.batching.pause.ms, and not caused by a quota",
+                stats::batchingPauses);
         meters.histogram(
                 "minikafka_request_duration_seconds",
                 "Time from reading a request to its response, excluding the time that a fetch waits for records",

@@ -1,6 +1,7 @@
 package io.minikafka.broker.records;
 
 import io.minikafka.broker.filter.RecordCheck;
+import io.minikafka.broker.log.PartitionLog;
 import io.minikafka.broker.log.producer.AppendResult;
 import io.minikafka.broker.request.Client;
 import io.minikafka.broker.request.SlowWriteException;
@@ -27,6 +28,8 @@ public final class PartitionWrites {
     private final TransactionalWrites transaction;
     private final boolean acksAll;
     private final FormatCheck format;
+    private final int partitions;
+    private PartitionLog gathering; // null unless syncs wait for the end of the request
     private List<Write> pending = List.of(); // most requests of a single broker have none, and make no list
     private boolean replicated;
     private RecordCheck interrupted; // of the write that is to be repeated; null if there is none
@@ -51,12 +54,18 @@ public final class PartitionWrites {
 
     /** {@code transaction} has the response of the coordinator before the first append, or is NONE */
     public PartitionWrites(
-            BatchWriter writer, Client client, TransactionalWrites transaction, boolean acksAll, FormatCheck format) {
+            BatchWriter writer,
+            Client client,
+            TransactionalWrites transaction,
+            boolean acksAll,
+            FormatCheck format,
+            int partitions) {
         this.writer = writer;
         this.client = client;
         this.transaction = transaction;
         this.acksAll = acksAll;
         this.format = format;
+        this.partitions = partitions;
     }
 
     /**
@@ -74,6 +83,10 @@ public final class PartitionWrites {
                 ? interrupted
                 : writer.schemaCheck(client.access(), partition);
         interrupted = null;
+        PartitionLog log = partition.log();
+        if (log.gatherSyncs(partitions)) {
+            gathering = log;
+        }
         try {
             BatchWriter.Written written = writer.write(client, partition, batches, budget, transaction, schemas);
             addIfPending(index, partition, role, written.appended());
@@ -97,6 +110,13 @@ public final class PartitionWrites {
         replicated |= waitsForReplicas;
         pending.add(
                 new Write(index, waitsForReplicas ? role.whenCommitted(endOffset) : partition.whenStored(endOffset)));
+    }
+
+    /** To be called after the last {@link #append}. */
+    public void end() {
+        if (gathering != null) {
+            gathering.startGatheredSyncs();
+        }
     }
 
     /** Whether the response has to wait, with {@link #whenSafe}. */

@@ -128,7 +128,18 @@ final class ProduceHandler implements Handler<Produce.Request, Produce.Result> {
                     exchange.client(),
                     transaction,
                     request.acks == Produce.ACKS_ALL,
-                    PartitionWrites.FormatCheck.NONE);
+                    PartitionWrites.FormatCheck.NONE,
+                    partitionsOf(request));
+        }
+
+        /** At most: the records of an element without a partition are spread over its topic. */
+        private static int partitionsOf(Produce.Request request) {
+            int partitions = 0;
+            for (Produce.Partition element : request.partitions) {
+                partitions +=
+                        element.partition < 0 ? element.records.map(List::size).orElse(1) : 1;
+            }
+            return partitions;
         }
 
         @Override
@@ -183,6 +194,7 @@ final class ProduceHandler implements Handler<Produce.Request, Produce.Result> {
                 position += element.size;
                 next++;
             }
+            writes.end();
             return this::reply;
         }
 

@@ -6,10 +6,20 @@ import java.util.concurrent.atomic.LongAdder;
 public final class DiskStats {
     private final Durations flushes = new Durations();
     private final LongAdder failedFlushes = new LongAdder();
+    private final LongAdder journalSyncs = new LongAdder();
 
     /** Records a successful sync. */
     public void flushed(long nanos) {
         flushes.record(nanos);
+    }
+
+    public void journalSynced(long nanos) {
+        flushed(nanos);
+        journalSyncs.increment();
+    }
+
+    public long journalSyncs() {
+        return journalSyncs.sum();
     }
 
     public void flushFailed() {

@@ -18,6 +18,7 @@ public final class RequestStats {
     private final Map<String, OfMethod> kafkaApis = new ConcurrentSkipListMap<>();
     private final OfMethod unreadable;
     private final OfMethod parts = new OfMethod("part of a request");
+    private final LongAdder batchingPauses = new LongAdder();
     private final LongSupplier nanos;
 
     /** @param nanos a monotonic clock such as {@link System#nanoTime} */
@@ -31,6 +32,15 @@ public final class RequestStats {
 
     public long nanos() {
         return nanos.getAsLong();
+    }
+
+    /** A response asks its producer to pause, although no quota is exceeded. */
+    public void pausedForBatching() {
+        batchingPauses.increment();
+    }
+
+    public long batchingPauses() {
+        return batchingPauses.sum();
     }
 
     public OfMethod of(ApiMethod method) {

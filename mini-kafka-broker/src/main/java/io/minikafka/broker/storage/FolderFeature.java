@@ -35,6 +35,7 @@ public enum FolderFeature {
     METADATA_FORMAT_9(4, "metadata of format 9"),
     DELETION_SETTINGS(5, "paused deletion, or a dynamic retention of offsets or restore points"),
     RESTORED_TOPICS(5, "a topic that was restored into a running broker"),
+    JOURNAL(5, "a journal"),
     METADATA_FORMAT_10(5, "metadata of format 10");
 
     private final int format;

@@ -143,6 +143,7 @@ final class BrokerConfigTest {
                 "compression.zstd.level",
                 "-9"));
         properties.put("num.flush.threads", "32");
+        properties.put("log.journal.min.partitions", "9");
         properties.putAll(
                 Map.of("protected.mode", "false", "advertised.host", "broker.example", "advertised.port", "37"));
         properties.put("watchdog.timeout.ms", "38");
@@ -358,6 +359,7 @@ final class BrokerConfigTest {
         assertThat(config.checkpointInterval()).isEqualTo(Duration.ofMillis(10));
         assertThat(config.watchdogTimeout()).isEqualTo(Duration.ofMillis(38));
         assertThat(config.flushThreads()).isEqualTo(32);
+        assertThat(config.journalMinPartitions()).isEqualTo(9);
         assertThat(config.offsetsTopic().replicationFactor()).isEqualTo(47);
         assertThat(config.transactions().stateTopic().replicationFactor()).isEqualTo(48);
         assertThat(config.transactions().stateTopic().configs()).isEqualTo(Map.of("min.insync.replicas", "49"));

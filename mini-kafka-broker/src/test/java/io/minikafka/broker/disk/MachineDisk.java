@@ -77,8 +77,8 @@ public final class MachineDisk implements FileSystem {
     }
 
     /** See {@link PowerLossDisk#breakSync}. It lasts until the next power cut. */
-    public void breakSyncOfSegments() {
-        disk.breakSync(path -> path.toString().endsWith(".log"));
+    public void breakSyncOf(List<String> suffixes) {
+        disk.breakSync(path -> suffixes.stream().anyMatch(path.toString()::endsWith));
     }
 
     /** Sets the hook that runs before a file is created, written, truncated, renamed or deleted. */

@@ -16,6 +16,7 @@ import io.netty.channel.embedded.EmbeddedChannel;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Queue;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -27,6 +28,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 final class BatchingPauseTest {
     private final EmbeddedChannel producer = TestShares.channel();
     private final Queue<Runnable> offloaded = new ArrayDeque<>();
+    private final RequestStats stats = new RequestStats(() -> 0);
     private ServedTopics topics;
 
     @BeforeEach
@@ -74,10 +76,8 @@ final class BatchingPauseTest {
     private void serve(int pauseMs) {
         BatchWriter writer = new BatchWriter(
                 TestProduce.MAX_BYTES, BrokerClock.system(), offloaded::add, offloaded::add, Long.MAX_VALUE);
-        Dispatcher dispatcher = new Dispatcher(
-                new RequestStats(() -> 0),
-                new Offload(Runnable::run, Runnable::run),
-                new WaitingRequests(Long.MAX_VALUE));
+        Dispatcher dispatcher =
+                new Dispatcher(stats, new Offload(Runnable::run, Runnable::run), new WaitingRequests(Long.MAX_VALUE));
         TestProduce.serve(producer, dispatcher, new ProduceApi(topics.registry, writer, null, pauseMs));
     }
 
@@ -96,5 +96,9 @@ final class BatchingPauseTest {
                 .map(ByteBuf.class::cast)
                 .map(response -> Integer.toString(response.getInt(response.writerIndex() - Integer.BYTES)))
                 .containsExactly(expected.split(" ", -1));
+        assertThat(stats.batchingPauses())
+                .isEqualTo(Stream.of(expected.split(" ", -1))
+                        .filter(ms -> !ms.equals("0"))
+                        .count());
     }
 }

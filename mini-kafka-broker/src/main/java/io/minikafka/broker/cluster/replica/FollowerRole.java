@@ -309,6 +309,10 @@ final class FollowerRole implements PartitionRole {
         }
     }
 
+    PartitionLog log() {
+        return partition.log();
+    }
+
     /** Opens the log again if an earlier truncation has failed. */
     private void reopen() {
         use(logs.openLog(id(), new LogSpec(topicId(), partition.log().config(), true)));

@@ -2,6 +2,7 @@ package io.minikafka.broker.cluster.replica;
 
 import io.minikafka.broker.health.OncePerMinute;
 import io.minikafka.broker.log.EpochEnd;
+import io.minikafka.broker.log.PartitionLog;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.api.Fetch;
 import io.minikafka.common.error.BrokerException;
@@ -226,9 +227,15 @@ final class ReplicaFetcher implements AutoCloseable {
             open--;
             unreachable = false;
             int position = reply.attachment().readerIndex();
+            PartitionLog gathering = null; // unless syncs wait for the end of this response
             for (Fetch.Records element : reply.result().partitions) {
                 Copy copy = copies.get(element.partition);
                 if (copy != null && copy.namedIn <= number && !copy.paused) {
+                    PartitionLog log = copy.role.log();
+                    if (element.size > 0
+                            && log.gatherSyncs(reply.result().partitions.size())) {
+                        gathering = log;
+                    }
                     try {
                         take(copy, element, reply.attachment().slice(position, element.size));
                     } catch (RuntimeException e) { // the other partitions go on
@@ -236,6 +243,9 @@ final class ReplicaFetcher implements AutoCloseable {
                     }
                 }
                 position += element.size;
+            }
+            if (gathering != null) {
+                gathering.startGatheredSyncs();
             }
         }
         fetch();

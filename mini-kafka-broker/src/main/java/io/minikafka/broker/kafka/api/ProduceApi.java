@@ -14,6 +14,7 @@ import io.minikafka.broker.records.WorkBudget;
 import io.minikafka.broker.records.WriteOrder;
 import io.minikafka.broker.request.SlowWriteException;
 import io.minikafka.broker.security.Access;
+import io.minikafka.broker.stats.RequestStats;
 import io.minikafka.broker.topic.Partition;
 import io.minikafka.broker.topic.TopicRegistry;
 import io.minikafka.broker.transaction.TransactionEntry;
@@ -67,16 +68,22 @@ public final class ProduceApi {
     }
 
     public void addTo(KafkaHandlers handlers) {
-        handlers.with(KafkaApi.PRODUCE, ProduceRequest::new, this::produce, ProduceApi::failed, ProduceResponse::write);
+        RequestStats stats = handlers.dispatcher().requests();
+        handlers.with(
+                KafkaApi.PRODUCE,
+                ProduceRequest::new,
+                (request, call) -> produce(request, call, stats),
+                ProduceApi::failed,
+                ProduceResponse::write);
     }
 
-    private void produce(ProduceRequest request, KafkaCall<ProduceResponse> call) {
+    private void produce(ProduceRequest request, KafkaCall<ProduceResponse> call, RequestStats stats) {
         if (request.acks != 0 && request.acks != 1 && request.acks != ACKS_ALL) {
             throw BrokerException.ofElement(
                     ErrorCode.INVALID_REQUIRED_ACKS, "acks is " + request.acks + "; allowed: 0, 1 or -1 for all");
         }
         call.turn().setSmallBatches(BatchingPause.smallBatches(request));
-        writer.order().add(call.exchange(), new Writing(request, call));
+        writer.order().add(call.exchange(), new Writing(request, call, stats));
     }
 
     private static ProduceResponse failed(
@@ -152,10 +159,19 @@ public final class ProduceApi {
         }
     }
 
+    private static int partitionsOf(ProduceRequest request) {
+        int partitions = 0;
+        for (TopicProduceData topic : request.topicData) {
+            partitions += topic.partitionData.size();
+        }
+        return partitions;
+    }
+
     /** The writes of one request. */
     private final class Writing implements WriteOrder.Writes {
         private final ProduceRequest request;
         private final KafkaCall<ProduceResponse> call;
+        private final RequestStats stats;
         private final Access access;
         private final TransactionalWrites transaction;
         private final PartitionWrites writes;
@@ -163,9 +179,10 @@ public final class ProduceApi {
         private NamedLeaders leaders = NamedLeaders.NONE;
         private int recordErrors; // in the response
 
-        Writing(ProduceRequest request, KafkaCall<ProduceResponse> call) {
+        Writing(ProduceRequest request, KafkaCall<ProduceResponse> call, RequestStats stats) {
             this.request = request;
             this.call = call;
+            this.stats = stats;
             this.access = call.client().access();
             this.transaction = request.transactionalId == null
                     ? TransactionalWrites.NONE
@@ -175,7 +192,12 @@ public final class ProduceApi {
                             request.transactionalId,
                             call.version() < TRANSACTION_V2 ? TransactionVersion.V1 : TransactionVersion.V2);
             this.writes = new PartitionWrites(
-                    writer, call.client(), transaction, request.acks == ACKS_ALL, ProduceApi::checkFormat);
+                    writer,
+                    call.client(),
+                    transaction,
+                    request.acks == ACKS_ALL,
+                    ProduceApi::checkFormat,
+                    partitionsOf(request));
         }
 
         @Override
@@ -218,13 +240,15 @@ public final class ProduceApi {
                 written.add(answer);
                 return answer;
             });
+            writes.end();
             response.nodeEndpoints = leaders.endpoints(ProduceApi::endpoint);
             return () -> reply(response);
         }
 
         private void reply(ProduceResponse response) {
-            if (BatchingPause.isDue(call.turn())) {
+            if (batchingPauseMs > 0 && request.acks != 0 && BatchingPause.isDue(call.turn())) {
                 response.throttleTimeMs = batchingPauseMs;
+                stats.pausedForBatching();
             }
             if (!writes.arePending() || request.acks == 0) {
                 call.reply(response);

@@ -1,5 +1,7 @@
 package io.minikafka.broker.tool.dump;
 
+import io.minikafka.broker.log.journal.JournalFile;
+import io.minikafka.broker.storage.FileSystem;
 import io.minikafka.broker.storage.PartitionFolders;
 import io.minikafka.common.TopicPartition;
 import java.io.IOException;
@@ -37,6 +39,9 @@ final class DataFolderDump {
             if (file.kind() == FileKind.CHECKPOINT && !report.isFull()) {
                 report.examine(running, () -> checkpoint(file));
             }
+        }
+        for (JournalFile file : JournalFile.in(FileSystem.local(), folder.resolve(JournalFile.FOLDER))) {
+            JournalDump.dump(file, running, report);
         }
         boolean stoppedCleanly = !running && Files.exists(folder.resolve(CLEAN_MARK));
         for (Map.Entry<TopicPartition, Path> partition : partitions(folder).entrySet()) {

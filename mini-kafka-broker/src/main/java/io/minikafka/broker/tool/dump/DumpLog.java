@@ -1,5 +1,6 @@
 package io.minikafka.broker.tool.dump;
 
+import io.minikafka.broker.log.journal.JournalFile;
 import io.minikafka.broker.storage.PartitionFolders;
 import io.minikafka.common.config.ConfigException;
 import java.io.BufferedOutputStream;
@@ -91,7 +92,9 @@ public final class DumpLog {
             try {
                 if (!Files.exists(path)) {
                     refused.add(path + " does not exist");
-                } else if (!Files.isDirectory(path) && LogFile.of(path).isEmpty()) {
+                } else if (!Files.isDirectory(path)
+                        && LogFile.of(path).isEmpty()
+                        && JournalFile.of(path).isEmpty()) {
                     refused.add(path + " is not a .log, .index, .timeindex, .snapshot or -checkpoint file");
                 } else if (Files.isDirectory(path) && !isPartition(path) && !DataFolderDump.isOne(path)) {
                     refused.add(path + " is neither a data folder, with meta.json, nor the folder of a partition");
@@ -138,7 +141,9 @@ public final class DumpLog {
 
     private void dump(Target target) throws IOException {
         Path path = target.path();
-        if (!Files.isDirectory(path)) {
+        if (Files.isRegularFile(path) && JournalFile.of(path).isPresent()) {
+            JournalDump.dump(JournalFile.of(path).get(), target.running(), report);
+        } else if (!Files.isDirectory(path)) {
             LogFile file = LogFile.of(path).orElseThrow();
             PartitionDump folder = new PartitionDump(file.folder(), target.running(), report);
             report.examine(target.running(), () -> folder.dump(file));

@@ -121,6 +121,24 @@ final class BrokerMutantsTest {
                 "blackout");
     }
 
+    static Stream<Mutant> mutantsOfTheJournal() {
+        return Stream.of(
+                new Mutant(
+                        "the journal is not synced", "log/journal/JournalWriter.java", "channel.force(false);", "", 1),
+                new Mutant(
+                        "a replay writes nothing",
+                        "log/JournalReplay.java",
+                        "FileSystem.writeFully(segment, batches.flip(), copy.to());",
+                        "",
+                        1));
+    }
+
+    @ParameterizedTest
+    @MethodSource("mutantsOfTheJournal")
+    void powerCutsOfAllMachinesReveal(Mutant mutant) throws IOException {
+        assertFound(mutant, "blackout");
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"new Thread().start();", "new java.net.Socket().close();"})
     void aRealThreadOrSocketFailsTheRun(String statement) throws IOException {

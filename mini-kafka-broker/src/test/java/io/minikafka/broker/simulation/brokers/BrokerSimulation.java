@@ -44,7 +44,7 @@ final class BrokerSimulation {
         this.journal = new Journal(scheduler, logLevel);
         this.faults = faults;
         this.folder = folder;
-        this.syncsCommits = Math.floorMod(seed, 4) == 3;
+        this.syncsCommits = Math.floorMod(seed, 2) == 1;
     }
 
     /** For {@link SimulationJvm}. The arguments are an empty folder, the faults, the log level and the seeds. It ends at the first failure. */

@@ -16,6 +16,9 @@ final class Damage {
     /** Long enough for a restarted broker to lead its partitions again, and to apply retention. */
     private static final long UNNOTICED_MS = 15_000;
 
+    private static final List<List<String>> FAILING_FILES =
+            List.of(List.of(".log"), List.of(".journal"), List.of(".log", ".journal"));
+
     private Damage() {}
 
     /** The peers get no reset until the machine is back. */
@@ -32,7 +35,7 @@ final class Damage {
 
     static void failSync(Incident incident) {
         if (incident.victim().isUp()) {
-            incident.victim().disk().breakSyncOfSegments();
+            incident.victim().disk().breakSyncOf(incident.oneOf(FAILING_FILES));
             incident.pause();
             cutPower(incident);
         }

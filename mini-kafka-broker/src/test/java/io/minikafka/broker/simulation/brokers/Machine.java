@@ -166,6 +166,8 @@ final class Machine {
         settings.put("port", Integer.toString(Network.address(id).getPort()));
         settings.put("cluster.brokers", cluster.addresses());
         settings.put("log.flush.policy", cluster.syncsCommits() ? "commit" : "os");
+        // The clients write to few partitions. Broker 1 mixes both ways to sync, and the others prefer the journal.
+        settings.put("log.journal.min.partitions", id == 1 ? "2" : "1");
         settings.putAll(ownSettings);
         try {
             Broker started = startWhenIdIsFree(BrokerConfig.of(settings));

@@ -1,0 +1,40 @@
+package io.minikafka.broker.log.journal;
+
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+
+/**
+ * Says where the batches that follow it in a frame belong.
+ *
+ * @param partition the name of the partition's folder
+ * @param markId the entry applies only while that folder has this {@link JournalMark}
+ * @param baseOffset of the segment
+ * @param position of the batches in the segment
+ * @param bytes the size of the batches
+ */
+public record JournalEntry(String partition, long markId, long baseOffset, int position, int bytes) {
+    /** The size in a frame, with the batches. The names of topics are ASCII. */
+    int sizeInBytes() {
+        return Short.BYTES + partition.length() + 2 * Long.BYTES + 2 * Integer.BYTES + bytes;
+    }
+
+    void writeTo(ByteBuffer frame) {
+        frame.putShort((short) partition.length())
+                .put(partition.getBytes(StandardCharsets.US_ASCII))
+                .putLong(markId)
+                .putLong(baseOffset)
+                .putInt(position)
+                .putInt(bytes);
+    }
+
+    static JournalEntry readFrom(ByteBuffer frame) {
+        byte[] name = new byte[frame.getShort()];
+        frame.get(name);
+        return new JournalEntry(
+                new String(name, StandardCharsets.US_ASCII),
+                frame.getLong(),
+                frame.getLong(),
+                frame.getInt(),
+                frame.getInt());
+    }
+}

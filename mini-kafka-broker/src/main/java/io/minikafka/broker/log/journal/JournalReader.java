@@ -1,0 +1,114 @@
+package io.minikafka.broker.log.journal;
+
+import io.minikafka.broker.storage.FileSystem;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.StandardOpenOption;
+
+/**
+ * Reads all intact frames of a file. An invalid frame is damage if anything was written after it, because it was on the disk by then.
+ * Otherwise it is an interrupted write, which was never acknowledged.
+ */
+public final class JournalReader {
+    /** Receives what a file contains, in order. Positions are those in the file. */
+    public interface Visitor {
+        void entry(JournalEntry entry, int batchesAt) throws IOException;
+
+        void damaged(int position, String what);
+
+        void interrupted(int position);
+    }
+
+    private final long fileId;
+    private final FileChannel channel;
+    private final int size;
+    private final ByteBuffer buffer;
+
+    private JournalReader(long fileId, FileChannel channel, int size) {
+        this.fileId = fileId;
+        this.channel = channel;
+        this.size = size;
+        this.buffer = ByteBuffer.allocate(Math.min(size, Frame.MAX_BYTES));
+    }
+
+    public static void read(FileSystem files, JournalFile file, Visitor visitor) throws IOException {
+        boolean hasSuccessor = files.exists(file.successor().path()); // first, because a broker may be writing
+        try (FileChannel channel = files.open(file.path(), StandardOpenOption.READ)) {
+            int size = (int) Math.min(channel.size(), Integer.MAX_VALUE);
+            new JournalReader(file.id(), channel, size).visit(visitor, hasSuccessor);
+        }
+    }
+
+    private void visit(Visitor visitor, boolean hasSuccessor) throws IOException {
+        int position = 0;
+        while (position < size) {
+            if (loadFrame(position)) {
+                if (buffer.limit() == Frame.HEADER_BYTES) {
+                    return;
+                }
+                visitEntries(position, visitor);
+                position += buffer.limit();
+            } else {
+                int next = findHeader(position + 1);
+                if (next == size) {
+                    break;
+                }
+                visitor.damaged(position, (next - position) + " bytes are not a valid frame");
+                position = next;
+            }
+        }
+        if (hasSuccessor) {
+            visitor.damaged(position, "the end of the file is damaged or missing");
+        } else if (position < size) {
+            visitor.interrupted(position);
+        }
+    }
+
+    private void visitEntries(int position, Visitor visitor) throws IOException {
+        buffer.position(Frame.HEADER_BYTES);
+        while (buffer.hasRemaining()) {
+            JournalEntry entry = JournalEntry.readFrom(buffer);
+            visitor.entry(entry, position + buffer.position());
+            buffer.position(buffer.position() + entry.bytes());
+        }
+    }
+
+    /** Returns whether the buffer now has an intact frame. */
+    private boolean loadFrame(int position) throws IOException {
+        int maxLength = Math.min(size - position, Frame.MAX_BYTES) - Frame.HEADER_BYTES;
+        if (maxLength < 0) {
+            return false;
+        }
+        load(position, Frame.HEADER_BYTES);
+        int length = buffer.getInt(Frame.LENGTH_AT);
+        if (!isHeader(0, position) || length < 0 || length > maxLength) {
+            return false;
+        }
+        load(position, Frame.HEADER_BYTES + length);
+        return buffer.getInt(Frame.CRC_AT) == Frame.crcOf(buffer);
+    }
+
+    /** Returns the position of the next header, or else the size of the file. */
+    private int findHeader(int from) throws IOException {
+        int position = from;
+        while (size - position >= Frame.HEADER_BYTES) {
+            load(position, Math.min(size - position, buffer.capacity()));
+            for (int i = 0; i <= buffer.limit() - Frame.HEADER_BYTES; i++) {
+                if (isHeader(i, position)) {
+                    return position;
+                }
+                position++;
+            }
+        }
+        return size;
+    }
+
+    private boolean isHeader(int index, int position) {
+        return buffer.getLong(index) == fileId && buffer.getInt(index + Frame.POSITION_AT) == position;
+    }
+
+    private void load(int position, int bytes) throws IOException {
+        FileSystem.readFully(channel, buffer.clear().limit(bytes), position);
+    }
+}

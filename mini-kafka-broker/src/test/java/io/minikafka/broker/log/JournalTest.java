@@ -1,0 +1,277 @@
+package io.minikafka.broker.log;
+
+import static io.minikafka.broker.log.JournaledLogs.A;
+import static io.minikafka.broker.log.JournaledLogs.B;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.minikafka.broker.log.journal.JournalFile;
+import io.minikafka.broker.log.segment.FlushConfig;
+import io.minikafka.broker.storage.FileSystem;
+import io.minikafka.common.TopicPartition;
+import io.minikafka.common.error.BrokerException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+final class JournalTest {
+    private static final String SEGMENT = "00000000000000000000.log";
+
+    private JournaledLogs logs;
+
+    @BeforeEach
+    void create(@TempDir Path temporary) {
+        logs = new JournaledLogs(1, temporary.resolve("disk"));
+    }
+
+    @AfterEach
+    void close() {
+        logs.close();
+    }
+
+    @Test
+    void theAppendsOfARequestShareOneFsync() {
+        logs.filled().disk.takeForced();
+
+        for (TopicPartition partition : List.of(A, B)) {
+            assertThat(logs.log(partition).gatherSyncs(2)).isTrue();
+            logs.append(partition, 10);
+            assertThat(logs.threads.run()).isZero();
+        }
+        logs.log(B).startGatheredSyncs();
+        logs.threads.run();
+
+        assertThat(forced()).containsExactly("journal");
+        assertThat(logs.acknowledged.values()).allMatch(records -> records.size() == 5);
+        assertThat(logs.threads.timers()).isZero();
+    }
+
+    @Test
+    void aRequestThatNeverEndsDelaysSyncsOnlyBriefly() {
+        logs.filled().log(A).gatherSyncs(2);
+        logs.append(B, 10);
+
+        logs.threads.pass(20);
+        logs.threads.run();
+
+        assertThat(logs.acknowledged.get(B)).hasSize(5);
+    }
+
+    @Test
+    void aSingleLogAndLargeBatchesAreSyncedInTheirSegments() {
+        logs.filled().disk.takeForced();
+
+        logs.append(A, 10);
+        logs.threads.run();
+        logs.append(A, 300_000);
+        logs.append(B, 300_000);
+        logs.threads.run();
+
+        assertThat(forced()).containsExactly("log", "log", "log");
+    }
+
+    @Test
+    void aRoundThatExceedsTheBufferTakesSeveralFrames() {
+        for (int i = 0; i < 8; i++) {
+            logs.define(new TopicPartition("c", i), "first");
+        }
+        logs.filled().disk.takeForced();
+
+        logs.specs.keySet().forEach(partition -> logs.append(partition, 250_000));
+        logs.threads.run();
+
+        assertThat(forced()).containsExactly("journal", "journal");
+        assertSurvivesAPowerCut();
+    }
+
+    @Test
+    void theSegmentIsSyncedAfterAFailedAppend() {
+        logs.filled().disk.leaveRoomFor(100);
+        assertThatThrownBy(() -> logs.append(A, 1000)).isInstanceOf(BrokerException.class);
+        logs.disk.makeRoom();
+        logs.disk.takeForced();
+
+        logs.write();
+
+        assertThat(forced()).containsExactly("journal", "log");
+    }
+
+    @Test
+    void noWriteToADeletedSegmentIsAcknowledged() throws IOException {
+        Files.delete(logs.filled().log(A).folder().resolve(SEGMENT));
+
+        logs.write();
+
+        assertThat(logs.acknowledged.get(A)).hasSize(4);
+        assertThat(logs.log(A).outOfService()).isPresent();
+        assertThat(logs.acknowledged.get(B)).hasSize(5);
+    }
+
+    @Test
+    void aFailedJournalIsReplacedAtTheNextCheckpoint() {
+        logs.filled().disk.failForce(file -> file.toString().endsWith(".journal"));
+        logs.write();
+        logs.disk.failForce(false);
+        logs.disk.takeForced();
+
+        logs.write();
+        assertThat(forced()).containsExactly("log", "log");
+        logs.manager.checkpoint();
+        logs.disk.takeForced();
+        logs.write();
+
+        assertThat(forced()).containsOnly("data", "journal");
+        assertThat(logs.acknowledged.get(A)).hasSize(7);
+        assertSurvivesAPowerCut();
+    }
+
+    @Test
+    void atMostFourFilesWaitForLogsThatCannotBeSynced() throws IOException {
+        for (int i = 0; i < 6; i++) {
+            logs.define(new TopicPartition("c", i), "first");
+        }
+        logs.filled();
+
+        for (int i = 0; i < 6; i++) {
+            Path failing = logs.log(new TopicPartition("c", i)).folder();
+            logs.append(new TopicPartition("c", i), 10);
+            logs.append(A, 10);
+            logs.threads.run();
+            logs.power.breakSync(failing.resolve(SEGMENT)::equals);
+            logs.manager.checkpoint();
+        }
+
+        assertThat(logs.journalFiles()).hasSize(4);
+        assertThat(logs.acknowledged.get(A)).hasSize(10);
+        assertSurvivesAPowerCut();
+    }
+
+    @Test
+    void logsWithoutSyncedCommitsGetNoJournal() throws IOException {
+        logs.specs.replaceAll(
+                (partition, spec) -> new LogSpec("first", spec.config().with(FlushConfig.OS), false));
+
+        logs.filled();
+
+        assertThat(logs.log(A).gatherSyncs(2)).isFalse();
+        assertThat(logs.folder.format()).isEqualTo(1);
+        assertNoTraceOfAJournal();
+    }
+
+    @Test
+    void aCheckpointEmptiesTheJournalAndACleanStopRemovesIt() throws IOException {
+        logs.filled().manager.periodicCheckpoint();
+        assertThat(logs.journalFiles()).isEmpty();
+        logs.write();
+
+        logs.manager.closeCleanly();
+
+        assertThat(logs.folder.format()).isEqualTo(5);
+        assertThat(logs.data().resolve("clean-shutdown")).exists();
+        assertNoTraceOfAJournal();
+    }
+
+    @Test
+    void aLogThatCannotBeReplayedKeepsItsEntriesWhileTheOthersChange() throws IOException {
+        logs.filled().loseUnsyncedWrites();
+        logs.disk.failWrite(file -> file.endsWith(Path.of(A.toString(), SEGMENT)));
+
+        logs.open();
+        assertThat(logs.log(A).outOfService().orElseThrow().message()).contains("replaying the journal into a-0");
+        logs.manager.cutTo(B, 1);
+        logs.manager.closeCleanly();
+        logs.loseUnsyncedWrites();
+        logs.open();
+
+        assertThat(logs.read(A)).isEqualTo(logs.acknowledged.get(A));
+        assertThat(logs.read(B)).containsOnlyKeys(0L);
+        assertNoTraceOfAJournal();
+    }
+
+    /** The positions are in each field of the first frame's header, in an entry, and in the second frame. */
+    @ParameterizedTest
+    @ValueSource(ints = {0, 8, 12, 16, 19, 22, 100, 900})
+    void damageInTheMiddleIsReportedAndLaterRecordsAreKept(int position) throws IOException {
+        logs.filled().loseUnsyncedWrites();
+        Path file = logs.journalFiles().get(0);
+        byte[] bytes = Files.readAllBytes(file);
+        bytes[position] ^= 1;
+        Files.write(file, bytes);
+
+        logs.open();
+
+        assertDamageIsReported(file);
+        assertThat(logs.log(A).logEndOffset()).isEqualTo(4);
+        assertThat(logs.log(A).folder()).isDirectoryContaining("glob:**.log.set-aside");
+    }
+
+    @Test
+    void aMissingEndIsDamageIfAnotherFileFollows() throws IOException {
+        Path file = tearLastFrame();
+        logs.power.replace(JournalFile.of(file).orElseThrow().successor().path(), new byte[0]);
+
+        logs.open();
+
+        assertDamageIsReported(file);
+    }
+
+    @Test
+    void anInterruptedLastWriteIsNoDamage() throws IOException {
+        tearLastFrame();
+
+        logs.open();
+
+        assertThat(logs.read(A)).hasSize(3);
+        assertThat(logs.manager.loss(A)).isEmpty();
+    }
+
+    @Test
+    void acceptLossWaitsForTheReplay() {
+        logs.filled().loseUnsyncedWrites();
+
+        assertThatThrownBy(new LogRepair(FileSystem.local(), logs.data().resolve("a-0"))::run)
+                .hasMessageContaining("start and stop the broker first");
+    }
+
+    private Path tearLastFrame() throws IOException {
+        logs.filled().loseUnsyncedWrites();
+        Path file = logs.journalFiles().get(0);
+        return Files.write(file, Arrays.copyOf(Files.readAllBytes(file), (int) Files.size(file) - 10));
+    }
+
+    private void assertDamageIsReported(Path file) {
+        assertThat(Path.of(file + ".damaged")).exists();
+        for (TopicPartition partition : List.of(A, B)) {
+            assertThat(logs.log(partition).hasLostRecords()).isTrue();
+            assertThat(logs.manager.loss(partition).orElseThrow()).contains(file + " was damaged");
+        }
+    }
+
+    private void assertSurvivesAPowerCut() {
+        logs.loseUnsyncedWrites();
+        logs.open();
+        logs.assertNothingLost();
+    }
+
+    private void assertNoTraceOfAJournal() throws IOException {
+        try (Stream<Path> files = Files.walk(logs.data())) {
+            assertThat(files).noneMatch(file -> file.getFileName().toString().contains("journal"));
+        }
+    }
+
+    /** The suffixes of the files, and the names of the folders. */
+    private List<String> forced() {
+        return logs.disk.takeForced().stream()
+                .map(name -> name.substring(name.lastIndexOf('.') + 1))
+                .toList();
+    }
+}

@@ -1,0 +1,141 @@
+package io.minikafka.broker.log;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.minikafka.broker.clock.BrokerClock;
+import io.minikafka.broker.disk.FaultyDisk;
+import io.minikafka.broker.disk.PowerLossDisk;
+import io.minikafka.broker.log.journal.JournalFile;
+import io.minikafka.broker.log.segment.CompactionConfig;
+import io.minikafka.broker.log.segment.FlushConfig;
+import io.minikafka.broker.log.segment.FlushPolicy;
+import io.minikafka.broker.log.segment.LogConfig;
+import io.minikafka.broker.storage.DataFolder;
+import io.minikafka.broker.storage.FileSystem;
+import io.minikafka.common.TopicPartition;
+import io.minikafka.common.record.TimestampType;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+
+/** Two logs that share a journal, on a disk whose power can fail. It remembers what was acknowledged, also across restarts. */
+public final class JournaledLogs implements AutoCloseable {
+    static final TopicPartition A = new TopicPartition("a", 0);
+    static final TopicPartition B = new TopicPartition("b", 0);
+    static final LogConfig CONFIG = new LogConfig(1 << 30, Long.MAX_VALUE, 4096, 1 << 20, TimestampType.CREATE_TIME)
+            .with(new CompactionConfig(0, 0, 0, Long.MAX_VALUE))
+            .with(new FlushConfig(FlushPolicy.COMMIT, FlushConfig.NO_LIMIT, 1));
+
+    final Map<TopicPartition, LogSpec> specs = new TreeMap<>();
+    final Map<TopicPartition, NavigableMap<Long, String>> acknowledged = new TreeMap<>();
+    PowerLossDisk power;
+    FaultyDisk disk;
+    ManualFlushThreads threads;
+    DataFolder folder;
+    LogManager manager;
+    private int written;
+
+    public JournaledLogs(long seed, Path root) {
+        use(new PowerLossDisk(seed, root));
+        define(A, "first");
+        define(B, "first");
+    }
+
+    /** Opens the logs. Their first record is synced in the segments, and the next three only in the journal. */
+    public JournaledLogs filled() {
+        open();
+        for (int i = 0; i < 4; i++) {
+            write();
+        }
+        return this;
+    }
+
+    void define(TopicPartition partition, String topicId) {
+        specs.put(partition, new LogSpec(topicId, CONFIG, false));
+        acknowledged.put(partition, new TreeMap<>());
+    }
+
+    public Path data() {
+        return power.root().resolve("data");
+    }
+
+    public List<Path> journalFiles() throws IOException {
+        return JournalFile.in(FileSystem.local(), data().resolve(JournalFile.FOLDER)).stream()
+                .map(JournalFile::path)
+                .toList();
+    }
+
+    void open() {
+        threads = new ManualFlushThreads();
+        folder = DataFolder.open(data(), 1, disk);
+        manager = LogManager.open(
+                folder, new LogContext(disk, BrokerClock.system(), Runnable::run, Duration.ofDays(1), threads));
+        manager.useJournalFrom(2);
+        specs.forEach((partition, spec) -> manager.openLogs(Map.of(partition, spec))); // in a fixed order
+    }
+
+    PartitionLog log(TopicPartition partition) {
+        return manager.log(partition).orElseThrow();
+    }
+
+    /** Appends to each log, and syncs. All records have one key, and they differ in size. */
+    void write() {
+        specs.keySet().forEach(partition -> append(partition, 200 + 7 * written));
+        threads.run();
+    }
+
+    void append(TopicPartition partition, int bytes) {
+        String record = "k=" + written++ + "v".repeat(bytes);
+        long offset = log(partition).append(Keyed.batch(1, record), 0).baseOffset();
+        Map<Long, String> records = acknowledged.get(partition);
+        log(partition).whenStored(offset + 1).thenRun(() -> records.put(offset, record));
+    }
+
+    Map<Long, String> read(TopicPartition partition) {
+        Map<Long, String> records = new TreeMap<>();
+        Keyed.readAll(log(partition)).forEach(read -> records.put(read.offset(), read.record()));
+        return records;
+    }
+
+    void assertNothingLost() {
+        acknowledged.forEach(
+                (partition, records) -> assertThat(read(partition).entrySet()).containsAll(records.entrySet()));
+    }
+
+    /** Any part of the unsynced writes survives. */
+    void cutPower() {
+        close();
+        use(power.cut(nextRoot()));
+    }
+
+    public void loseUnsyncedWrites() {
+        close();
+        use(power.cutToSynced(nextRoot()));
+    }
+
+    private Path nextRoot() {
+        return power.root().resolveSibling(power.root().getFileName() + "+");
+    }
+
+    private void use(PowerLossDisk next) {
+        power = next;
+        disk = new FaultyDisk(next);
+    }
+
+    /** As if the process was killed. */
+    @Override
+    public void close() {
+        if (manager != null) {
+            manager.closeAll();
+            manager = null;
+        }
+        if (folder != null) {
+            folder.close();
+            folder = null;
+        }
+    }
+}
