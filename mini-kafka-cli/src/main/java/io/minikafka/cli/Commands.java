@@ -25,6 +25,7 @@ import io.minikafka.cli.configs.ConfigsShow;
 import io.minikafka.cli.configs.ConfigsUnset;
 import io.minikafka.cli.connection.Contexts;
 import io.minikafka.cli.context.ContextCommand;
+import io.minikafka.cli.copy.TopicsCopy;
 import io.minikafka.cli.demo.DemoCommand;
 import io.minikafka.cli.demo.DemoConsumerCommand;
 import io.minikafka.cli.demo.DemoWorkerCommand;
@@ -163,6 +164,7 @@ final class Commands {
                         .addSubcommand(new TopicsList(streams))
                         .addSubcommand(new TopicsDescribe(streams))
                         .addSubcommand(new TopicsCreate(streams))
+                        .addSubcommand(new TopicsCopy(streams))
                         .addSubcommand(new TopicsCheck(streams))
                         .addSubcommand(new TopicsTrim(streams))
                         .addSubcommand(new TopicsDelete(streams))

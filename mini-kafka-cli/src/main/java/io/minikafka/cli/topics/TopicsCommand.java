@@ -6,7 +6,8 @@ import picocli.CommandLine.Option;
 /** The parent of the {@code topics} commands. */
 @Command(
         name = "topics",
-        description = "Lists, describes, creates, checks, trims, deletes and restores topics, and adds partitions.")
+        description =
+                "Lists, describes, creates, copies, checks, trims, deletes and restores topics, and adds partitions.")
 public final class TopicsCommand {
     @Option(
             names = {"-h", "--help"},

@@ -106,6 +106,24 @@ final class TieredTopicCommandsTest {
     }
 
     @Test
+    void aTerminalShowsWhatATieredTopicHasInTheBucket() throws IOException {
+        startWithOldRecord();
+
+        for (String command : new String[] {"list", "describe"}) {
+            assertThat(CliTestBase.run(
+                                    "",
+                                    CliTestBase.PERSON,
+                                    "topics",
+                                    command,
+                                    "clicks",
+                                    "--bootstrap-server",
+                                    TestBroker.addressOf(broker))
+                            .out())
+                    .contains("the bucket has 71 B");
+        }
+    }
+
+    @Test
     void deleteShowsWhatATieredTopicHasInTheBucket() throws IOException {
         startWithOldRecord();
         succeeds("topics create plain");
