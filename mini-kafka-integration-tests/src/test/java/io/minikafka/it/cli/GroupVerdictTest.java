@@ -39,7 +39,7 @@ final class GroupVerdictTest {
     Path folder;
 
     @Test
-    @Tag("cluster")
+    @Tag("process")
     void everyBrokerAndEveryToolNamesTheStall() throws Exception {
         try (TestCluster cluster = new TestCluster(folder, 2, Map.of()).withClock(clock)) {
             cluster.start(1, 2);
