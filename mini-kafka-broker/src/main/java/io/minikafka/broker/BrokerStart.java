@@ -379,7 +379,12 @@ final class BrokerStart {
         context.dispatcher.with(new ClusterHandlers(
                 identity,
                 coordinators,
-                new BrokerDescription(identity, context.clock.millis(), folder.path(), port.connections())));
+                new BrokerDescription(
+                        identity,
+                        context.clock.millis(),
+                        folder.path(),
+                        port.connections(),
+                        context.dispatcher.requests())));
         if (cluster == null) {
             context.dispatcher.with(new SingleBrokerHandlers(config.brokerId(), registry));
         }

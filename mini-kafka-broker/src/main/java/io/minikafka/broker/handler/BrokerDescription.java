@@ -2,6 +2,7 @@ package io.minikafka.broker.handler;
 
 import io.minikafka.broker.connection.OpenConnections;
 import io.minikafka.broker.metadata.BrokerIdentity;
+import io.minikafka.broker.stats.RequestStats;
 import io.minikafka.common.api.DescribeBroker;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadInfo;
@@ -13,7 +14,8 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /** The answer to {@code describeBroker}. */
-public record BrokerDescription(BrokerIdentity identity, long startedMs, Path dataDir, OpenConnections connections) {
+public record BrokerDescription(
+        BrokerIdentity identity, long startedMs, Path dataDir, OpenConnections connections, RequestStats requests) {
 
     /** Looks at all threads, which is too slow for an event loop. */
     DescribeBroker.Result now() {
@@ -28,7 +30,8 @@ public record BrokerDescription(BrokerIdentity identity, long startedMs, Path da
                 System.getProperty("os.name") + " " + System.getProperty("os.version") + " "
                         + System.getProperty("os.arch"),
                 threads(),
-                connections.described());
+                connections.described(),
+                requests.batchingPauses());
     }
 
     private static List<DescribeBroker.BrokerThread> threads() {

@@ -16,6 +16,7 @@ import io.minikafka.cli.terminal.Amount;
 import io.minikafka.common.api.ApiMethod;
 import io.minikafka.common.api.ApiVersions;
 import io.minikafka.common.api.DamagedOffsets;
+import io.minikafka.common.api.DescribeBroker;
 import io.minikafka.common.api.DescribeQueues;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -91,6 +92,10 @@ final class BrokerChecks {
         }
         List<ConfigEntry> configs = session.get(session.admin().describeBrokerConfigs());
         findings.addAll(pausedDeletion(configs));
+        if (broker.methods.contains(ApiMethod.DESCRIBE_BROKER.wireName())) { // not in older brokers
+            BatchingCheck.of(session.call(new DescribeBroker.Request()).batchingPauses)
+                    .ifPresent(findings::add);
+        }
         findings.add(exposure(
                 value(configs, "host"), value(configs, "authentication").equals("required")));
     }

@@ -30,6 +30,12 @@ final class FindingsTest {
     private Path folder;
 
     @Test
+    void batchingPausesAreExplainedIfThereWereAny() {
+        assertThat(BatchingCheck.of(0)).isEmpty();
+        assertThat(BatchingCheck.of(7).orElseThrow().found()).contains("7 pauses", "produce.batching.pause.ms=0");
+    }
+
+    @Test
     void aDiskIsJudgedByWhatIsLeft() {
         assertThat(DiskCheck.of("d", 50 * GIB, 100 * GIB, List.of()).level()).isEqualTo(Level.OK);
         assertThat(DiskCheck.of("d", 5 * GIB, 100 * GIB, List.of()).level()).isEqualTo(Level.WARN);

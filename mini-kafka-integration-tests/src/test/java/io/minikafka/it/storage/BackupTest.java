@@ -46,11 +46,18 @@ final class BackupTest {
     private volatile int acknowledged;
     private volatile boolean enough;
 
-    @Test
-    void aCopyOfARunningBrokerHasAllThatWasAcknowledgedBefore() throws Exception {
+    @ParameterizedTest
+    @ValueSource(strings = {"os", "commit"})
+    void aCopyOfARunningBrokerHasAllThatWasAcknowledgedBefore(String flushPolicy) throws Exception {
         Path data = folder.resolve("data");
         try (BrokerProcess broker = BrokerProcess.start(
-                data, "--set", "log.retention.check.interval.ms=500", "--set", "log.cleaner.backoff.ms=500")) {
+                data,
+                "--set",
+                "log.retention.check.interval.ms=500",
+                "--set",
+                "log.cleaner.backoff.ms=500",
+                "--set",
+                "log.flush.policy=" + flushPolicy)) {
             try (RawClient client = broker.connect()) {
                 BrokerTestBase.awaitGroups(client);
                 BrokerTestBase.createTopic(client, "orders", 1, "{'segment.bytes':'8192'}");
@@ -66,6 +73,7 @@ final class BackupTest {
 
                 assertThat(run(data, copy)).isEmpty();
 
+                assertThat(Files.exists(copy.resolve("journal"))).isEqualTo(flushPolicy.equals("commit"));
                 assertRestores(copy, before);
                 assertThat(data.resolve(".backup")).doesNotExist();
             }

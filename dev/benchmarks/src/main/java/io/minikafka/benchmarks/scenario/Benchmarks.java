@@ -27,6 +27,9 @@ public final class Benchmarks {
             "kafka-keyed-1000",
             "kafka-single",
             "kafka-single-fsync",
+            "kafka-synced",
+            "kafka-synced-cluster",
+            "kafka-synced-latency",
             "kafka-tail",
             "kafka-commits",
             "transactions-10x10",
@@ -67,6 +70,7 @@ public final class Benchmarks {
     public static List<Benchmark> all() {
         List<Benchmark> all = new ArrayList<>(KafkaToolsBenchmark.all());
         all.addAll(EverydayBenchmark.all());
+        all.addAll(SyncedBenchmark.all());
         all.addAll(withKafkaClients());
         all.add(new ReceiptBenchmark());
         all.addAll(producing());

@@ -59,6 +59,34 @@ final class EverydayTasks {
         }
     }
 
+    /** The same at a fixed rate. Returns only the percentiles of the time from when a record was due, without the first second. */
+    static Map<String, Double> keyedAtRate(Parameters parameters) {
+        int rate = parameters.number("rate");
+        long records = rate * (parameters.number("seconds") + 1L);
+        Acknowledged acknowledged = new Acknowledged();
+        Micros latencies = new Micros();
+        Values values = parameters.values();
+        String topic = parameters.topic();
+        try (KafkaProducer<byte[], byte[]> producer = producer(parameters)) {
+            producer.partitionsFor(topic);
+            long startNanos = System.nanoTime();
+            for (long sent = 0; sent < records; sent++) {
+                long dueNanos = startNanos + TimeUnit.SECONDS.toNanos(sent) / rate;
+                boolean counts = sent >= rate;
+                LockSupport.parkNanos(dueNanos - System.nanoTime());
+                byte[] key = ByteBuffer.allocate(Long.BYTES).putLong(sent).array();
+                producer.send(new ProducerRecord<>(topic, key, values.get(sent)), (metadata, failure) -> {
+                    if (counts) {
+                        latencies.addNanos(System.nanoTime() - dueNanos);
+                    }
+                    acknowledged.done(failure);
+                });
+            }
+        }
+        acknowledged.count(); // fails if a write has
+        return latencies.percentiles();
+    }
+
     /** Each producer waits for the acknowledgement of a record before it sends the next. */
     static Map<String, Double> oneAtATime(Parameters parameters) throws Exception {
         Values values = parameters.values();

@@ -37,6 +37,7 @@ public final class Worker {
             Map.entry("listen", (clients, parameters) -> ListenerTask.run(parameters)),
             Map.entry("streamsStart", (clients, parameters) -> StreamsStartTask.run(parameters)),
             Map.entry("keyed", (clients, parameters) -> EverydayTasks.keyed(parameters)),
+            Map.entry("keyedAtRate", (clients, parameters) -> EverydayTasks.keyedAtRate(parameters)),
             Map.entry("oneAtATime", (clients, parameters) -> EverydayTasks.oneAtATime(parameters)),
             Map.entry("commits", (clients, parameters) -> EverydayTasks.commits(parameters)),
             Map.entry("tail", (clients, parameters) -> EverydayTasks.tail(parameters)),
