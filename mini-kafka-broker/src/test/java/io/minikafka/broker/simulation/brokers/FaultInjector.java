@@ -41,6 +41,11 @@ final class FaultInjector {
             scheduler.sleep(scheduler.random().nextInt(maxGapMs));
         }
         awaitRecovery();
+        if (cluster.syncsCommits() && faults.contains(Fault.BLACKOUT)) { // only then a record depends on the journal
+            scheduler.sleep(scheduler.random().nextInt(maxGapMs));
+            begin(Fault.BLACKOUT, scheduler.oneOf(cluster.members()));
+            awaitRecovery();
+        }
     }
 
     private void begin(Fault fault, Machine victim) {
