@@ -4,6 +4,7 @@ import io.minikafka.cli.connection.Session;
 import io.minikafka.cli.groups.VerdictText;
 import io.minikafka.cli.terminal.Amount;
 import io.minikafka.common.api.DescribeGroups;
+import io.minikafka.common.api.ListGroups;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -20,7 +21,10 @@ final class GroupChecks {
     private GroupChecks() {}
 
     static List<Finding> findings(Session session) {
-        List<String> ids = session.groupIds();
+        List<String> ids = session.call(new ListGroups.Request()).groups.stream()
+                .filter(group -> !group.type.equals("share"))
+                .map(group -> group.groupId)
+                .toList();
         List<Finding> findings = new ArrayList<>();
         Map<String, Integer> others = new TreeMap<>();
         boolean hasMore = false;
