@@ -95,6 +95,10 @@ public final class PartitionRecords {
                                     .orElseGet(() -> local.apply(localStart)))
                     : local.apply(offset);
         } catch (BrokerException e) {
+            if (e.code() == ErrorCode.OFFSET_OUT_OF_RANGE && offset > partition.highWatermark()) {
+                // A newer leader may have this offset, and the consumer would reset its position.
+                partition.role().requireLease();
+            }
             if (e.code() == ErrorCode.KAFKA_STORAGE_ERROR
                     && unreadableOffset != offset
                     && !partition.isOutOfService()) {

@@ -31,6 +31,9 @@ public interface PartitionRole {
      */
     void requireWritable(boolean acksAll);
 
+    /** Throws a {@link BrokerException} with {@link ErrorCode#NOT_LEADER_OR_FOLLOWER} if this leader may have been replaced. */
+    default void requireLease() {}
+
     /** This broker has appended records, and leads. {@code waker} runs what wakes waiting fetches. */
     void appended(Executor waker);
 

@@ -5,7 +5,9 @@ import static org.awaitility.Awaitility.await;
 
 import io.minikafka.broker.TestCluster;
 import io.minikafka.broker.metadata.TopicImage;
+import io.minikafka.doubles.RawHttp;
 import io.minikafka.it.TestBroker;
+import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -89,6 +91,38 @@ final class ClusterHealthTest {
         for (int id : List.of(1, 2, 3)) {
             await().atMost(LIMIT).until(() -> get(id, "/health/ready").statusCode() == 200);
         }
+    }
+
+    @Test
+    void aLeaderWithoutAControllerDoesNotTellAConsumerThatItsOffsetIsBeyondTheEnd() throws Exception {
+        try (Admin admin = Admin.create(Map.of("bootstrap.servers", cluster.bootstrap()))) {
+            admin.createTopics(List.of(new NewTopic("orders", Map.of(0, List.of(1, 2, 3)))))
+                    .all()
+                    .get();
+        }
+        await().atMost(LIMIT).until(() -> fetchBeyondTheEnd().contains("OFFSET_OUT_OF_RANGE"));
+
+        cluster.quorum().cutOff(2);
+        cluster.quorum().cutOff(3);
+
+        await().atMost(LIMIT)
+                .untilAsserted(() -> assertThat(fetchBeyondTheEnd())
+                        .contains("has lost the controller")
+                        .doesNotContain("OFFSET_OUT_OF_RANGE"));
+        cluster.quorum().reconnect(2);
+        await().atMost(LIMIT).until(() -> fetchBeyondTheEnd().contains("OFFSET_OUT_OF_RANGE"));
+    }
+
+    /** The responses of all brokers, because the leader may have changed. */
+    private String fetchBeyondTheEnd() throws IOException {
+        StringBuilder responses = new StringBuilder();
+        for (int id : List.of(1, 2, 3)) {
+            try (RawHttp client = new RawHttp(cluster.broker(id).address())) {
+                responses.append(
+                        client.rpc("fetch", "{format:'json',partitions:[{topic:'orders',partition:0,offset:5}]}"));
+            }
+        }
+        return responses.toString();
     }
 
     @Test

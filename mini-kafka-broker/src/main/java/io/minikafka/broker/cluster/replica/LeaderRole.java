@@ -302,7 +302,14 @@ public final class LeaderRole implements PartitionRole {
             } finally {
                 lock.unlock();
             }
-        } else if (image.replicas().size() > 1 && !context.hasLease().getAsBoolean()) {
+        } else {
+            requireLease();
+        }
+    }
+
+    @Override
+    public void requireLease() {
+        if (image.replicas().size() > 1 && !context.hasLease().getAsBoolean()) {
             throw BrokerException.ofElement(
                     ErrorCode.NOT_LEADER_OR_FOLLOWER,
                     "this broker has lost the controller, so another one may lead " + partition.id());
