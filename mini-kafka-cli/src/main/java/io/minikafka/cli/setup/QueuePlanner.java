@@ -4,6 +4,7 @@ import io.minikafka.admin.Admin;
 import io.minikafka.admin.ConfigChanges;
 import io.minikafka.admin.ConfigEntry;
 import io.minikafka.admin.Execution;
+import io.minikafka.cli.connection.GroupDeletion;
 import io.minikafka.cli.connection.Session;
 import io.minikafka.cli.queues.QueueDefaults;
 import io.minikafka.cli.queues.QueueQuery;
@@ -140,6 +141,7 @@ final class QueuePlanner {
             delete(id);
         } else if (!dropped.isEmpty()) {
             requireNoWorkers(id, wanted.line(), "lose the topic " + dropped.get(0));
+            plan.validate(wanted.line(), () -> GroupDeletion.requirePermitted(session, List.of(id)));
             List<Change.Field> fields =
                     List.of(new Change.Field("topics", String.join(",", read), String.join(",", wanted.topics())));
             Change change = Change.update(
@@ -157,7 +159,10 @@ final class QueuePlanner {
         requireNoWorkers(id, Problems.NO_LINE, "be deleted");
         ConfigChanges unset =
                 ConfigDiff.of(cluster.groupConfigs(id), Map.of(), true).changes();
-        plan.validate(Problems.NO_LINE, () -> alter(id, unset, Execution.DRY_RUN));
+        plan.validate(Problems.NO_LINE, () -> {
+            GroupDeletion.requirePermitted(session, List.of(id));
+            alter(id, unset, Execution.DRY_RUN);
+        });
         plan.add(Plan.Stage.DELETE_QUEUES, Change.delete(KIND, id, () -> {
             session.get(admin.deleteGroup(id));
             alter(id, unset, Execution.APPLY);

@@ -48,7 +48,7 @@ final class SetupReaderTest {
             topics:| a:|  partitions: 1.000 = f:3: partitions is '1.000'
             topics:| a:|  configs:|   retention.ms: = f:4: retention.ms has no value
             topics:|---|queues: = f:2: invalid YAML
-            topics: !include other = f:1: topics has a YAML tag
+            topics: !include {} = f:1: topics has a YAML tag
             users:| a:|  password: hunter2hunter2 = f:3: password is no reference
             users:| a:|  password: hunter2: x = f:3: invalid YAML
             users:| a:|  password: ${env:NO_SUCH_VARIABLE} = there is no such variable

@@ -33,7 +33,11 @@ final class ApplyAccessTest {
     @BeforeEach
     void applyAUserWithAcls() throws IOException {
         broker = TestBroker.start(
-                folder.resolve("data"), "authentication=required", "authorization=acl", "admin.password=" + PASSWORD);
+                folder.resolve("data"),
+                "offsets.topic.num.partitions=1",
+                "authentication=required",
+                "authorization=acl",
+                "admin.password=" + PASSWORD);
         secret = Files.writeString(folder.resolve("secret"), PASSWORD + "\n");
         file = """
                 users:
@@ -88,6 +92,18 @@ final class ApplyAccessTest {
         assertThat(pruned.out()).endsWith("deny=read\n5 changes applied\n");
         assertThat(ok(as("admin", "", "export", "--only", "users,acls")).out())
                 .isEqualTo("users:\n  admin:\n    admin: true\nacls: []\n");
+    }
+
+    @Test
+    void thePermissionToDeleteAQueueIsCheckedFirst() throws IOException {
+        ok(as(
+                "admin",
+                "queues: {q: {topics: orders}}\nacls: [{user: ann, group: q, allow: [describe, alter-configs]}]",
+                "apply",
+                "-"));
+
+        assertThat(as("ann", "queues: {}", "apply", "-", "--prune", "--yes").err())
+                .contains("GROUP_AUTHORIZATION_FAILED", "nothing was changed");
     }
 
     @Test
