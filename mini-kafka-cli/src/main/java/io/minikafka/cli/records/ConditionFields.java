@@ -16,7 +16,7 @@ import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The fields that a condition of {@code --where} names, and which of them some records have. An array stands for its elements. */
+/** The fields that a condition of {@code --where} or an output option names, and which of them some records have. An array stands for its elements. */
 final class ConditionFields {
     private static final int MAX_NAMES = 1000;
     private static final int MAX_NAME_CHARS = 200;
@@ -77,6 +77,16 @@ final class ConditionFields {
         }
     }
 
+    /** @param paths each begins with key, value or headers */
+    ConditionFields(List<List<String>> paths) {
+        for (List<String> path : paths) {
+            Field field = record;
+            for (String name : path) {
+                field = field.want(name);
+            }
+        }
+    }
+
     /** @param part key, value or headers */
     boolean namesFieldsOf(String part) {
         return !record.want(part).wanted.isEmpty();
@@ -84,6 +94,16 @@ final class ConditionFields {
 
     void seeHeader(String name) {
         record.want("headers").see(name);
+    }
+
+    void see(DecodedRecord one) {
+        one.stored().headers().forEach(header -> seeHeader(header.key()));
+        if (one.stored().key() != null && namesFieldsOf("key")) {
+            see("key", one.key().shown());
+        }
+        if (one.stored().value() != null && namesFieldsOf("value")) {
+            see("value", one.value().shown());
+        }
     }
 
     /** @param part key or value */

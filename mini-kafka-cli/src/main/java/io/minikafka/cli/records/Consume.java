@@ -9,6 +9,7 @@ import io.minikafka.cli.connection.StartPlace;
 import io.minikafka.cli.failure.CliException;
 import io.minikafka.cli.failure.ExitCode;
 import io.minikafka.cli.failure.Failures;
+import io.minikafka.cli.terminal.Amount;
 import io.minikafka.cli.terminal.Progress;
 import io.minikafka.cli.terminal.Streams;
 import io.minikafka.common.TopicPartition;
@@ -98,7 +99,7 @@ public final class Consume implements Callable<Integer> {
             names = "--isolation-level",
             paramLabel = "LEVEL",
             description = "read_committed prints only committed and non-transactional records. Default: isolation.level"
-                    + " of --command-config, else read_uncommitted.")
+                    + " of --command-config, else read_committed for --csv and counts, else read_uncommitted.")
     private String isolationLevel;
 
     @Option(
@@ -125,9 +126,12 @@ public final class Consume implements Callable<Integer> {
                 : StartPlace.parse("--until", until, InstantSource.system(), ZoneId.systemDefault());
         check(place, end);
         Map<String, String> clientSettings = settings.over(common, ownSettings(place), ConsumerConfig.KEYS);
+        if (print.isAnalysis()) {
+            clientSettings.putIfAbsent("isolation.level", "read_committed");
+        }
         InputWarnings warnings = new InputWarnings(streams.err(), "consume");
         Decoder decoder = new Decoder(common, warnings, streams.out().isTerminal());
-        RecordPrinter printer = print.printer(streams.out(), common.json(), decoder);
+        RecordPrinter printer = print.printer(streams.out(), common.json(), decoder, warnings);
         List<TopicPartition> chosen = choosePartitions();
         ByteArrayDeserializer bytes = new ByteArrayDeserializer();
         try (decoder;
@@ -142,6 +146,11 @@ public final class Consume implements Callable<Integer> {
             ConsumeLoop loop =
                     new ConsumeLoop(streams, source, filter, printer, max == null ? Long.MAX_VALUE : max, follow);
             int status = loop.run();
+            if (status == ExitCode.OK) {
+                printer.finish();
+                streams.out().flush();
+                tellOfCounters(consumer, clientSettings, warnings);
+            }
             String where = clientSettings.get("fetch.where");
             if (where != null && status == ExitCode.OK && !follow && !loop.hasPrinted()) {
                 new MissingFields(common, where).tell(warnings, clientSettings, chosen);
@@ -152,6 +161,29 @@ public final class Consume implements Callable<Integer> {
                     ? new CliException(ExitCode.USAGE, e.getMessage(), "", e)
                     : Failures.of(e, AclOperation.READ);
         }
+    }
+
+    private void tellOfCounters(
+            MiniKafkaConsumer<?, ?> consumer, Map<String, String> clientSettings, InputWarnings warnings) {
+        long incomparable =
+                clientSettings.containsKey("fetch.where") ? counter(consumer, "records-incomparable-total") : 0;
+        if (incomparable > 0) {
+            warnings.tellAlways("--where has left out " + Amount.count(incomparable, "record")
+                    + " with a value that could not be compared, such as a text that is no time or no number");
+        }
+        if (common.json()
+                && !clientSettings.containsKey("isolation.level")
+                && counter(consumer, "aborted-transactions-total") > 0) {
+            warnings.tellAlways("the output includes the records of aborted transactions, and does not mark them;"
+                    + " --isolation-level read_committed and mini-kafka topics copy leave them out");
+        }
+    }
+
+    private static long counter(MiniKafkaConsumer<?, ?> consumer, String name) {
+        return consumer.metrics().entrySet().stream()
+                .filter(metric -> metric.getKey().name().equals(name))
+                .mapToLong(metric -> ((Number) metric.getValue().metricValue()).longValue())
+                .sum();
     }
 
     private Source assigned(
@@ -172,6 +204,11 @@ public final class Consume implements Callable<Integer> {
     }
 
     private void check(StartPlace place, StartPlace end) {
+        if (print.counts() && group != null) {
+            throw CliException.usage(
+                    "a count with --group would commit records that nobody has seen",
+                    "mini-kafka groups describe " + group + " shows how many are unread");
+        }
         if (until != null && group != null) {
             throw CliException.usage("--until cannot be combined with --group", "--max ends a member of a group early");
         }

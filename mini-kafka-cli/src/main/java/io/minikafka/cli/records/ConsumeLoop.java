@@ -34,7 +34,9 @@ final class ConsumeLoop {
         this.streams = streams;
         this.source = source;
         this.filter = filter.inThisProcess();
-        this.showsProgress = filter.isGiven() && !follow && streams.terminals().err();
+        this.showsProgress = (filter.isGiven() || !printer.printsEachRecord())
+                && !follow
+                && streams.terminals().err();
         this.progress = new Progress(streams);
         this.printer = printer;
         this.max = max;
@@ -59,7 +61,10 @@ final class ConsumeLoop {
         } finally {
             progress.clear();
         }
-        if (printed == 0 && streams.terminals().out() && streams.terminals().err()) {
+        if (printed == 0
+                && printer.printsEachRecord()
+                && streams.terminals().out()
+                && streams.terminals().err()) {
             streams.err().println("no records");
         }
         return ExitCode.OK;
@@ -98,7 +103,9 @@ final class ConsumeLoop {
                 break;
             }
             if (filter.test(record)) {
-                progress.clear();
+                if (printer.printsEachRecord()) {
+                    progress.clear();
+                }
                 printer.print(record);
                 printed++;
             }

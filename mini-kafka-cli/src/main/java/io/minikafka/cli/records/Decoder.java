@@ -48,6 +48,11 @@ public final class Decoder implements AutoCloseable {
      */
     @SuppressWarnings("ArrayRecordComponent") // never compared
     public record Data(byte[] bytes, String json, Integer schemaId) {
+        /** The JSON, or else the bytes as UTF-8. Empty if there are none. */
+        String text() {
+            return json != null ? json : bytes == null ? "" : new String(bytes, StandardCharsets.UTF_8);
+        }
+
         /** What a line shows. A UUID and the like need no quotes there. */
         public byte[] shown() {
             return json == null

@@ -32,6 +32,8 @@ final class FileCheck {
     private Extreme newest;
     private Place withoutKey;
 
+    private long payloadBytes;
+
     private record Extreme(Place place, long value) {}
 
     FileCheck(Progress progress, Map<String, String> producerSettings) {
@@ -72,6 +74,7 @@ final class FileCheck {
     }
 
     private void note(Place place, ProducerRecord<byte[], byte[]> record, int bytes) {
+        payloadBytes += (long) length(record.key()) + length(record.value());
         if (largest == null || bytes > largest.value) {
             largest = new Extreme(place, bytes);
         }
@@ -103,6 +106,17 @@ final class FileCheck {
         } catch (CliException e) {
             throw withNothingWritten(e);
         }
+    }
+
+    /** Returns whether retention would delete some of the records that {@link #run} has read. */
+    boolean warnsOfRetention(ImportWarnings warnings) {
+        boolean isTooOld = oldest != null && warnings.warnsOfAge(oldest.place, oldest.value);
+        boolean isTooLarge = !isCompressed && warnings.warnsOfSize(payloadBytes);
+        return isTooOld || isTooLarge;
+    }
+
+    private static int length(byte[] bytes) {
+        return bytes == null ? 0 : bytes.length;
     }
 
     private static CliException withNothingWritten(CliException e) {

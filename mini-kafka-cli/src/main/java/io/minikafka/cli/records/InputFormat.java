@@ -1,9 +1,13 @@
 package io.minikafka.cli.records;
 
+import io.minikafka.cli.csv.CsvSettings;
+import io.minikafka.cli.csv.CsvTable;
 import io.minikafka.cli.failure.CliException;
 import io.minikafka.common.text.TextInput;
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -11,6 +15,7 @@ import picocli.CommandLine.Option;
 /** The options of {@code produce} that say how its input is read. */
 final class InputFormat {
     static final String RAW_HINT = "--raw takes the bytes as they are";
+    private static final String VALUES_HINT = "--json-values reads JSON, in which a string needs its quotes";
 
     @Option(
             names = {"-k", "--key-separator"},
@@ -37,8 +42,22 @@ final class InputFormat {
                     "Writes records without a value, which delete their keys in a compacted topic: one for --key, or else one for the key on each line that is not blank.")
     private boolean tombstone;
 
+    @Option(
+            names = "--json-values",
+            description =
+                    "Reads plain JSON values, which may take several lines, or arrays of them. Each value becomes a record.")
+    private boolean jsonValues;
+
+    @Mixin
+    private CsvOptions csv = new CsvOptions();
+
+    @Mixin
+    private FieldOptions fields = new FieldOptions();
+
     @Mixin
     private SchemaOptions schemas = new SchemaOptions();
+
+    private final ExportOrigin origin = new ExportOrigin();
 
     /** Turns bytes into records. */
     interface Reader {
@@ -50,18 +69,40 @@ final class InputFormat {
         return schemas;
     }
 
+    ExportOrigin origin() {
+        return origin;
+    }
+
     /** Whether the options alone make the record. */
     boolean needsNoInput(RecordTemplate template) {
         return tombstone && template.key() != null;
     }
 
-    /** Whether a record takes several lines. */
-    boolean isWhole() {
-        return whole;
+    /** Whether a line does not become a record at once. */
+    boolean readsAhead() {
+        return whole || csv.settings().isPresent();
     }
 
     /** @param json whether the input is JSON, as {@code consume --json} prints it */
     Reader reader(RecordTemplate template, boolean json, InputWarnings warnings) {
+        Optional<CsvSettings> table = csv.settings();
+        requireOneReading(template, json, table.isPresent());
+        return table.isPresent()
+                ? ofTable(table.get(), template, warnings)
+                : fields.applyTo(ofText(template, json, warnings), FieldRecords.inJson(), schemas::asKey);
+    }
+
+    private void requireOneReading(RecordTemplate template, boolean json, boolean isTable) {
+        if ((isTable || jsonValues)
+                && (isTable == jsonValues || json || separator != null || whole || tombstone || raw)) {
+            throw CliException.usage(
+                    "--csv and --json-values cannot be combined with each other, --json, --key-separator, --whole, --tombstone or --raw",
+                    "--key-field takes the key from a field");
+        }
+        if (fields.givesKey() && (separator != null || tombstone)) {
+            throw CliException.usage(
+                    "--key-field cannot be combined with --key-separator or --tombstone", "use only one of them");
+        }
         if (json && separator != null) {
             throw CliException.usage(
                     "--json and --key-separator cannot be combined", "the key is \"key\" in the JSON object");
@@ -77,6 +118,30 @@ final class InputFormat {
         if (separator != null && template.key() != null) {
             throw CliException.usage("--key and --key-separator cannot be combined", "use only one of the two");
         }
+    }
+
+    private Reader ofTable(CsvSettings settings, RecordTemplate template, InputWarnings warnings) {
+        CsvTable table = new CsvTable(settings, fields.times(), schemas::fieldKinds, warnings::tell);
+        Reader rows = (name, bytes) -> {
+            boolean mayBeProvisional =
+                    ProduceInput.isChecked(bytes) && !schemas.encodesValues(); // a schema checks the types
+            return new CsvRecords(
+                    table,
+                    new TextInput(name, bytes),
+                    mayBeProvisional ? CsvTable.Typing.FIRST_PASS : CsvTable.Typing.FIRST_LINES,
+                    template);
+        };
+        return fields.applyTo(rows, (column, value, place) -> table.cell(column), schemas::asKey);
+    }
+
+    private Reader ofText(RecordTemplate template, boolean json, InputWarnings warnings) {
+        if (jsonValues && !schemas.encodesValues()) {
+            return (name, bytes) -> new JsonRecords(
+                    new TextInput(name, bytes),
+                    warnings,
+                    VALUES_HINT,
+                    one -> template.with(null, null, one.plainValue(), List.of()));
+        }
         if (needsNoInput(template)) {
             return (name, bytes) -> new OneRecord(null, template);
         }
@@ -89,12 +154,14 @@ final class InputFormat {
         return (name, bytes) -> {
             if (json) {
                 InputStream in = raw ? bytes : new TextInput(name, bytes);
-                return new JsonRecords(in, template, warnings, schemas.decodedFields());
+                return new JsonRecords(
+                        in, warnings, JsonFields.EXAMPLE, one -> one.record(template, schemas.decodedFields(), origin));
             }
             Lines lines = raw ? new LineReader(bytes, RecordSource.MAX_BYTES) : new TextLines(name, bytes, warnings);
             return schemas.encodesValues() && between == null && !tombstone
                     ? new JsonValues(lines, template, warnings, schemas::valueSchema, schemas::fitsValue)
-                    : new LineRecords(lines, template, between, kind);
+                    : new LineRecords(
+                            raw || tombstone ? lines : new FormatHint(lines, name, warnings), template, between, kind);
         };
     }
 }

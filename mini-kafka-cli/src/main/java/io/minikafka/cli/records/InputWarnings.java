@@ -25,8 +25,21 @@ final class InputWarnings {
 
     /** @param detail goes on from the cause, and does not make it another one */
     void tell(String place, String cause, String detail) {
+        print(cause, place + " " + cause + detail);
+    }
+
+    void tell(String warning) {
+        print(warning, warning);
+    }
+
+    /** For the loss of records, which other warnings must not crowd out. */
+    void tellAlways(String warning) {
+        err.println(SafeText.of("mini-kafka " + command + ": " + warning));
+    }
+
+    private void print(String cause, String warning) {
         if (told.size() < MAX_CAUSES && told.add(cause)) {
-            err.println(SafeText.of("mini-kafka " + command + ": " + place + " " + cause + detail));
+            tellAlways(warning);
         }
     }
 }

@@ -25,8 +25,8 @@ import java.util.Set;
 
 /** Reads the fields of one record in JSON. The parser stands at the start of the object, and afterwards at its end. */
 final class JsonFields {
-    private static final String EXAMPLE =
-            "an example of a line: {\"key\":\"k\",\"value\":\"v\",\"headers\":[{\"key\":\"h\",\"value\":\"x\"}]}";
+    static final String EXAMPLE =
+            "an example of a line: {\"key\":\"k\",\"value\":\"v\",\"headers\":[{\"key\":\"h\",\"value\":\"x\"}]}; --json-values reads plain JSON";
     private static final String BYTES = "a string, an object, an array, {\"base64\":\"…\"} or null";
     private static final List<String> OF_RECORD = List.of("key", "value", "headers", "timestamp");
     private static final List<String> OF_HEADER = List.of("key", "value");
@@ -53,12 +53,21 @@ final class JsonFields {
         this.startByte = parser.currentTokenLocation().getByteOffset();
     }
 
-    static CliException wrong(String message) {
+    private static CliException wrong(String message) {
         return CliException.usage(message, EXAMPLE);
     }
 
+    /** All of the JSON as the value of a record. */
+    byte[] plainValue() throws IOException {
+        return json("value", false);
+    }
+
     /** @param decoded the fields, such as {@code valueAsJson}, that take the place of a text or of bytes */
-    ProducerRecord<byte[], byte[]> record(RecordTemplate template, Set<String> decoded) throws IOException {
+    ProducerRecord<byte[], byte[]> record(RecordTemplate template, Set<String> decoded, ExportOrigin origin)
+            throws IOException {
+        if (!parser.hasToken(JsonToken.START_OBJECT)) {
+            throw wrong(place + " is not a JSON object");
+        }
         Map<String, byte[]> asJson = new HashMap<>();
         Set<String> names = new LinkedHashSet<>();
         byte[] key = null;
@@ -71,18 +80,14 @@ final class JsonFields {
                 case "value" -> value = bytes("value");
                 case "timestamp" -> timestamp = timestamp();
                 case "headers" -> headers = headers();
-                default -> {
-                    String name = parser.currentName();
-                    if (decoded.contains(name)) {
-                        asJson.put(name, json(name, false));
-                    } else {
-                        parser.skipChildren();
-                    }
-                }
+                case "partition" -> origin.seePartition(parser.skipChildren().getValueAsInt(-1));
+                case "keyAsJson" -> asJson.put("key", decodedForm(decoded, key));
+                case "valueAsJson" -> asJson.put("value", decodedForm(decoded, value));
+                default -> parser.skipChildren();
             }
         }
-        key = givenAsJson.contains("key") ? key : asJson.getOrDefault("keyAsJson", key);
-        value = givenAsJson.contains("value") ? value : asJson.getOrDefault("valueAsJson", value);
+        key = chosen("key", key, asJson.get("key"), names, decoded);
+        value = chosen("value", value, asJson.get("value"), names, decoded);
         names.removeAll(OF_ORIGIN);
         nameUnknown("", names, OF_RECORD);
         if (!names.contains("value") && value == null) {
@@ -90,6 +95,36 @@ final class JsonFields {
                     place + ".value is missing; allowed: " + BYTES + ", which deletes the key in a compacted topic");
         }
         return template.with(timestamp, key, value, headers);
+    }
+
+    /** Reads a field such as {@code valueAsJson}. Null if it is neither encoded nor comparable with the stored bytes. */
+    private byte[] decodedForm(Set<String> decoded, byte[] stored) throws IOException {
+        if (decoded.contains(parser.currentName()) || PlainJson.mayBe(stored)) {
+            return json(parser.currentName(), false);
+        }
+        parser.skipChildren();
+        return null;
+    }
+
+    /** Chooses between the stored and the decoded form of the key or value, and warns if an edit of the decoded one may be lost. */
+    private byte[] chosen(String part, byte[] stored, byte[] asJson, Set<String> names, Set<String> decoded) {
+        String field = part + "AsJson";
+        if (!names.contains(field) || givenAsJson.contains(part)) {
+            return stored;
+        }
+        boolean isPlain = !names.contains(part + "SchemaId") && PlainJson.mayBe(stored);
+        if (decoded.contains(field) && !isPlain) {
+            return asJson;
+        }
+        if (stored != null && !(isPlain && PlainJson.isSame(stored, asJson))) {
+            warnings.tell(
+                    place,
+                    "has " + field + ", but " + part + " is written, so edits of " + field + " are lost; "
+                            + (isPlain
+                                    ? "jq -c '." + part + " = (." + field + " // ." + part + ")' applies them"
+                                    : (part.equals("key") ? "--key-schema" : "--schema") + " encodes it"));
+        }
+        return stored;
     }
 
     private Long timestamp() throws IOException {

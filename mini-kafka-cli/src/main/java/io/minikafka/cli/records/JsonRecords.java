@@ -12,10 +12,9 @@ import io.minikafka.producer.ProducerRecord;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Optional;
-import java.util.Set;
 
 /**
- * Records as JSON objects: one after the other, each beginning on a line of its own, or in an array. An object may take several
+ * Records as JSON values: one after the other, each beginning on a line of its own, or in an array. A value may take several
  * lines. Only one record is in memory at a time.
  */
 final class JsonRecords implements RecordSource {
@@ -29,21 +28,26 @@ final class JsonRecords implements RecordSource {
             .build();
 
     private final JsonParser parser;
-    private final RecordTemplate template;
     private final InputWarnings warnings;
-    private final Set<String> decoded;
+    private final String advice;
+    private final Reading reading;
 
     private boolean hasArrays; // the first token decides
     private long count;
     private Place place = new Place("line", 0);
     private long lastLineOfRecord;
 
-    JsonRecords(InputStream utf8, RecordTemplate template, InputWarnings warnings, Set<String> decoded)
-            throws IOException {
+    /** Makes a record of one JSON value. */
+    interface Reading {
+        ProducerRecord<byte[], byte[]> of(JsonFields value) throws IOException;
+    }
+
+    /** @param advice for input that is no JSON */
+    JsonRecords(InputStream utf8, InputWarnings warnings, String advice, Reading reading) throws IOException {
         this.parser = FACTORY.createParser(utf8);
-        this.template = template;
         this.warnings = warnings;
-        this.decoded = decoded;
+        this.advice = advice;
+        this.reading = reading;
     }
 
     @Override
@@ -54,11 +58,11 @@ final class JsonRecords implements RecordSource {
                 return Optional.empty();
             }
             isInRecord = true;
-            ProducerRecord<byte[], byte[]> record = new JsonFields(parser, place, warnings).record(template, decoded);
+            ProducerRecord<byte[], byte[]> record = reading.of(new JsonFields(parser, place, warnings));
             lastLineOfRecord = parser.currentTokenLocation().getLineNr();
             return Optional.of(record);
         } catch (JsonProcessingException e) {
-            throw JsonFields.wrong(describe(e, parser, isInRecord ? Optional.of(place) : Optional.empty()));
+            throw CliException.usage(describe(e, parser, isInRecord ? Optional.of(place) : Optional.empty()), advice);
         }
     }
 
@@ -83,9 +87,6 @@ final class JsonRecords implements RecordSource {
             throw CliException.usage(
                     place + " has more than one JSON value",
                     "put each record on a line of its own, or all in an array");
-        }
-        if (token != JsonToken.START_OBJECT) {
-            throw JsonFields.wrong(place + " is not a JSON object");
         }
         return true;
     }

@@ -4,7 +4,6 @@ import io.minikafka.cli.connection.CommonOptions;
 import io.minikafka.cli.terminal.Amount;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.error.BrokerException;
-import io.minikafka.common.formats.WireFormat;
 import io.minikafka.common.serialization.ByteArrayDeserializer;
 import io.minikafka.consumer.ConsumerRecord;
 import io.minikafka.consumer.MiniKafkaConsumer;
@@ -85,16 +84,6 @@ final class MissingFields {
 
     private void see(ConsumerRecord<byte[], byte[]> record, Decoder decoder) {
         seen++;
-        record.headers().forEach(header -> fields.seeHeader(header.key()));
-        if (record.key() != null && fields.namesFieldsOf("key")) {
-            fields.see(
-                    "key",
-                    decoder.decode(record, WireFormat.KEY, ValueType.AUTO).shown());
-        }
-        if (record.value() != null && fields.namesFieldsOf("value")) {
-            fields.see(
-                    "value",
-                    decoder.decode(record, WireFormat.VALUE, ValueType.AUTO).shown());
-        }
+        fields.see(new DecodedRecord(record, decoder, ValueType.AUTO, ValueType.AUTO));
     }
 }

@@ -1,8 +1,13 @@
 package io.minikafka.cli.records;
 
+import io.minikafka.cli.csv.CsvOutput;
+import io.minikafka.cli.csv.DecimalMark;
 import io.minikafka.cli.failure.CliException;
 import io.minikafka.cli.terminal.Choice;
 import io.minikafka.cli.terminal.Output;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 import picocli.CommandLine.Option;
 
 /** The options that say what {@code consume} prints of each record. */
@@ -22,7 +27,7 @@ final class PrintOptions {
     @Option(
             names = "--separator",
             paramLabel = "TEXT",
-            description = "Separates the parts of a line; \\t is a tab. Default: a tab.")
+            description = "Separates the parts of a line; \\t is a tab. Default: a tab, and with --csv a comma.")
     private String separator;
 
     @Option(
@@ -50,23 +55,114 @@ final class PrintOptions {
     @Option(names = "--raw", description = "Prints the stored bytes, without decoding them by their schema.")
     private boolean raw;
 
-    RecordPrinter printer(Output out, boolean json, Decoder decoder) {
+    @Option(
+            names = "--csv",
+            description =
+                    "Prints CSV with a header. Text that a spreadsheet would take for a formula gets an apostrophe.")
+    private boolean csv;
+
+    @Option(
+            names = "--columns",
+            paramLabel = "PART",
+            split = ",",
+            description = "The columns of --csv: " + RecordPart.NAMES + ". Default: the fields of the first value.")
+    private List<String> columns = List.of();
+
+    @Option(
+            names = "--decimal",
+            paramLabel = "MARK",
+            description = "The decimal mark of --csv: '.' or ','. Default: '.'.")
+    private String decimal;
+
+    @Option(names = "--bom", description = "Begins --csv with a byte-order mark, by which Excel recognizes UTF-8.")
+    private boolean bom;
+
+    @Option(names = "--count", description = "Prints only the number of records.")
+    private boolean count;
+
+    @Option(
+            names = "--count-by",
+            paramLabel = "PART",
+            description =
+                    "Prints the number of records for each value of this part, such as value.country, key or partition. At most 100,000 values.")
+    private String countBy;
+
+    boolean counts() {
+        return count || countBy != null;
+    }
+
+    /** Whether the output is for sums and counts, which aborted records would falsify. */
+    boolean isAnalysis() {
+        return csv || counts();
+    }
+
+    RecordPrinter printer(Output out, boolean json, Decoder decoder, InputWarnings warnings) {
+        check(json);
+        return new RecordPrinter(
+                sink(out, json), decoder, type("--key-as", keyType), type("--value-as", valueType), warnings);
+    }
+
+    private void check(boolean json) {
+        if (!csv && (!columns.isEmpty() || decimal != null || bom)) {
+            throw CliException.usage("--columns, --decimal and --bom need --csv", "");
+        }
+        if (csv && (json || template != null)) {
+            throw CliException.usage(
+                    "--csv cannot be combined with --json or --format", "--columns says what a row has");
+        }
+        if (counts() && (template != null || !chosenColumns().isEmpty())) {
+            throw CliException.usage(
+                    "--count and --count-by print no records",
+                    "use them without --format, --columns, --key, --headers, --timestamps and --positions");
+        }
         if (template != null && (json || key || headers || timestamps || positions || separator != null)) {
             throw CliException.usage(
                     "--format already says what a line has",
                     "use it without --json, --key, --headers, --timestamps, --positions and --separator");
         }
-        LineFormat format = json ? null : template == null ? columns() : LineFormat.of(template);
-        return new RecordPrinter(out, format, decoder, type("--key-as", keyType), type("--value-as", valueType));
+    }
+
+    private RecordSink sink(Output out, boolean json) {
+        if (counts()) {
+            return new Counts(
+                    Optional.ofNullable(countBy).map(name -> RecordPart.ofOption("--count-by", name)),
+                    out,
+                    csv ? Optional.of(table(out)) : Optional.empty(),
+                    json);
+        }
+        if (csv) {
+            return new CsvExport(table(out), chosenColumns(), columns.isEmpty());
+        }
+        return json ? new JsonLines(out) : template == null ? line(out) : LineFormat.of(template, out);
+    }
+
+    private CsvOutput table(Output out) {
+        return new CsvOutput(
+                out,
+                separator == null ? ',' : Separator.ofCells("--separator", separator),
+                decimal == null ? DecimalMark.POINT : DecimalMark.of(decimal),
+                bom);
+    }
+
+    private List<RecordPart> chosenColumns() {
+        return Stream.<List<String>>of(
+                        timestamps ? List.of("time") : List.of(),
+                        positions ? List.of("topic", "partition", "offset") : List.of(),
+                        key ? List.of("key") : List.of(),
+                        headers ? List.of("headers") : List.of(),
+                        columns)
+                .flatMap(List::stream)
+                .map(name -> RecordPart.ofOption("--columns", name.strip()))
+                .toList();
     }
 
     private ValueType type(String option, String typed) {
         return typed != null ? Choice.of(option, typed, ValueType.class, "") : raw ? ValueType.RAW : ValueType.AUTO;
     }
 
-    private LineFormat columns() {
+    private LineFormat line(Output out) {
         String between = separator == null ? "\t" : Separator.of(separator);
-        LineFormat format = new LineFormat();
+        LineFormat format = new LineFormat(out);
         if (timestamps) {
             format.name("time").text(between);
         }

@@ -8,9 +8,12 @@ import io.minikafka.cli.connection.PartitionNumber;
 import io.minikafka.cli.connection.Session;
 import io.minikafka.cli.failure.CliException;
 import io.minikafka.cli.failure.ExitCode;
+import io.minikafka.cli.terminal.Confirmation;
 import io.minikafka.cli.terminal.Progress;
 import io.minikafka.cli.terminal.Streams;
+import io.minikafka.common.QueueHeaders;
 import io.minikafka.common.acl.AclOperation;
+import io.minikafka.common.config.DurationText;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import io.minikafka.common.record.Header;
@@ -24,6 +27,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
@@ -37,6 +41,7 @@ import picocli.CommandLine.Parameters;
         name = "produce",
         description = {
             "Writes each line of standard input or of a file to a topic, as a record.",
+            "With --csv it writes each row of a table as a JSON object, and with --json-values each JSON value or element of an array.",
             "With --json it reads objects as consume --json prints them, or an array of them. A key or value may be an object itself.",
             "A file is checked before its first record is written; piped input is written as it arrives. The text of a record has at most 64 MiB."
         })
@@ -70,7 +75,7 @@ public final class Produce implements Callable<Integer> {
     @Option(
             names = {"-H", "--header"},
             paramLabel = "NAME=VALUE",
-            description = "A header for all records. May be repeated.")
+            description = "A header for all records. May be repeated. x-delay=1h delays a job of a queue.")
     private List<String> headers = List.of();
 
     @Option(
@@ -81,6 +86,11 @@ public final class Produce implements Callable<Integer> {
 
     @Option(names = "--create", description = "Creates the topic if it does not exist.")
     private boolean create;
+
+    @Option(
+            names = {"-y", "--yes"},
+            description = "Does not ask before it writes a file whose records retention would delete.")
+    private boolean yes;
 
     public Produce(Streams streams) {
         this.streams = streams;
@@ -97,7 +107,7 @@ public final class Produce implements Callable<Integer> {
         InputWarnings warnings = new InputWarnings(streams.err(), "produce");
         InputFormat.Reader plain = format.reader(template, common.json(), warnings);
         InputFormat.Reader reader = format.schemas().encoding(plain, common, topic, warnings);
-        boolean readsTypedLines = file == null && !format.needsNoInput(template) && !format.isWhole();
+        boolean readsTypedLines = file == null && !format.needsNoInput(template) && !format.readsAhead();
         Map<String, String> producerSettings = settings.over(common, common.producerTimeouts(), ProducerConfig.KEYS);
         try (ProduceInput input = file == null ? ProduceInput.standard(streams.in()) : ProduceInput.open(file);
                 PlainJsonWarning plainJson = new PlainJsonWarning(common, streams.err(), topic)) {
@@ -106,27 +116,53 @@ public final class Produce implements Callable<Integer> {
                 check.run(input.records(reader));
                 input.rewind();
             }
-            checkTopic(format.schemas().encodesValues() ? session -> {} : plainJson::prepare);
-            if (input.isRegularFile()) {
-                TopicLimits limits = limits();
-                check.requireAllowedBy(limits, System.currentTimeMillis());
-                limits.batchSize().ifPresent(size -> producerSettings.putIfAbsent("batch.size", size));
+            int partitions = checkTopic(format.schemas().encodesValues() ? session -> {} : plainJson::prepare);
+            Optional<TopicLimits> limits = input.isRegularFile() ? Optional.of(limits()) : Optional.empty();
+            ImportWarnings losses = new ImportWarnings(
+                    warnings,
+                    format.origin(),
+                    partition == null ? partitions : 1,
+                    () -> limits.map(TopicLimits::retention).orElseGet(this::retentionIfKnown));
+            if (limits.isPresent()) {
+                check.requireAllowedBy(limits.get(), System.currentTimeMillis());
+                limits.get().batchSize().ifPresent(size -> producerSettings.putIfAbsent("batch.size", size));
+                if (check.warnsOfRetention(losses) && !yes) {
+                    confirm();
+                }
             }
             ByteArraySerializer bytes = new ByteArraySerializer();
             try (MiniKafkaProducer<byte[], byte[]> producer = new MiniKafkaProducer<>(producerSettings, bytes, bytes)) {
                 SentRecords records = new SentRecords(producer, Duration.ofMillis(common.timeoutMs()));
-                return new ProduceLoop(streams, new Prompt(streams, readsTypedLines), records, warnings)
+                return new ProduceLoop(streams, new Prompt(streams, readsTypedLines), records, warnings, losses)
                         .run(plainJson.watching(input.records(reader)), input);
             }
         }
     }
 
+    /** A topic that was just created stays, because the remedy needs it. */
+    private void confirm() {
+        try {
+            Confirmation.askOnTerminal(streams, "Write the records anyway?");
+        } catch (CliException e) {
+            throw new CliException(e.exitCode(), "nothing was written", "", e);
+        }
+    }
+
+    /** A pipe may outlive its bootstrap broker, and must not fail for the sake of a warning. */
+    private Retention retentionIfKnown() {
+        try {
+            return limits().retention();
+        } catch (CliException e) {
+            return new Retention(topic, Map.of());
+        }
+    }
+
     /**
-     * A mistyped name must not become a topic.
+     * A mistyped name must not become a topic. Returns the number of partitions.
      *
      * @param then may use the session when the topic exists, and so needs no connection of its own
      */
-    private void checkTopic(Consumer<Session> then) {
+    private int checkTopic(Consumer<Session> then) {
         try (Session session = new Session(common, AclOperation.WRITE)) {
             List<TopicPartitionInfo> partitions = session.getOfTopic(
                             topic, session.admin().describeTopic(topic))
@@ -137,6 +173,7 @@ public final class Produce implements Callable<Integer> {
             StuckPartitions.requireWritable(
                     session, topic, partition == null ? partitions : List.of(partitions.get(partition)));
             then.accept(session);
+            return partitions.size();
         } catch (CliException e) {
             if (e.exitCode() != ExitCode.NOT_FOUND) {
                 throw e;
@@ -146,17 +183,18 @@ public final class Produce implements Callable<Integer> {
                 throw new CliException(e.exitCode(), e.getMessage(), next, e);
             }
             createTopic(then);
-            if (partition != null) {
-                checkPartitionOfNewTopic();
-            }
+            return checkNewTopic();
         }
     }
 
     /** The producer would wait for a missing partition. Retries, because a broker may not have heard of the topic yet. */
-    private void checkPartitionOfNewTopic() {
+    private int checkNewTopic() {
         try (Session session = new Session(common, AclOperation.WRITE)) {
             var created = session.retrying(() -> session.get(session.admin().describeTopic(topic)));
-            PartitionNumber.check(topic, partition, created.partitions().size());
+            if (partition != null) {
+                PartitionNumber.check(topic, partition, created.partitions().size());
+            }
+            return created.partitions().size();
         } catch (CliException e) { // scripts know a missing partition of a new topic by this exit code
             throw e.exitCode() == ExitCode.USAGE
                     ? new CliException(ExitCode.NOT_FOUND, e.getMessage(), e.next(), e)
@@ -193,9 +231,27 @@ public final class Produce implements Callable<Integer> {
             if (equals <= 0) {
                 throw CliException.usage("--header: '" + header + "' is not NAME=VALUE", "");
             }
-            byte[] value = header.substring(equals + 1).getBytes(StandardCharsets.UTF_8);
-            parsed.add(new Header(header.substring(0, equals), value));
+            parsed.add(header(header.substring(0, equals), header.substring(equals + 1)));
         }
         return parsed;
+    }
+
+    /** A queue would run a job at once if it could not read its time. */
+    private static Header header(String name, String text) {
+        boolean isDelay = name.equals(QueueHeaders.DELAY);
+        String value = isDelay
+                ? DurationText.parse(text.strip())
+                        .map(delay -> Long.toString(delay.toMillis()))
+                        .orElse(text)
+                : text;
+        Header header = new Header(name, value.getBytes(StandardCharsets.UTF_8));
+        if (QueueHeaders.isTime(header) && QueueHeaders.millis(header).isEmpty()) {
+            throw CliException.usage(
+                    "--header: " + name + " is '" + text + "', which a queue cannot read; nothing was written",
+                    isDelay
+                            ? "allowed: milliseconds, or a duration such as " + DurationText.EXAMPLES
+                            : "allowed: milliseconds since 1970, or a time with its zone, such as 2030-01-31T12:00:00Z");
+        }
+        return header;
     }
 }

@@ -40,6 +40,11 @@ final class ProduceInput implements Closeable {
         return in instanceof FileInputStream;
     }
 
+    /** Whether these bytes, which a reader has got, are those of a file, whose first pass writes no records. */
+    static boolean isChecked(InputStream bytes) {
+        return bytes instanceof Pass pass && pass.isOfRegularFile();
+    }
+
     RecordSource records(InputFormat.Reader reader) throws IOException {
         return reader.open(name, new Pass());
     }
@@ -64,6 +69,10 @@ final class ProduceInput implements Closeable {
 
     /** Counts the bytes, and leaves the input open. */
     private final class Pass extends InputStream {
+        boolean isOfRegularFile() {
+            return isRegularFile();
+        }
+
         @Override
         public int read() throws IOException {
             byte[] one = new byte[1];

@@ -19,8 +19,10 @@ final class ProduceLoop {
     private final SentRecords records;
     private final Progress progress;
     private final InputWarnings warnings;
+    private final ImportWarnings losses;
 
-    ProduceLoop(Streams streams, Prompt prompt, SentRecords records, InputWarnings warnings) {
+    ProduceLoop(Streams streams, Prompt prompt, SentRecords records, InputWarnings warnings, ImportWarnings losses) {
+        this.losses = losses;
         this.warnings = warnings;
         this.streams = streams;
         this.prompt = prompt;
@@ -69,7 +71,9 @@ final class ProduceLoop {
                 return true;
             }
             checkTimes(record.get(), source);
-            records.send(record.get(), source.place());
+            RecordSource.Place place = source.place();
+            losses.see(record.get(), place);
+            records.send(record.get(), place);
             if (prompt.isInteractive()) {
                 records.flush(); // so that a failure is reported before the next line
             } else {

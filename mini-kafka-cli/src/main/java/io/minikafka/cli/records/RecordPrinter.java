@@ -1,61 +1,58 @@
 package io.minikafka.cli.records;
 
-import com.fasterxml.jackson.core.JsonGenerator;
-import io.minikafka.cli.terminal.Output;
-import io.minikafka.common.formats.WireFormat;
-import io.minikafka.common.record.Header;
-import io.minikafka.common.rpc.Json;
+import io.minikafka.cli.terminal.Amount;
 import io.minikafka.consumer.ConsumerRecord;
-import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
 
-/**
- * Prints records, one on each line. Keys and values that are not decoded are written unchanged to a pipe or file. On a terminal, control
- * characters are escaped. JSON keeps all data in both cases.
- *
- * @param format null for JSON
- */
-record RecordPrinter(Output out, LineFormat format, Decoder decoder, ValueType keyType, ValueType valueType) {
-    void print(ConsumerRecord<byte[], byte[]> record) {
-        LineFormat.Line line = new LineFormat.Line(
-                record,
-                () -> decoder.decode(record, WireFormat.KEY, keyType),
-                () -> decoder.decode(record, WireFormat.VALUE, valueType));
-        if (format == null) {
-            printJson(record, line.key().get(), line.value().get());
-        } else {
-            format.print(line, out);
-        }
+/** Passes records to a sink. It warns of a field that the user has named and that none of the first records has. */
+final class RecordPrinter {
+    private static final int SAMPLE_RECORDS = 1000;
+
+    private final RecordSink sink;
+    private final Decoder decoder;
+    private final ValueType keyType;
+    private final ValueType valueType;
+    private final InputWarnings warnings;
+    private final Optional<ConditionFields> fields;
+    private int sampled;
+
+    RecordPrinter(RecordSink sink, Decoder decoder, ValueType keyType, ValueType valueType, InputWarnings warnings) {
+        List<List<String>> paths = sink.parts().stream()
+                .map(RecordPart::path)
+                .filter(path -> path.size() > 1)
+                .toList();
+        this.sink = sink;
+        this.decoder = decoder;
+        this.keyType = keyType;
+        this.valueType = valueType;
+        this.warnings = warnings;
+        this.fields = paths.isEmpty() ? Optional.empty() : Optional.of(new ConditionFields(paths));
     }
 
-    private void printJson(ConsumerRecord<byte[], byte[]> record, Decoder.Data key, Decoder.Data value) {
-        out.json(to -> {
-            to.writeStartObject();
-            to.writeStringField("topic", record.topic());
-            to.writeNumberField("partition", record.partition());
-            to.writeNumberField("offset", record.offset());
-            to.writeNumberField("timestamp", record.timestamp());
-            write(to, "key", key);
-            write(to, "value", value);
-            to.writeArrayFieldStart("headers");
-            for (Header header : record.headers()) {
-                to.writeStartObject();
-                to.writeStringField("key", header.key());
-                Json.writeBytes(to, "value", header.value());
-                to.writeEndObject();
+    boolean printsEachRecord() {
+        return sink.printsEachRecord();
+    }
+
+    void print(ConsumerRecord<byte[], byte[]> stored) {
+        DecodedRecord record = new DecodedRecord(stored, decoder, keyType, valueType);
+        sink.add(record);
+        if (fields.isPresent() && sampled < SAMPLE_RECORDS) {
+            fields.get().see(record);
+            if (++sampled == SAMPLE_RECORDS) {
+                tellMissing("none of the first " + Amount.count(sampled, "record"));
             }
-            to.writeEndArray();
-            to.writeEndObject();
-        });
+        }
     }
 
-    private static void write(JsonGenerator to, String name, Decoder.Data data) throws IOException {
-        Json.writeBytes(to, name, data.bytes());
-        if (data.json() != null) {
-            to.writeFieldName(name + "AsJson");
-            to.writeRawValue(data.json());
+    void finish() {
+        sink.finish();
+        if (sampled > 0 && sampled < SAMPLE_RECORDS) {
+            tellMissing("no record");
         }
-        if (data.schemaId() != null) {
-            to.writeNumberField(name + "SchemaId", data.schemaId());
-        }
+    }
+
+    private void tellMissing(String which) {
+        fields.orElseThrow().missing().forEach(field -> warnings.tell(which, "has " + field, ""));
     }
 }

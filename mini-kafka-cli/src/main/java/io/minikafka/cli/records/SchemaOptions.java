@@ -1,10 +1,12 @@
 package io.minikafka.cli.records;
 
+import com.fasterxml.jackson.core.io.JsonStringEncoder;
 import io.minikafka.cli.connection.CommonOptions;
 import io.minikafka.cli.connection.Session;
 import io.minikafka.cli.failure.CliException;
 import io.minikafka.cli.schemas.ParsedSchemas;
 import io.minikafka.common.acl.AclOperation;
+import io.minikafka.common.formats.FieldKind;
 import io.minikafka.common.formats.FormatException;
 import io.minikafka.common.formats.ParsedSchema;
 import io.minikafka.common.formats.SchemaType;
@@ -52,6 +54,7 @@ final class SchemaOptions {
     private String keyMessage;
 
     private Encoder values; // null until the schemas are known
+    private Encoder keys; // the same
 
     /** @param found null to leave the bytes as they are */
     private record Encoder(WireFormat part, String subject, ParsedSchemas.Found found, String message) {
@@ -124,6 +127,20 @@ final class SchemaOptions {
         return values.fits(json, message);
     }
 
+    /** Empty without a schema. Only for a reader that {@link #encoding} has returned. */
+    Set<FieldKind> fieldKinds(String field) {
+        return value ? valueSchema().fieldKinds(field, message) : Set.of();
+    }
+
+    /** The text of a field as a key: in quotes if a schema takes it as a string. Only for a reader that {@link #encoding} has returned. */
+    String asKey(String text) {
+        if (!key) {
+            return text;
+        }
+        String quoted = '"' + new String(JsonStringEncoder.getInstance().quoteAsString(text)) + '"';
+        return keys.fits(quoted, keyMessage) ? quoted : text;
+    }
+
     /** Gets the schemas from the registry, if any is needed. */
     InputFormat.Reader encoding(InputFormat.Reader reader, CommonOptions common, String topic, InputWarnings warnings) {
         if ((!message.isEmpty() && !value) || (!keyMessage.isEmpty() && !key)) {
@@ -134,7 +151,7 @@ final class SchemaOptions {
         }
         try (Session session = new Session(common, AclOperation.WRITE)) {
             ParsedSchemas schemas = new ParsedSchemas(session);
-            Encoder keys = encoder(WireFormat.KEY, topic + "-key", key ? schemas : null, keyMessage, warnings);
+            keys = encoder(WireFormat.KEY, topic + "-key", key ? schemas : null, keyMessage, warnings);
             values = encoder(WireFormat.VALUE, topic + "-value", value ? schemas : null, message, warnings);
             return (name, bytes) -> new Encoded(reader.open(name, bytes), keys, values);
         }

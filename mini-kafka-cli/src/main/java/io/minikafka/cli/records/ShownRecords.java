@@ -9,17 +9,17 @@ import io.minikafka.consumer.ConsumerRecord;
 /** Lets other commands show records as {@code consume} does, decoded by their schemas. */
 public final class ShownRecords implements AutoCloseable {
     private final Decoder decoder;
-    private final RecordPrinter json;
+    private final JsonLines json;
 
     /** @param command names the command in warnings */
     public ShownRecords(CommonOptions common, Streams streams, String command) {
         this.decoder = new Decoder(common, new InputWarnings(streams.err(), command), true);
-        this.json = new RecordPrinter(streams.out(), null, decoder, ValueType.AUTO, ValueType.AUTO);
+        this.json = new JsonLines(streams.out());
     }
 
     /** Prints the line of {@code consume --json}. */
     public void printJson(ConsumerRecord<byte[], byte[]> record) {
-        json.print(record);
+        json.add(new DecodedRecord(record, decoder, ValueType.AUTO, ValueType.AUTO));
     }
 
     /** The key or value, escaped for a terminal. */

@@ -31,6 +31,10 @@ final class TopicLimits {
                 .filter(bytes -> Long.parseLong(bytes) < Long.parseLong(ProducerConfig.BATCH_SIZE.defaultText()));
     }
 
+    Retention retention() {
+        return new Retention(topic, configs);
+    }
+
     void requireSize(Place place, long bytes) {
         if (bytes > number(MAX_BYTES)) {
             throw new CliException(
@@ -46,7 +50,7 @@ final class TopicLimits {
             throw new CliException(
                     ExitCode.FAILED,
                     place + " has no key; allowed: records with a key, because " + topic + " is compacted",
-                    "--key-separator, --key or \"key\" of --json gives a record a key");
+                    "--key-field, --key-separator, --key or \"key\" of --json gives a record a key");
         }
     }
 

@@ -139,6 +139,11 @@ public abstract class CliTestBase {
         ok(run("topics", "create", topic, "-p", Integer.toString(partitions)));
     }
 
+    /** For records with old timestamps. */
+    public static void createWithoutRetention(String topic, int partitions) {
+        ok(run("topics", "create", topic, "-p", Integer.toString(partitions), "-c", "retention.ms=-1"));
+    }
+
     public static void produce(String topic, String lines, String... args) {
         List<String> all = new ArrayList<>(List.of("produce", topic));
         all.addAll(List.of(args));

@@ -2,6 +2,7 @@ package io.minikafka.it.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.minikafka.cli.terminal.Terminals;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,7 +19,8 @@ final class RecordOptionsTest extends CliTestBase {
 
     @Test
     void untilEndsBeforeAnOffsetOrATime() {
-        produce("until", TIMED, "--create", "--json", "-p", "0", "--set", "linger.ms=0");
+        createWithoutRetention("until", 1);
+        produce("until", TIMED, "--json", "-p", "0", "--set", "linger.ms=0");
 
         assertThat(consume("until", "--until", "2")).isEqualTo("a\nb\n");
         assertThat(consume("until", "--until", "99")).isEqualTo("a\nb\nc\n");
@@ -36,6 +38,7 @@ final class RecordOptionsTest extends CliTestBase {
 
     @Test
     void aTemplateNamesPartsAndFields() {
+        createWithoutRetention("shaped", 1);
         produce("shaped", """
 {"key":"k","value":{"a":{"b/c":[1.50,{"d":"x y"}]}},"timestamp":1000,"headers":[{"key":"h.1","value":"v"}]}
 {"value":"no json","timestamp":2000}
@@ -47,10 +50,14 @@ final class RecordOptionsTest extends CliTestBase {
                         "{topic}/{partition}/{offset}\\t{timestamp} {time} {key} {headers} {headers.h.1}\\n"))
                 .isEqualTo(
                         "shaped/0/0\t1000 1970-01-01T00:00:01Z k h.1=v v\nshaped/0/1\t2000 1970-01-01T00:00:02Z null  null\n");
-        assertThat(consume(
-                        "shaped",
-                        "--format",
-                        "{\"n\":{value.a.b/c[0]}} {value.a.b/c[1].d} {value.a.b/c[1]} {value.z} \\{key}"))
+        Ran fields = run(
+                "consume",
+                "shaped",
+                "--format",
+                "{\"n\":{value.a.b/c[0]}} {value.a.b/c[1].d} {value.a.b/c[1]} {value.z} \\{key}");
+        assertThat(fields.status()).isZero();
+        assertThat(fields.err()).contains("no record has value.z").hasLineCount(1);
+        assertThat(fields.out())
                 .isEqualTo("{\"n\":1.50} x y {\"d\":\"x y\"} null {key}\n{\"n\":null} null null null {key}\n");
         assertFails(
                 run("consume", "shaped", "--format", "{vaule}"), 2, "consume: --format has {vaule}; allowed: {topic}");
@@ -126,7 +133,9 @@ final class RecordOptionsTest extends CliTestBase {
         assertThat(json.out()).contains("\"value\":{\"base64\":\"AAAAAAAAAP8=\"},\"valueAsJson\":255,");
         assertThat(ok(run("consume", "counts", "-n", "1")).out())
                 .startsWith("\0\0\0\0\0\0\0"); // as if it named the id 0
-        produce("counts", json.out(), "--json");
+        Ran copied = run(json.out(), Terminals.NONE, "produce", "counts", "--json");
+        assertThat(copied.status()).isZero();
+        assertThat(copied.err()).contains("edits of valueAsJson are lost").hasLineCount(1);
     }
 
     @Test

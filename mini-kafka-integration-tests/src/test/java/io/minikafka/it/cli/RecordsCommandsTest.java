@@ -37,8 +37,8 @@ final class RecordsCommandsTest extends CliTestBase {
 
     @Test
     void jsonLinesGoOutAsTheyCameIn() {
-        create("json", 1);
-        create("copy", 1);
+        createWithoutRetention("json", 1);
+        createWithoutRetention("copy", 1);
         String line = "{\"key\":\"k\",\"value\":{\"base64\":\"/wA=\"},\"timestamp\":1000,"
                 + "\"headers\":[{\"key\":\"h\",\"value\":null}]}\n{\"key\":\"gone\",\"value\":null}\n";
         produce("json", line, "--json");
@@ -103,7 +103,7 @@ final class RecordsCommandsTest extends CliTestBase {
 
     @Test
     void readingBeginsAtAnOffsetOrATime() {
-        create("places", 1);
+        createWithoutRetention("places", 1);
         produce("places", """
                 {"value":"a","timestamp":1767225600000}
                 {"value":"b","timestamp":1767312000000}
@@ -128,7 +128,7 @@ final class RecordsCommandsTest extends CliTestBase {
 
     @Test
     void theLastRecordsOfAllPartitionsAreFoundByTheirTime() {
-        create("last", 2);
+        createWithoutRetention("last", 2);
         for (int i = 0; i < 20; i++) {
             String line = "{\"value\":\"" + (i % 5 == 0 ? "five " : "") + i + "\",\"timestamp\":" + (1000 + i) + "}\n";
             produce("last", line, "--json", "-p", i % 3 == 0 ? "0" : "1");
@@ -147,7 +147,7 @@ final class RecordsCommandsTest extends CliTestBase {
 
     @Test
     void ofRecordsWithTheSameTimeEachPartitionShowsAsMany() {
-        create("same-time", 2);
+        createWithoutRetention("same-time", 2);
         for (String partition : List.of("0", "1")) {
             String line = "{\"value\":\"" + partition + "\",\"timestamp\":1000}\n";
             produce("same-time", line.repeat(4), "--json", "-p", partition);

@@ -213,7 +213,11 @@ final class SchemasCommandsTest extends CliTestBase {
                 "--json",
                 "--schema",
                 "--key-schema");
-        produce("bills", read.replace("false", "true"), "--json");
+        Ran unencoded = run(read.replace("false", "true"), Terminals.NONE, "produce", "bills", "--json");
+        assertThat(unencoded.status()).isZero();
+        assertThat(unencoded.err())
+                .contains("edits of keyAsJson are lost", "edits of valueAsJson are lost")
+                .hasLineCount(2);
         produce(
                 "bills",
                 "{\"value\":{\"paid\":true},\"valueAsJson\":{}}\n{\"valueAsJson\":{}}",

@@ -77,7 +77,7 @@ final class TopicsCommandsTest extends CliTestBase {
 
     @Test
     void trimmingDeletesTheOldestRecordsAndAsks() {
-        create("trimmed", 2);
+        createWithoutRetention("trimmed", 2);
         produce(
                 "trimmed",
                 "{\"value\":\"a\",\"timestamp\":1000}\n{\"value\":\"b\"}\n{\"value\":\"c\"}\n",

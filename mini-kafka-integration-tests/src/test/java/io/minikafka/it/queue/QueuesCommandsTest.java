@@ -139,7 +139,12 @@ final class QueuesCommandsTest extends CliTestBase {
         ok(run("queues", "create", "typists", "texts"));
         ok(run("configs", "set", "--group", "typist", "share.auto.offset.reset=earliest"));
 
-        assertThat(run("a\nb\n", Terminals.NONE, "produce", "texts", "-H", "x-delay=5s")
+        assertThat(run(
+                                "{\"value\":\"a\",\"headers\":[{\"key\":\"x-delay\",\"value\":\"5s\"}]}\n".repeat(2),
+                                Terminals.NONE,
+                                "produce",
+                                "texts",
+                                "--json")
                         .err())
                 .hasLineCount(1)
                 .contains("x-delay that a queue cannot read");

@@ -43,6 +43,7 @@ public final class Benchmarks {
             "test-kit",
             "security",
             "schemas",
+            "load-csv",
             "listener",
             "queue-rules",
             "queue-failover",
@@ -90,6 +91,7 @@ public final class Benchmarks {
         all.add(new TestKitBenchmark());
         all.add(new SecurityBenchmark());
         all.add(new SchemasBenchmark());
+        all.add(new CsvBenchmark());
         all.add(new ListenerBenchmark());
         all.add(new QueueRulesBenchmark());
         all.add(new QueueFailoverBenchmark());

@@ -1,0 +1,120 @@
+package io.minikafka.cli.csv;
+
+import io.minikafka.cli.failure.CliException;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+
+/**
+ * The delimiter and the start of a table, as its first lines show them. The delimiter is the one with which most rows have as many cells as
+ * the header.
+ *
+ * @param firstLine of the header, or of the first row if there is none
+ * @param hasTitle whether text above the header was taken for a title
+ */
+record CsvLayout(char delimiter, long firstLine, boolean hasTitle) {
+    private static final List<Character> DELIMITERS = List.of(',', ';', '\t', '|');
+    /** Excel reads the delimiter from such a first line. */
+    private static final Pattern DECLARATION = Pattern.compile("\"?sep=([,;\t|])\"?\n");
+
+    private static final Comparator<Reading> BEST_FIRST = Comparator.comparingLong(Reading::fittingRows)
+            .thenComparingInt(Reading::cells)
+            .reversed();
+
+    /** A row that is not blank. */
+    private record Shape(
+            long line, int cells, int width, long filled, boolean beginsWithNumber, boolean followsBlank) {}
+
+    private record Reading(CsvLayout layout, int cells, long fittingRows) {}
+
+    static CsvLayout of(byte[] head, CsvSettings settings) throws IOException {
+        Matcher declared = DECLARATION.matcher(new String(head, StandardCharsets.ISO_8859_1));
+        boolean isDeclared = declared.lookingAt();
+        List<Character> delimiters = settings.delimiter()
+                .map(List::of)
+                .orElse(isDeclared ? List.of(declared.group(1).charAt(0)) : DELIMITERS);
+        long firstLine = settings.headerLine().orElse(isDeclared ? 2L : 1L);
+        boolean mayHaveTitle = settings.headerLine().isEmpty() && settings.hasHeader();
+        List<Reading> readings = new ArrayList<>();
+        for (char delimiter : delimiters) {
+            List<Shape> rows = shapes(head, delimiter, firstLine);
+            reading(delimiter, rows, mayHaveTitle ? titleRows(rows) : 0).ifPresent(readings::add);
+        }
+        readings.sort(BEST_FIRST);
+        if (readings.size() > 1 && BEST_FIRST.compare(readings.get(0), readings.get(1)) == 0) {
+            throw CliException.usage(
+                    "the cells may be separated by '" + readings.get(0).layout.delimiter + "' or by '"
+                            + readings.get(1).layout.delimiter + "'",
+                    "--delimiter says which");
+        }
+        return readings.isEmpty() ? new CsvLayout(delimiters.get(0), firstLine, false) : readings.get(0).layout;
+    }
+
+    private static List<Shape> shapes(byte[] head, char delimiter, long firstLine) throws IOException {
+        List<Shape> shapes = new ArrayList<>();
+        CsvRows rows = new CsvRows(new ByteArrayInputStream(head), delimiter, StandardCharsets.ISO_8859_1);
+        CsvRow row = rows.row();
+        boolean followsBlank = false;
+        try {
+            while (rows.next()) {
+                if (row.width() > 0 && row.line() >= firstLine) {
+                    long filled = IntStream.range(0, row.cells())
+                            .filter(cell -> !row.isBlank(cell))
+                            .count();
+                    shapes.add(new Shape(
+                            row.line(),
+                            row.cells(),
+                            row.width(),
+                            filled,
+                            row.text(0).matches("[-\\d.,]+"),
+                            followsBlank));
+                }
+                followsBlank = row.width() == 0;
+            }
+        } catch (CliException e) {
+            // The delimiter is wrong, or the head ends inside a cell. A real mistake is reported when its row is read.
+        }
+        return shapes;
+    }
+
+    /** A title is narrower than the table, and either fills at most half of it or is set off by a blank row. */
+    private static int titleRows(List<Shape> rows) {
+        int[] widths = rows.stream()
+                .mapToInt(Shape::width)
+                .filter(width -> width > 1)
+                .sorted()
+                .toArray();
+        int usual = widths.length == 0 ? 0 : widths[widths.length / 2];
+        int titles = 0;
+        for (int i = 0; i + 1 < rows.size() && rows.get(i).width < usual; i++) {
+            if (rows.get(i).filled * 2 > usual && !rows.get(i + 1).followsBlank) {
+                break;
+            }
+            titles++;
+        }
+        return titles;
+    }
+
+    /** Empty if the delimiter separates nothing, or only occurs in the data of a single column. */
+    private static Optional<Reading> reading(char delimiter, List<Shape> rows, int titles) {
+        if (rows.isEmpty() || rows.get(titles).cells < 2) {
+            return Optional.empty();
+        }
+        Shape header = rows.get(titles);
+        long fitting = rows.stream()
+                .skip(titles)
+                .filter(row -> row.cells >= header.width && row.width <= header.width)
+                .count();
+        if (titles > 0 && (header.beginsWithNumber || fitting == 1)) {
+            return reading(delimiter, rows, 0);
+        }
+        return Optional.of(new Reading(new CsvLayout(delimiter, header.line, titles > 0), header.width, fitting));
+    }
+}

@@ -1,0 +1,151 @@
+package io.minikafka.cli.csv;
+
+import de.siegmar.fastcsv.reader.AbstractBaseCsvCallbackHandler;
+import io.minikafka.cli.failure.CliException;
+import io.minikafka.cli.failure.ExitCode;
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.Charset;
+import java.nio.charset.CharsetDecoder;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.stream.IntStream;
+
+/**
+ * The row that was read last, as the bytes of the file. The parser gets one character for each byte, so that a cell of plain ASCII is
+ * neither decoded nor encoded.
+ */
+final class CsvRow extends AbstractBaseCsvCallbackHandler<CsvRow> {
+    static final int MAX_BYTES = 16 << 20;
+    private static final int MAX_CELLS = 16_384;
+    private static final int SHOWN_CHARS = 60;
+
+    private final CharsetDecoder decoder;
+    private final int[] starts = new int[MAX_CELLS + 1];
+    private final boolean[] plain = new boolean[MAX_CELLS];
+    private byte[] bytes = new byte[1024];
+    private int cells;
+    private boolean isPadded;
+
+    CsvRow(Charset encoding) {
+        this.decoder = encoding.newDecoder();
+    }
+
+    @Override
+    protected void handleBegin(long line) {
+        cells = 0;
+    }
+
+    @Override
+    protected void handleField(int cell, char[] chars, int offset, int length, boolean isQuoted) {
+        int padding = isPadded && cell > 0 && !isQuoted && length > 0 && chars[offset] == ' ' ? 1 : 0;
+        add(cell, chars, offset + padding, length - padding);
+    }
+
+    private void add(int cell, char[] chars, int offset, int length) {
+        int start = starts[cell];
+        if (cell == MAX_CELLS || start + length > MAX_BYTES) {
+            throw tooLong();
+        }
+        if (start + length > bytes.length) {
+            bytes = Arrays.copyOf(bytes, Math.min(MAX_BYTES, 2 * (start + length)));
+        }
+        byte[] into = bytes;
+        boolean isPlain = true;
+        for (int i = 0; i < length; i++) {
+            byte next = (byte) chars[offset + i];
+            into[start + i] = next;
+            if (next < ' ' || next == '"' || next == '\\') {
+                isPlain = false;
+            }
+        }
+        plain[cell] = isPlain;
+        starts[cell + 1] = start + length;
+        cells = cell + 1;
+    }
+
+    @Override
+    protected CsvRow buildRecord() {
+        return this;
+    }
+
+    /** If this row has a space after each delimiter, such a space is no part of a cell in later rows. */
+    void takeAsHeader() {
+        isPadded = IntStream.range(1, width()).allMatch(cell -> !isBlank(cell) && bytes[start(cell)] == ' ');
+    }
+
+    /** The line on which the row begins. */
+    long line() {
+        return getStartingLineNumber();
+    }
+
+    int cells() {
+        return cells;
+    }
+
+    /** The number of cells without the blank ones at the end. */
+    int width() {
+        int width = cells;
+        while (width > 0 && isBlank(width - 1)) {
+            width--;
+        }
+        return width;
+    }
+
+    byte[] bytes() {
+        return bytes;
+    }
+
+    int start(int cell) {
+        return starts[cell];
+    }
+
+    int end(int cell) {
+        return starts[cell + 1];
+    }
+
+    /** Whether the cell is ASCII that a JSON string can hold without escapes. */
+    boolean isPlain(int cell) {
+        return plain[cell];
+    }
+
+    boolean isBlank(int cell) {
+        for (int i = start(cell); i < end(cell); i++) {
+            if (bytes[i] != ' ' && bytes[i] != '\t') {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    String text(int cell) {
+        int length = end(cell) - start(cell);
+        try {
+            return plain[cell]
+                    ? new String(bytes, start(cell), length, StandardCharsets.ISO_8859_1)
+                    : decoder.decode(ByteBuffer.wrap(bytes, start(cell), length))
+                            .toString();
+        } catch (CharacterCodingException e) {
+            throw new CliException(
+                    ExitCode.USAGE,
+                    "line " + line() + " is not " + decoder.charset(),
+                    "save the file as UTF-8, or name its encoding, as in --encoding windows-1252",
+                    e);
+        }
+    }
+
+    /** Begins a message about a cell. */
+    String describe(int cell, String column) {
+        String text = text(cell);
+        return "line " + line() + " has \""
+                + (text.length() > SHOWN_CHARS ? text.substring(0, SHOWN_CHARS) + "…" : text) + "\" in the column "
+                + column;
+    }
+
+    CliException tooLong() {
+        return CliException.usage(
+                "line " + line() + " begins a row that is too long; allowed: " + MAX_BYTES + " bytes and " + MAX_CELLS
+                        + " cells",
+                "look for a quote that is not closed");
+    }
+}

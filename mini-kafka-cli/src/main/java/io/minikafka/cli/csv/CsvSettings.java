@@ -1,0 +1,27 @@
+package io.minikafka.cli.csv;
+
+import java.nio.charset.Charset;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * What the user has said about a table.
+ *
+ * @param delimiter empty to detect it
+ * @param headerLine empty to detect it
+ * @param columns the names of the columns; empty to take them from the header
+ * @param textColumns those that are never numbers or booleans; {@code *} stands for all
+ * @param decimal empty if each column has to show it
+ * @param encoding one that includes ASCII
+ */
+public record CsvSettings(
+        Optional<Character> delimiter,
+        Optional<Long> headerLine,
+        List<String> columns,
+        List<String> textColumns,
+        Optional<DecimalMark> decimal,
+        Charset encoding) {
+    boolean hasHeader() {
+        return columns.isEmpty() || headerLine.isPresent();
+    }
+}

@@ -1,0 +1,240 @@
+package io.minikafka.cli.csv;
+
+import io.minikafka.cli.failure.CliException;
+import io.minikafka.cli.terminal.Amount;
+import io.minikafka.common.config.Nearest;
+import io.minikafka.common.formats.FieldKind;
+import io.minikafka.common.text.TextInput;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.SequenceInputStream;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * Reads each row of a table as a JSON object. It keeps the types of the columns from one pass over the input to the next, so the pass that
+ * checks a file also finds them.
+ */
+public final class CsvTable {
+    private static final int HEAD_LINES = 1000;
+    private static final int HEAD_BYTES = 1 << 20;
+    private static final int SHOWN_NAMES = 20;
+    private static final Set<FieldKind> UNNAMED =
+            Set.of(FieldKind.ABSENT, FieldKind.TEXT, FieldKind.NUMBER, FieldKind.BOOLEAN);
+
+    private final CsvSettings settings;
+    private final TimeReader times;
+    private final Function<String, Set<FieldKind>> schema;
+    private final Consumer<String> warnings;
+    private final JsonBuffer json = new JsonBuffer();
+    private final Map<String, Integer> indexes = new LinkedHashMap<>();
+
+    private CsvLayout layout; // null until the first pass
+    private CsvColumn[] columns; // null until the header is read
+    private byte[] header = {}; // its cells without delimiters
+    private CsvRows rows;
+    private CsvRow row;
+
+    /** Which rows decide the types of the columns. */
+    public enum Typing {
+        /** The objects of the first pass are provisional, and must not be written. */
+        FIRST_PASS,
+        FIRST_LINES
+    }
+
+    /** @param schema gives nothing for a field that it does not know */
+    public CsvTable(
+            CsvSettings settings,
+            TimeReader times,
+            Function<String, Set<FieldKind>> schema,
+            Consumer<String> warnings) {
+        this.settings = settings;
+        this.times = times;
+        this.schema = schema;
+        this.warnings = warnings;
+    }
+
+    /** Begins a pass. The first one waits for the lines that show the layout. */
+    public void open(TextInput text, Typing typing) throws IOException {
+        if (layout != null) {
+            begin(text);
+            return;
+        }
+        byte[] head = head(text);
+        layout = CsvLayout.of(head, settings);
+        if (layout.hasTitle()) {
+            warnings.accept("line " + layout.firstLine()
+                    + " is taken as the header, and the text above it is skipped; --header-line names another");
+        }
+        if (typing == Typing.FIRST_LINES) {
+            survey(head);
+        }
+        begin(new SequenceInputStream(new ByteArrayInputStream(head), text));
+        if (typing == Typing.FIRST_LINES) {
+            settle();
+        }
+    }
+
+    /** Empty at the end. */
+    public Optional<byte[]> next() throws IOException {
+        if (toNextRow()) {
+            convert();
+            return Optional.of(json.toBytes());
+        }
+        settle();
+        return Optional.empty();
+    }
+
+    /** The line on which the last row begins. */
+    public long line() {
+        return row.line();
+    }
+
+    /** A cell of the last row as it is written. Empty if it is blank. */
+    public Optional<String> cell(String column) {
+        int index = indexOf(column);
+        return row.isBlank(index) ? Optional.empty() : Optional.of(row.text(index));
+    }
+
+    private int indexOf(String column) {
+        Integer index = indexes.get(column);
+        if (index == null) {
+            throw CliException.usage(
+                    "the table has no column " + column,
+                    Nearest.hint(
+                            column,
+                            indexes.keySet(),
+                            "its first columns are "
+                                    + String.join(
+                                            ", ",
+                                            indexes.keySet().stream()
+                                                    .limit(SHOWN_NAMES)
+                                                    .toList())));
+        }
+        return index;
+    }
+
+    /** Whole lines, unless one is too long for a row. */
+    private static byte[] head(InputStream text) throws IOException {
+        ByteArrayOutputStream head = new ByteArrayOutputStream();
+        int lines = 0;
+        for (int next = text.read(); next >= 0; next = text.read()) {
+            head.write(next);
+            if (next == '\n'
+                    ? ++lines == HEAD_LINES || head.size() >= HEAD_BYTES
+                    : head.size() > HEAD_BYTES + CsvRow.MAX_BYTES) {
+                break;
+            }
+        }
+        return head.toByteArray();
+    }
+
+    private void survey(byte[] head) throws IOException {
+        begin(new ByteArrayInputStream(head));
+        try {
+            while (toNextRow()) {
+                convert();
+            }
+        } catch (CliException e) {
+            // The head may end inside a cell. A real mistake is reported when its row is read.
+        }
+    }
+
+    private void settle() {
+        Stream.ofNullable(columns).flatMap(Stream::of).forEach(column -> column.settle(warnings));
+    }
+
+    private void begin(InputStream text) throws IOException {
+        rows = new CsvRows(text, layout.delimiter(), settings.encoding());
+        row = rows.row();
+        if (settings.hasHeader()) {
+            if (!toFilledRow()) {
+                warnings.accept("the input has no header from line " + layout.firstLine() + " on");
+                return;
+            }
+            row.takeAsHeader();
+            header = Arrays.copyOf(row.bytes(), row.start(row.cells()));
+        }
+        if (columns == null) {
+            define(settings.columns().isEmpty() ? namesInHeader() : settings.columns());
+        }
+    }
+
+    private List<String> namesInHeader() {
+        List<String> names = IntStream.range(0, row.width())
+                .mapToObj(cell -> row.text(cell).strip())
+                .toList();
+        if (settings.headerLine().isEmpty() && names.stream().anyMatch(name -> name.matches("-?\\d[\\d.,]*"))) {
+            warnings.accept(
+                    "line " + row.line()
+                            + " is taken as the header, but has a number; --columns names the columns of a table without a header");
+        }
+        return names;
+    }
+
+    private void define(List<String> names) {
+        columns = new CsvColumn[names.size()];
+        for (int i = 0; i < columns.length; i++) {
+            boolean isUnnamed = names.get(i).isEmpty();
+            String name = isUnnamed ? "column" + (i + 1) : names.get(i);
+            if (indexes.put(name, i) != null) {
+                throw CliException.usage(
+                        "the table has the column " + name + " twice",
+                        "--columns with --header-line " + layout.firstLine() + " gives the columns other names");
+            }
+            Set<FieldKind> kinds = isUnnamed ? UNNAMED : schema.apply(name);
+            columns[i] =
+                    new CsvColumn(name, kinds.isEmpty() ? CsvColumn.ANY : kinds, settings, layout.delimiter(), times);
+        }
+        settings.textColumns().stream().filter(name -> !name.equals("*")).forEach(this::indexOf);
+    }
+
+    private boolean toFilledRow() throws IOException {
+        while (rows.next()) {
+            if (row.line() >= layout.firstLine() && row.width() > 0) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Joined files repeat their header. In a single column, that could be data. */
+    private boolean toNextRow() throws IOException {
+        while (toFilledRow()) {
+            int length = row.start(row.cells());
+            if (length != header.length
+                    || columns.length == 1
+                    || !Arrays.equals(header, 0, length, row.bytes(), 0, length)) {
+                return true;
+            }
+            warnings.accept("the input repeats its header, and such rows are skipped");
+        }
+        return false;
+    }
+
+    private void convert() {
+        if (row.cells() < columns.length || row.width() > columns.length) {
+            throw CliException.usage(
+                    "line " + row.line() + " has " + Amount.count(row.cells(), "cell") + ", but the table has "
+                            + Amount.count(columns.length, "column"),
+                    "a cell with '" + layout.delimiter()
+                            + "' or a line break needs quotes; --delimiter and --header-line correct the layout");
+        }
+        json.clear();
+        json.add('{');
+        for (int i = 0; i < columns.length; i++) {
+            columns[i].write(row, i, json);
+        }
+        json.add('}');
+    }
+}

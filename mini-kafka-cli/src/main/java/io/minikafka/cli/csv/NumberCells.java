@@ -1,0 +1,103 @@
+package io.minikafka.cli.csv;
+
+import io.minikafka.cli.failure.CliException;
+import io.minikafka.cli.failure.ShellWord;
+import java.util.EnumSet;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Reads the numbers of one column. They all have the same decimal mark. A cell such as {@code 1.234} or {@code 1,234} is in doubt until the
+ * user or another cell shows which mark that is.
+ */
+final class NumberCells {
+    private static final int MAX_CHARS = 400;
+
+    private final String column;
+    private final boolean isCommaDelimited;
+    private final int maxDigits;
+
+    private DecimalMark mark; // null until it is known
+    private final Set<DecimalMark> possible = EnumSet.allOf(DecimalMark.class);
+    private String doubtful; // describes the first cell whose value depends on the mark; null if there is none
+
+    /** @param maxDigits of a whole number */
+    NumberCells(String column, Optional<DecimalMark> given, boolean isCommaDelimited, int maxDigits) {
+        this.column = column;
+        this.mark = given.orElse(null);
+        this.isCommaDelimited = isCommaDelimited;
+        this.maxDigits = maxDigits;
+    }
+
+    /** Returns false, and writes nothing, if the cell is no number like those before it. */
+    boolean write(CsvRow row, int cell, JsonBuffer out) {
+        if (row.end(cell) - row.start(cell) > MAX_CHARS) {
+            return false;
+        }
+        if (writeSimple(row.bytes(), row.start(cell), row.end(cell), out)) {
+            return true;
+        }
+        String text = row.text(cell).strip().replace('\u2212', '-');
+        Optional<String> json = (mark == null ? learn(text, row, cell) : mark.json(text)).filter(this::isShortEnough);
+        json.ifPresent(out::add);
+        return json.isPresent();
+    }
+
+    /** @throws CliException if a cell so far has two meanings */
+    void requireCertain() {
+        if (mark == null && doubtful != null) {
+            throw CliException.usage(
+                    doubtful + ", which can be read in more than one way",
+                    "--decimal . or --decimal , names the decimal mark, and --text " + ShellWord.of(column)
+                            + " keeps the column as text");
+        }
+    }
+
+    private boolean isShortEnough(String json) {
+        return json.length() - (json.startsWith("-") ? 1 : 0) <= maxDigits || json.contains(".");
+    }
+
+    private Optional<String> learn(String text, CsvRow row, int cell) {
+        if (possible.stream().allMatch(one -> one.json(text).isEmpty())) {
+            return Optional.empty();
+        }
+        possible.removeIf(one -> one.json(text).isEmpty());
+        DecimalMark first = possible.iterator().next();
+        Optional<String> json = first.json(text);
+        // Programs that write decimal commas separate cells by something else, so "1,2" between commas may be a list.
+        boolean isShown = isCommaDelimited ? first == DecimalMark.POINT : possible.size() == 1;
+        if (isShown && text.indexOf(first.sign) >= 0) {
+            mark = first;
+        } else if (doubtful == null && (text.contains(".") || !text.equals(json.orElseThrow()))) {
+            doubtful = row.describe(cell, column);
+        }
+        return json;
+    }
+
+    /** The fast path, for digits with at most a minus and the known mark. */
+    private boolean writeSimple(byte[] bytes, int from, int to, JsonBuffer out) {
+        int first = bytes[from] == '-' ? from + 1 : from;
+        int end = endOfDigits(bytes, first, to);
+        if (end == first || end - first > maxDigits || (bytes[first] == '0' && end - first > 1)) {
+            return false;
+        }
+        if (end < to
+                && (mark == null || bytes[end] != mark.sign || end + 1 == to || endOfDigits(bytes, end + 1, to) < to)) {
+            return false;
+        }
+        out.add(bytes, from, end);
+        if (end < to) {
+            out.add('.');
+            out.add(bytes, end + 1, to);
+        }
+        return true;
+    }
+
+    private static int endOfDigits(byte[] bytes, int from, int to) {
+        int at = from;
+        while (at < to && bytes[at] >= '0' && bytes[at] <= '9') {
+            at++;
+        }
+        return at;
+    }
+}

@@ -1,0 +1,97 @@
+package io.minikafka.cli.records;
+
+import io.minikafka.cli.csv.CsvSettings;
+import io.minikafka.cli.csv.DecimalMark;
+import io.minikafka.cli.failure.CliException;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+import picocli.CommandLine.Option;
+
+/** The options with which {@code produce} reads a table. */
+final class CsvOptions {
+    @Option(
+            names = "--csv",
+            description =
+                    "Reads CSV or TSV with a header, and writes each row as a JSON object, or with --schema as a record of the schema.")
+    private boolean isGiven;
+
+    @Option(
+            names = "--delimiter",
+            paramLabel = "CHARACTER",
+            description = "Separates the cells; \\t is a tab. Default: detected among comma, semicolon, tab and |.")
+    private String delimiter;
+
+    @Option(
+            names = "--header-line",
+            paramLabel = "N",
+            description = "The line with the names of the columns. Default: the first after any title.")
+    private Long headerLine;
+
+    @Option(
+            names = "--columns",
+            paramLabel = "NAME",
+            split = ",",
+            description = "Names the columns of a table without a header. With --header-line, replaces the header.")
+    private List<String> columns = List.of();
+
+    @Option(
+            names = "--text",
+            paramLabel = "COLUMN",
+            description =
+                    "Keeps this column as text, even if it has only numbers; '*' means all columns. May be repeated.")
+    private List<String> textColumns = List.of();
+
+    @Option(
+            names = "--decimal",
+            paramLabel = "MARK",
+            description =
+                    "The decimal mark of the table: '.' or ','. Needed if a column has only numbers such as 1,234.")
+    private String decimal;
+
+    @Option(
+            names = "--encoding",
+            paramLabel = "NAME",
+            description = "The encoding of a table without a byte-order mark, such as windows-1252. Default: UTF-8.")
+    private String encoding;
+
+    /** Empty unless the input is a table. */
+    Optional<CsvSettings> settings() {
+        if (!isGiven) {
+            if (Stream.of(delimiter, headerLine, decimal, encoding).anyMatch(Objects::nonNull)
+                    || !columns.isEmpty()
+                    || !textColumns.isEmpty()) {
+                throw CliException.usage(
+                        "--delimiter, --header-line, --columns, --text, --decimal and --encoding need --csv", "");
+            }
+            return Optional.empty();
+        }
+        if (headerLine != null && headerLine < 1) {
+            throw CliException.usage(
+                    "--header-line is " + headerLine,
+                    "allowed: 1 and above; --columns names the columns of a table without a header");
+        }
+        return Optional.of(new CsvSettings(
+                Optional.ofNullable(delimiter).map(typed -> Separator.ofCells("--delimiter", typed)),
+                Optional.ofNullable(headerLine),
+                columns.stream().map(String::strip).toList(),
+                textColumns,
+                Optional.ofNullable(decimal).map(DecimalMark::of),
+                encoding == null ? StandardCharsets.UTF_8 : charset()));
+    }
+
+    private Charset charset() {
+        String ascii = "a1,;\"\n";
+        return Optional.of(encoding)
+                .filter(name -> name.matches("\\p{Alnum}[-\\w]*") && Charset.isSupported(name))
+                .map(Charset::forName)
+                .filter(found -> new String(ascii.getBytes(StandardCharsets.US_ASCII), found).equals(ascii))
+                .orElseThrow(
+                        () -> CliException.usage(
+                                "--encoding is '" + encoding + "'",
+                                "allowed: an encoding that includes ASCII, such as windows-1252; UTF-16 is recognized by its byte-order mark"));
+    }
+}

@@ -1,0 +1,135 @@
+package io.minikafka.cli.records;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.minikafka.cli.failure.CliException;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Objects;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import picocli.CommandLine;
+
+/** In the texts, an apostrophe stands for a quote and a tilde for a line feed. */
+final class CsvInputTest {
+    private final ByteArrayOutputStream warnings = new ByteArrayOutputStream();
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "zip,total,note~75011,1219.06,'a, é'~01067,12.50,'b~''c'~",
+                "zip;total;note~75011;1.219,06;a, é~01067;12,50;'b~''c'",
+                "sep=;~zip;total;note~75011;1 219,06;a, é~01067;12,50;'b~''c'",
+                "Orders, January~zip\ttotal\tnote~75011\t1,219.06\ta, é~~01067\t12.50\t'b~''c'~",
+                "Orders,,,~Saved:,today,,~,,,~zip, total ,note,~'75011','1219.06','a, é',~,,,~01067, 12.50,'b~''c',~",
+                "zip|total|note~75011|1219.06|a, é~zip|total|note~01067|12.50|'b~''c'~"
+            })
+    void aTableAsSpreadsheetsSaveItGivesTheResultOfACleanOne(String table) throws IOException {
+        String windows = "\uFEFF" + text(table).replace("\n", "\r\n");
+        for (byte[] bytes : List.of(
+                text(table).getBytes(UTF_8), windows.getBytes(UTF_8), windows.getBytes(StandardCharsets.UTF_16LE))) {
+            assertThat(values(bytes, ""))
+                    .isEqualTo(
+                            "{'zip':'75011','total':1219.06,'note':'a, é'}{'zip':'01067','total':12.50,'note':'b\\n\\'c'}");
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            a,b,c~TRUE,,-1.234 | | {'a':true,'b':null,'c':-1.234}
+            a,b,c~+4930,12E3,1234567890123456 | | {'a':'+4930','b':'12E3','c':'1234567890123456'}
+            a,b~01/02/2026,1.5E+3 | | {'a':'01/02/2026','b':1.5E+3}
+            a;b~1.234;x~2,5;y | | {'a':1234,'b':'x'}{'a':2.5,'b':'y'}
+            a;b~1.234;7 | --decimal , --text b | {'a':1234,'b':'7'}
+            a, b~x, y | | {'a':'x','b':'y'}
+            a,b~x, y | | {'a':'x','b':' y'}
+            a~1~n/a | | {'a':'1'}{'a':'n/a'}
+            a~x;y~z | | {'a':'x;y'}{'a':'z'}
+            ,a~0,x | | {'column1':0,'a':'x'}
+            1,2~3,4 | --columns a,b | {'a':1,'b':2}{'a':3,'b':4}
+            x,y~a,a~1,2 | --header-line 2 --columns a,b | {'a':1,'b':2}
+            """)
+    void allCellsOfAColumnGetOneType(String table, String options, String expected) throws IOException {
+        assertThat(values(text(table).getBytes(UTF_8), options)).isEqualTo(expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            a;b~1;x~1.234;y | | line 3 has '1.234' in the column a, which can be read in more than one way
+            a,b~'1,234',x | | line 2 has '1,234' in the column a
+            a,b~192.168.100.200,x | | can be read in more than one way
+            a,b;c~x,y;z | | may be separated by
+            a,b~'x~y',1~2 | | line 4 has 1 cell, but the table has 2 columns
+            a,b~x,y,z | | line 2 has 3 cells
+            a,b~1,'x~2,y~ | | line 2 has a quote that is never closed
+            a,b~1,'x'y | | line 2 has text after the closing quote
+            a,a~1,2 | | has the column a twice
+            a,b~1,2 | --key-field c | has no column c
+            a,b~1,01/02/2026 | --timestamp-field b | may begin with the day or with the month
+            a,b~1,2026-02-01 10:00 | --timestamp-field b | has no time zone
+            a,b~1,20260201 | --timestamp-field b | is not a certain time
+            a,b~1,1969-01-01T00:00Z | --timestamp-field b | line 2 has '1969
+            """)
+    void whatIsWrongOrAmbiguousIsRefused(String table, String options, String message) {
+        assertThatThrownBy(() -> values(text(table).getBytes(UTF_8), options))
+                .isInstanceOf(CliException.class)
+                .hasMessageContaining(text(message));
+    }
+
+    @Test
+    void anotherEncodingMustBeNamed() throws IOException {
+        byte[] table = "a\n5 €".getBytes(Charset.forName("windows-1252"));
+
+        assertThatThrownBy(() -> values(table, "")).hasMessage("line 2 is not UTF-8");
+        assertThat(values(table, "--encoding windows-1252")).isEqualTo("{'a':'5 €'}");
+    }
+
+    @Test
+    void aRowHasLimits() {
+        for (String row : List.of(",".repeat(20_000), "x".repeat((16 << 20) + 1))) {
+            assertThatThrownBy(() -> values(("a\n" + "b\n".repeat(999) + row).getBytes(UTF_8), ""))
+                    .hasMessageStartingWith("line 1001 begins a row that is too long");
+        }
+    }
+
+    @Test
+    void skippedTextAndAnOddCellAreNamed() throws IOException {
+        values("Title\na,b\n-,2\n3,n/a".getBytes(UTF_8), "");
+
+        assertThat(warnings.toString(UTF_8))
+                .contains(
+                        "line 2 is taken as the header",
+                        "line 3 has \"-\" in the column a",
+                        "line 4 has \"n/a\" in the column b")
+                .hasLineCount(3);
+    }
+
+    private static String text(String shorthand) {
+        return shorthand.replace('\'', '"').replace('~', '\n');
+    }
+
+    private String values(byte[] table, String options) throws IOException {
+        String[] words =
+                ("--csv " + Objects.requireNonNullElse(options, "")).strip().split(" ", -1);
+        RecordSource source = CommandLine.populateCommand(new InputFormat(), words)
+                .reader(
+                        new RecordTemplate("t", null, null, List.of()),
+                        false,
+                        new InputWarnings(new PrintStream(warnings, true, UTF_8), "produce"))
+                .open("input", new ByteArrayInputStream(table));
+        StringBuilder values = new StringBuilder();
+        for (var next = source.next(); next.isPresent(); next = source.next()) {
+            values.append(new String(next.get().value(), UTF_8));
+        }
+        return values.toString().replace('"', '\'');
+    }
+}

@@ -1,0 +1,203 @@
+package io.minikafka.it.cli;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.minikafka.cli.terminal.Terminals;
+import io.minikafka.common.serialization.StringSerializer;
+import io.minikafka.producer.MiniKafkaProducer;
+import io.minikafka.producer.ProducerRecord;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.URI;
+import java.nio.file.Files;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Loads, exports and counts files. In inputs and outputs, a backtick stands for a quote. */
+@Tag("quick")
+final class ImportExportTest extends CliTestBase {
+    @Test
+    void aWholeFileDecidesTheTypesAndAPipeStopsAtASurprise() throws IOException {
+        String table = "zip,n\n" + "75011,1\n".repeat(1200) + "01067,2\n";
+
+        ok(command("produce zips --create --csv --key-field zip -F " + file("zips.csv", table)));
+
+        assertThat(out("consume zips --key"))
+                .startsWith("75011\t{`zip`:`75011`,`n`:1}")
+                .endsWith("01067\t{`zip`:`01067`,`n`:2}\n");
+        assertThat(command("produce zips --csv -F " + file("bad.csv", table + "1\n"))
+                        .err())
+                .contains("line 1203 has 1 cell", "nothing was written");
+        assertThat(pipe(table, "produce zips --csv").err())
+                .contains("line 1202", "1,200 records before it were written", "--text zip");
+        assertThat(out("consume zips --count")).isEqualTo("2401\n");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            avsc | {`type`:`record`,`name`:`R`,`fields`:[{`name`:`zip`,`type`:`string`},{`name`:`total`,`type`:`double`},\
+            {`name`:`n`,`type`:[`null`,`int`]},{`name`:`tags`,`type`:{`type`:`array`,`items`:`int`}},\
+            {`name`:`at`,`type`:{`type`:`long`,`logicalType`:`timestamp-millis`}}]} | 2026-02-01T09:00:00Z
+            proto | syntax=`proto3`; import `google/protobuf/timestamp.proto`; message R { string zip=1; double total=2;\
+            optional int32 n=3; repeated int32 tags=4; google.protobuf.Timestamp at=5; } | 2026-02-01T09:00:00Z
+            json | {`type`:`object`,`properties`:{`zip`:{`$ref`:`#/definitions/z`},`total`:{`type`:`number`},\
+            `n`:{`type`:`integer`},`tags`:{`type`:`array`}},`definitions`:{`z`:{`type`:`string`}}} | 1.2.2026 10:00
+            """)
+    @Tag("slow")
+    void aSchemaDecidesTheTypes(String topic, String schema, String time) throws IOException {
+        ok(command("schemas add " + topic + "-value " + file("r." + topic, schema)));
+        String produce = "produce " + topic + " --create --csv --schema --date-order dmy --time-zone Europe/Paris";
+
+        Ran ran = pipe("zip;total;n;tags;at\n75011;1,5;;[1,2];1.2.2026 10:00\n1;much;;[];1.2.2026\n", produce);
+
+        assertFails(
+                ran,
+                2,
+                "produce: line 3 has \"much\" in the column total; allowed by the schema: numbers; 1 record before");
+        assertThat(out("consume " + topic + " --csv --columns value.zip,value.total,value.tags,value.at"))
+                .endsWith("\n`75011`,1.5,`[1,2]`,`" + time + "`\n");
+    }
+
+    @Test
+    void plainJsonGivesValuesKeysAndTimestamps() throws IOException {
+        ok(command("topics create plain -c retention.ms=-1"));
+        String array = file(
+                "a.json",
+                "[\n{`c`: {`id`: 7},\n `at`: 1700000000},\n{`c`:{`id`:`x`},`at`:`2023-11-14 23:13:20+0100`}]");
+
+        ok(command("produce plain --json-values --key-field c.id --timestamp-field at -F " + array));
+
+        assertThat(out("consume plain --format {key}@{timestamp}")).isEqualTo("7@1700000000000\nx@1700000000000\n");
+        assertThat(out("consume plain --json")).contains("`valueAsJson`:{`c`:{`id`:7},`at`:1700000000}");
+        assertThat(command("produce plain -F " + array).err()).contains("--json-values");
+        assertThat(pipe("id,city,zip\n", "produce plain").err()).contains("--csv");
+    }
+
+    @Test
+    void anImportThatRetentionWouldDeleteWarnsAndAsks() throws IOException {
+        String old = "{`timestamp`:1700000000,`value`:`paid`}\n";
+        String path = file("old.jsonl", old);
+
+        Ran declined = run("n\n", PERSON, "produce", "old", "--create", "--json", "-F", path);
+
+        assertThat(declined.status()).isEqualTo(5);
+        assertThat(declined.err()).contains("looks like seconds", "7 days", "configs set old retention.ms=-1", "[y/N]");
+        assertThat(out("consume old --count")).isEqualTo("0\n");
+        for (Ran script : List.of(command("produce old --json -F " + path), pipe(old + old, "produce old --json"))) {
+            assertThat(script.status()).isZero();
+            assertThat(script.err()).contains("retention may delete").hasLineCount(1);
+        }
+        ok(command("configs set old retention.ms=-1 retention.bytes=2"));
+        assertThat(command("produce old --json -F " + path).err())
+                .contains("retention.bytes=-1")
+                .hasLineCount(1);
+    }
+
+    @Test
+    void thePipeWarnsOfWhatItChanges() {
+        create("source", 2);
+        StringSerializer text = new StringSerializer();
+        try (var producer = new MiniKafkaProducer<>(
+                Map.of("bootstrap.servers", address(), "transactional.id", "aborting"), text, text)) {
+            producer.initTransactions();
+            for (Runnable end : List.<Runnable>of(producer::abortTransaction, producer::commitTransaction)) {
+                producer.beginTransaction();
+                producer.send(new ProducerRecord<>("source", 1, "k", "{\"n\": 1}"))
+                        .join();
+                end.run();
+            }
+        }
+
+        Ran export = command("consume source --json");
+
+        assertThat(export.err()).contains("aborted transactions", "read_committed");
+        assertThat(pipe(export.out(), "produce target --create --json").err())
+                .contains("do not keep the partitions", "topics copy")
+                .hasLineCount(1);
+        assertThat(pipe(export.out().replace(":1}", ":2}"), "produce target --json -p 0")
+                        .err())
+                .contains("edits of valueAsJson are lost")
+                .hasLineCount(1);
+        await().atMost(Duration.ofMinutes(1))
+                .until(() -> command("consume source --count").out().equals("1\n"));
+    }
+
+    @Test
+    void csvHasBareNumbersAndNoFormulas() {
+        ok(pipe("{`=a`:-32.5,`b`:` =1+\\`1`}\n{`b`:`01067`}\n{`=a`:true,`b`:`@x`}\n{`c`:1}", "produce sheet --create"));
+
+        assertThat(out("consume sheet --csv -n 3")).isEqualTo("`'=a`,`b`\n-32.5,`' =1+``1`\n,`01067`\ntrue,`'@x`\n");
+        assertThat(out("consume sheet --csv -n 1 --bom --separator ; --decimal , --columns offset,value.=a"))
+                .isEqualTo("\uFEFF`offset`;`'=a`\n0;-32,5\n");
+        assertFails(command("consume sheet --csv"), 1, "consume: the value at sheet-0:3 has the field c");
+    }
+
+    @Test
+    void recordsAreCountedByAField() {
+        ok(pipe("{`country`:`DE`}\n{`country`:`FR`}\n{`country`:`FR`}\n{}", "produce shop --create"));
+
+        assertThat(out("consume shop --from 1h --count-by value.country"))
+                .isEqualTo("COUNT  COUNTRY\n    2  FR\n    1  DE\n    1  null\n");
+        assertThat(out("consume shop --count-by partition --json")).isEqualTo("{`value`:0,`count`:4}\n");
+        assertThat(command("consume shop --format {value.contry}").err()).contains("did you mean country?");
+    }
+
+    @Test
+    @Tag("slow")
+    void tooManyValuesGiveNoPartialCount() {
+        ok(pipe("x\n".repeat(100_001), "produce many --create"));
+
+        Ran ran = command("consume many --count-by offset");
+
+        assertFails(ran, 1, "consume: offset has too many different values");
+        assertThat(ran.out()).isEmpty();
+    }
+
+    @Test
+    void aSearchReadsOrdinaryTimesAndCountsTheOthers() throws IOException {
+        ok(pipe(
+                "{`at`:`2027-01-01 10:15:00`}\n{`at`:`2027-01-01T10:15:00+0000`}\n{`at`:1798798500}\n{`at`:`soon`}\n{}",
+                "produce times --create"));
+
+        Ran ran = command("consume times --count --where value.at>=timestamp('2027-01-01')");
+
+        assertThat(ran.out()).isEqualTo("3\n");
+        assertThat(ran.err()).contains("left out 1 record with a value that could not be compared");
+        URI stream =
+                URI.create("http://" + address() + "/topics/times/stream?from=1h&follow=false&where=value.at==now()");
+        try (InputStream events = stream.toURL().openStream()) {
+            assertThat(new String(events.readAllBytes(), UTF_8)).contains("\"incomparable\":1");
+        }
+    }
+
+    @Test
+    void aDelayIsConvertedOrRefused() {
+        ok(pipe("a", "produce jobs --create -H x-delay=1h"));
+        assertFails(pipe("b", "produce jobs -H x-delay=soon"), 2, "produce: --header: x-delay is 'soon'");
+
+        assertThat(out("consume jobs --headers")).isEqualTo("x-delay=3600000\ta\n");
+    }
+
+    private static String file(String name, String text) throws IOException {
+        return Files.writeString(folder.resolve(name), text.replace('`', '"')).toString();
+    }
+
+    private static Ran pipe(String input, String words) {
+        return run(input.replace('`', '"'), Terminals.NONE, words.split(" ", -1));
+    }
+
+    private static Ran command(String words) {
+        return pipe("", words);
+    }
+
+    private static String out(String words) {
+        return ok(command(words)).out().replace('"', '`');
+    }
+}
