@@ -4,6 +4,7 @@ import static java.util.concurrent.TimeUnit.MINUTES;
 import static java.util.stream.Collectors.toMap;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.File;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.minikafka.common.SoftwareVersion;
 import io.minikafka.doubles.RawClient;
@@ -54,7 +55,7 @@ final class BuiltImage implements BeforeAllCallback, AfterAllCallback {
         missing().ifPresent(BuiltImage::skipOrFail);
         directory = Files.createTempDirectory("mini-kafka-image-");
         Path base = directory.resolve("base.tar");
-        runScript(List.of(), "base-image.sh", Path.of(System.getProperty("java.home")), base);
+        runScript(List.of(), "base-image.sh", javaHome(), base);
         runScript(List.of("--net"), "build-image.sh", base, ARCHIVE, directory);
         config = RawClient.JSON
                 .readTree(directory.resolve("image.json").toFile())
@@ -66,6 +67,17 @@ final class BuiltImage implements BeforeAllCallback, AfterAllCallback {
         if (directory != null) {
             Namespaces.delete(directory);
         }
+    }
+
+    /** A Java of the version that the Dockerfile names, or else that of the tests. */
+    static Path javaHome() throws IOException {
+        File[] installed = new File("/usr/lib/jvm").listFiles(home -> new File(home, "bin/jlink").exists());
+        for (File home : installed == null ? new File[0] : installed) {
+            if (Files.readString(home.toPath().resolve("release")).contains("JAVA_VERSION=\"25")) {
+                return home.toPath();
+            }
+        }
+        return Path.of(System.getProperty("java.home"));
     }
 
     Path root() {

@@ -25,6 +25,7 @@ record ComposeService(ContainerSpec spec, List<String> healthCheck, int hostPort
 
     private static ComposeService of(String name, JsonNode service, BuiltImage image) {
         assertThat(service.get("read_only").asBoolean()).isTrue();
+        assertThat(service.path("restart").asText()).isEqualTo("unless-stopped");
         Map<String, String> environment = new HashMap<>();
         service.get("environment")
                 .properties()

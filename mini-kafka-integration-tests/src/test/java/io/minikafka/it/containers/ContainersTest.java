@@ -61,7 +61,7 @@ final class ContainersTest {
                         .status())
                 .isZero();
         assertThat(broker.stop()).isEqualTo(STOPPED_BY_SIGTERM);
-        assertThat(broker.log()).contains("mini-kafka ready: broker 1 at 0.0.0.0:9092", "data in /data,");
+        assertThat(broker.log()).contains("mini-kafka ready: broker 1 at 0.0.0.0:9092", "data in /data,").doesNotContain("Others");
         assertThat(engine.directoriesIn("mine")).contains("orders-0");
     }
 
@@ -82,6 +82,37 @@ final class ContainersTest {
 
         assertThat(ended("env", options, "container-start.sh", "--version").output())
                 .contains("-XX:MaxHeapSize=" + (64L << 30) + " ", "\nmini-kafka ");
+    }
+
+    @Test
+    void directMemoryLeavesAQuarterOfTheContainerFreeUnlessTheUserSizesJava() throws Exception {
+        Files.writeString(engine.volume("limits").resolve("memory.max"), (1 << 30) + "\n");
+        for (String heap : List.of("", "-Xmx100m")) {
+            Map<String, String> options = Map.of("MINI_KAFKA_OPTS", "-XX:+PrintCommandLineFlags " + heap);
+            Container java = start(options, Map.of("/sys/fs/cgroup", "limits"), "--version");
+
+            assertThat(java.process().waitFor()).isZero();
+            assertThat(java.log().contains("MaxDirectMemorySize=" + (1 << 28))).as(java.log()).isEqualTo(heap.isEmpty());
+        }
+    }
+
+    @Test
+    void anotherUserHasTheVolumesAndRunsCommandsThatWriteFiles() throws Exception {
+        Map<String, String> mounts = ComposeService.anonymousVolumes("broker", IMAGE);
+        List<String> others = List.of("/var/lib/kafka", "/bitnami", "/kafka");
+        others.forEach(path -> mounts.put(path, path.replace('/', '_')));
+        ContainerSpec spec = new ContainerSpec("broker", Map.of(), mounts, List.of("--secure", "--data-dir", "/data"));
+        Container broker = engine.start(spec, "12345:0");
+        broker.awaitHealthy(IMAGE.healthCheck());
+
+        succeeds(broker, "for d in /var/lib/kafka/data /bitnami/kafka/data /kafka; do mkdir $d/new || exit; done");
+        succeeds(broker, "mini-kafka login -y --data-dir /data && kafka-topics --bootstrap-server 127.0.0.1:9092 --list");
+        for (String codec : List.of("zstd", "snappy", "lz4")) {
+            succeeds(broker, "echo " + codec.repeat(50) + " | mini-kafka produce orders --set compression.type=" + codec);
+        }
+
+        assertThat(succeeds(broker, "mini-kafka consume orders")).contains("zstdzstd", "snappysnappy", "lz4lz4").doesNotContain("WARNING");
+        assertThat(broker.log()).doesNotContain("WARNING");
     }
 
     @Test
@@ -427,6 +458,7 @@ final class ContainersTest {
 
         try (Clients clients = clients()) {
             pods.forEach(pod -> pod.awaitSuccess(engine.onHost(set.probe("readinessProbe", pod))));
+            assertServesHttpUnderItsOwnNamesOnly(pods.get(0));
             assertThat(clients.ask("write " + all + " orders lz4")).isEqualTo(all);
             for (int index = set.replicas() - 1; index >= 0; index--) {
                 clients.ask("progress");
@@ -442,6 +474,16 @@ final class ContainersTest {
         for (String line : pods.get(0).log().lines().toList()) {
             assertThat(RawClient.JSON.readTree(line).has("message")).as(line).isTrue();
         }
+    }
+
+    private static void assertServesHttpUnderItsOwnNamesOnly(Container pod) throws IOException, InterruptedException {
+        String get = "curl -fsS http://localhost:9092/subjects -H Host:";
+        for (String name : List.of("kafka", "kafka-brokers", "kafka-0.kafka-brokers")) {
+            for (String domain : List.of("", ".shop", ".shop.svc", ".shop.svc.cluster.local", ".shop.svc.cluster.local.")) {
+                succeeds(pod, get + name + domain + ":9092");
+            }
+        }
+        assertThat(shell(pod, get + "kafka.example:9092").output()).contains("403");
     }
 
     /** The first pod is alive before the names of the others exist, and says that it waits for them. */

@@ -61,12 +61,10 @@ final class Engine implements AutoCloseable {
      * mount point. A directory that the test has made is given to the user, as the manual asks for a directory of the host.
      */
     private static final String VOLUME = """
-            umask 022
-            mkdir -p "$2"
             if [ -d "$1" ]; then chown -R "$3" "$1"; else cp -a "$2" "$1"; fi
             """;
 
-    private static final int HOSTS_BYTES = 1024;
+    private static final int HOSTS_BYTES = 4096;
 
     private final BuiltImage image;
     private final Path folder;
@@ -134,12 +132,35 @@ final class Engine implements AutoCloseable {
                 .toList();
     }
 
+    /** Makes a volume as Kubernetes does with {@code fsGroup}: it belongs to root, and the group may use it. */
+    void shareVolume(String name, String group) throws IOException {
+        Path volume = volume(name);
+        if (preparedVolumes.add(volume)) {
+            output(onHost(List.of("chown", "-R", "0:" + group, volume.toString())));
+            output(onHost(List.of("chmod", "2775", volume.toString())));
+        }
+    }
+
+    void addName(String name, String address) throws IOException {
+        addresses.put(name, address);
+        writeHosts();
+    }
+
+    void removeName(String name) throws IOException {
+        addresses.remove(name);
+        writeHosts();
+    }
+
     /** Returns at once. The name of the container has a new address from now on. */
     Container start(ContainerSpec spec) throws IOException {
+        return start(spec, image.user() + ":" + image.account().group());
+    }
+
+    /** The same as another user, given as {@code UID:GID}. */
+    Container start(ContainerSpec spec, String user) throws IOException {
         int number = 2 + containers.size();
         String address = "10.0.0." + number;
-        addresses.put(spec.host(), address);
-        writeHosts();
+        addName(spec.host(), address);
         List<String> command = new ArrayList<>(List.of("unshare", "-nmu", "sh", "-ec", CONTAINER, "sh"));
         command.addAll(List.of(Long.toString(host.pid()), Integer.toString(number), spec.host(), hosts().toString()));
         command.add(image.root().toString());
@@ -147,7 +168,7 @@ final class Engine implements AutoCloseable {
             command.addAll(
                     List.of(prepareVolume(mount.getValue(), mount.getKey()).toString(), mount.getKey()));
         }
-        List<String> entry = entry(spec);
+        List<String> entry = entry(spec, user);
         command.add("--");
         command.addAll(entry);
         command.addAll(image.entryPoint());
@@ -166,6 +187,7 @@ final class Engine implements AutoCloseable {
 
     private Path prepareVolume(String name, String mountPoint) throws IOException {
         Path volume = volumes().resolve(name);
+        output(onHost(List.of("sh", "-c", "umask 022; mkdir -p \"$0\"", image.root() + mountPoint)));
         if (preparedVolumes.add(volume)) {
             output(onHost(
                     List.of("sh", "-ec", VOLUME, "sh", volume.toString(), image.root() + mountPoint, image.user())));
@@ -174,15 +196,14 @@ final class Engine implements AutoCloseable {
     }
 
     /** The command that changes to the container's root, user and variables. */
-    private List<String> entry(ContainerSpec spec) throws IOException {
-        BuiltImage.Account account = image.account();
+    private List<String> entry(ContainerSpec spec, String user) throws IOException {
         Map<String, String> variables = new TreeMap<>(image.environment());
-        variables.putIfAbsent("HOME", account.home());
+        variables.putIfAbsent("HOME", user.startsWith(image.user() + ":") ? image.account().home() : "/");
         variables.put("MINI_KAFKA_OPTS", "-XX:TieredStopAtLevel=1 -Xmx128m"); // spares the machine of the test
         variables.putAll(spec.environment());
         List<String> command = new ArrayList<>(List.of(
                 "chroot",
-                "--userspec=" + image.user() + ":" + account.group(),
+                "--userspec=" + user,
                 image.root().toString(),
                 "/usr/bin/env",
                 "-i"));
