@@ -5,7 +5,7 @@
 
     <groupId>io.minikafka</groupId>
     <artifactId>mini-kafka</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>${revision}</version>
     <packaging>pom</packaging>
     <name>Mini Kafka</name>
     <description>A small event broker with Kafka's model and protocol.</description>
@@ -204,6 +204,8 @@
     </profiles>
 
     <properties>
+        <!-- The version of Mini Kafka. scripts/release.sh overrides it. -->
+        <revision>0.1.0-SNAPSHOT</revision>
         <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
         <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
         <javadoc.phase>install</javadoc.phase>
@@ -741,6 +743,11 @@
                 </plugin>
                 <plugin>
                     <groupId>org.apache.maven.plugins</groupId>
+                    <artifactId>maven-deploy-plugin</artifactId>
+                    <version>3.1.4</version>
+                </plugin>
+                <plugin>
+                    <groupId>org.apache.maven.plugins</groupId>
                     <artifactId>maven-source-plugin</artifactId>
                     <version>3.3.1</version>
                     <executions>
@@ -938,6 +945,26 @@
             </plugins>
         </pluginManagement>
         <plugins>
+            <plugin>
+                <!-- An installed POM has its version as text, and needs no parent. Newer versions need Maven 3.9. -->
+                <groupId>org.codehaus.mojo</groupId>
+                <artifactId>flatten-maven-plugin</artifactId>
+                <version>1.8.0</version>
+                <executions>
+                    <execution>
+                        <id>flatten</id>
+                        <phase>install</phase>
+                        <goals>
+                            <goal>flatten</goal>
+                        </goals>
+                        <configuration>
+                            <flattenMode>ossrh</flattenMode>
+                            <updatePomFile>true</updatePomFile>
+                            <outputDirectory>${project.build.directory}</outputDirectory>
+                        </configuration>
+                    </execution>
+                </executions>
+            </plugin>
             <plugin>
                 <groupId>org.apache.maven.plugins</groupId>
                 <artifactId>maven-enforcer-plugin</artifactId>

@@ -3,10 +3,13 @@
          xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
     <modelVersion>4.0.0</modelVersion>
 
-    <!-- No parent: whoever imports this would get the versions of all our libraries too. -->
-    <groupId>io.minikafka</groupId>
+    <parent>
+        <groupId>io.minikafka</groupId>
+        <artifactId>mini-kafka</artifactId>
+        <version>${revision}</version>
+    </parent>
+
     <artifactId>mini-kafka-bom</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
     <packaging>pom</packaging>
     <name>Mini Kafka: bill of materials</name>
     <description>One version for the client jars and the test kit.</description>
@@ -47,28 +50,15 @@
     </dependencyManagement>
 
     <build>
-        <pluginManagement>
-            <plugins>
-                <plugin>
-                    <groupId>org.apache.maven.plugins</groupId>
-                    <artifactId>maven-clean-plugin</artifactId>
-                    <version>3.5.0</version>
-                </plugin>
-                <plugin>
-                    <groupId>org.apache.maven.plugins</groupId>
-                    <artifactId>maven-install-plugin</artifactId>
-                    <version>3.2.0</version>
-                </plugin>
-            </plugins>
-        </pluginManagement>
         <plugins>
-            <!-- Lets "mvn spotless:apply" pass this module, which has no parent and no Java. -->
             <plugin>
-                <groupId>com.diffplug.spotless</groupId>
-                <artifactId>spotless-maven-plugin</artifactId>
-                <version>3.11.0</version>
+                <!-- The installed POM has only the list above, so nobody imports the versions of our libraries. -->
+                <groupId>org.codehaus.mojo</groupId>
+                <artifactId>flatten-maven-plugin</artifactId>
                 <configuration>
-                    <skip>true</skip>
+                    <pomElements>
+                        <dependencyManagement>keep</dependencyManagement>
+                    </pomElements>
                 </configuration>
             </plugin>
         </plugins>

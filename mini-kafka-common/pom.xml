@@ -6,7 +6,7 @@
     <parent>
         <groupId>io.minikafka</groupId>
         <artifactId>mini-kafka</artifactId>
-        <version>0.1.0-SNAPSHOT</version>
+        <version>${revision}</version>
     </parent>
 
     <artifactId>mini-kafka-common</artifactId>
@@ -125,6 +125,21 @@
             </resource>
         </resources>
         <plugins>
+            <plugin>
+                <!-- Fills in src/main/java-templates. -->
+                <groupId>org.codehaus.mojo</groupId>
+                <artifactId>templating-maven-plugin</artifactId>
+                <version>3.0.0</version>
+                <executions>
+                    <execution>
+                        <id>version</id>
+                        <phase>generate-sources</phase>
+                        <goals>
+                            <goal>filter-sources</goal>
+                        </goals>
+                    </execution>
+                </executions>
+            </plugin>
             <plugin>
                 <groupId>org.codehaus.mojo</groupId>
                 <artifactId>exec-maven-plugin</artifactId>

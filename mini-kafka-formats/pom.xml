@@ -6,7 +6,7 @@
     <parent>
         <groupId>io.minikafka</groupId>
         <artifactId>mini-kafka</artifactId>
-        <version>0.1.0-SNAPSHOT</version>
+        <version>${revision}</version>
     </parent>
 
     <artifactId>mini-kafka-formats</artifactId>
@@ -123,7 +123,7 @@
                                 <filter>
                                     <artifact>*:*</artifact>
                                     <excludes>
-                                        <exclude>META-INF/maven/**</exclude>
+                                        <exclude>META-INF/maven/**/pom.xml</exclude> <!-- scanners read pom.properties -->
                                         <exclude>META-INF/native-image/**</exclude>
                                         <exclude>**/module-info.class</exclude>
                                     </excludes>

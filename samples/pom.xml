@@ -6,7 +6,7 @@
     <!-- No parent: like any application, it takes the versions of all libraries from Spring Boot. -->
     <groupId>io.minikafka.sample</groupId>
     <artifactId>samples</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>1</version>
     <packaging>pom</packaging>
     <name>Mini Kafka: samples</name>
     <description>One small application, built and run with the libraries of two generations of Spring Boot.</description>

@@ -6,7 +6,7 @@
     <parent>
         <groupId>io.minikafka.sample</groupId>
         <artifactId>samples-junit</artifactId>
-        <version>0.1.0-SNAPSHOT</version>
+        <version>1</version>
         <relativePath>../junit/pom.xml</relativePath>
     </parent>
 

@@ -6,7 +6,7 @@
     <!-- No parent: like any application, it has nothing of Mini Kafka but the test kit. -->
     <groupId>io.minikafka.sample</groupId>
     <artifactId>samples-junit</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>1</version>
     <packaging>pom</packaging>
     <name>Mini Kafka: samples of the test kit</name>
     <description>The same tests with the oldest and the newest JUnit and Kafka clients that are in use.</description>
@@ -14,6 +14,7 @@
     <properties>
         <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
         <maven.compiler.release>17</maven.compiler.release>
+        <mini-kafka.version>0.1.0-SNAPSHOT</mini-kafka.version>
         <!-- Each module sets these two. -->
         <junit.version>6.1.3</junit.version>
         <kafka.version>4.3.1</kafka.version>
@@ -40,7 +41,7 @@
         <dependency>
             <groupId>io.minikafka</groupId>
             <artifactId>mini-kafka-test</artifactId>
-            <version>0.1.0-SNAPSHOT</version>
+            <version>${mini-kafka.version}</version>
             <scope>test</scope>
         </dependency>
         <dependency>

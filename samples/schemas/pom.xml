@@ -7,7 +7,7 @@
     <parent>
         <groupId>io.minikafka.sample</groupId>
         <artifactId>samples-junit</artifactId>
-        <version>0.1.0-SNAPSHOT</version>
+        <version>1</version>
         <relativePath>../junit/pom.xml</relativePath>
     </parent>
 
@@ -15,7 +15,6 @@
     <name>Mini Kafka: sample with generated Avro and Protobuf classes</name>
 
     <properties>
-        <mini-kafka.version>0.1.0-SNAPSHOT</mini-kafka.version>
         <avro.version>1.12.2</avro.version>
         <protobuf.version>4.36.2</protobuf.version>
     </properties>

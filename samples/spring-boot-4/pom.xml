@@ -6,7 +6,7 @@
     <parent>
         <groupId>io.minikafka.sample</groupId>
         <artifactId>samples</artifactId>
-        <version>0.1.0-SNAPSHOT</version>
+        <version>1</version>
     </parent>
 
     <artifactId>spring-boot-4</artifactId>

@@ -6,7 +6,7 @@
     <!-- No parent: it has the versions that Spring Boot manages, which are others than those of the benchmarks. -->
     <groupId>io.minikafka</groupId>
     <artifactId>embedded-kafka</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>1</version>
     <packaging>pom</packaging>
     <name>Mini Kafka: benchmarks, embedded Kafka</name>
     <description>Apache Kafka as Spring embeds it into tests, for the benchmark "test-kit".</description>

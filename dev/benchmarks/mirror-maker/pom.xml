@@ -6,7 +6,7 @@
     <!-- No parent, and a folder of its own: Connect's libraries stay out of the class path of all other measured processes. -->
     <groupId>io.minikafka</groupId>
     <artifactId>mirror-maker</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>1</version>
     <packaging>pom</packaging>
     <name>Mini Kafka: benchmarks, MirrorMaker</name>
     <description>Apache Kafka's MirrorMaker 2, for the benchmark "mirror".</description>

@@ -10,7 +10,7 @@ import java.nio.charset.StandardCharsets;
  * application repackages the jar.
  */
 public final class SoftwareVersion {
-    public static final String CURRENT = "0.1.0-SNAPSHOT";
+    public static final String CURRENT = MavenProject.VERSION;
 
     private SoftwareVersion() {}
 

@@ -2,25 +2,20 @@ package io.minikafka.common;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class SoftwareVersionTest {
     @Test
-    void theVersionIsThatOfTheMavenBuild() throws IOException {
-        String pom = Files.readString(Path.of("..", "pom.xml"));
-
-        assertThat(pom)
-                .contains(
-                        "<artifactId>mini-kafka</artifactId>\n    <version>" + SoftwareVersion.CURRENT + "</version>");
+    void theVersionIsThatOfTheMavenBuild() {
+        assertThat(Path.of("..", "pom.xml")).content().contains("<revision>" + SoftwareVersion.CURRENT + "</revision>");
     }
 
-    @Test
-    void theBillOfMaterialsHasItToo() {
-        assertThat(Path.of("..", "mini-kafka-bom", "pom.xml"))
-                .content()
-                .contains("<artifactId>mini-kafka-bom</artifactId>\n    <version>" + SoftwareVersion.CURRENT + "<");
+    @ParameterizedTest
+    @ValueSource(strings = {"samples/pom.xml", "samples/junit/pom.xml", "docs/install.md", "docs/guides/testing.md"})
+    void theExamplesDependOnIt(String file) {
+        assertThat(Path.of("..", file)).content().contains("version>" + SoftwareVersion.CURRENT + "</");
     }
 }

@@ -158,6 +158,9 @@ final class ArchiveTest {
                     .filteredOn(name -> packages.stream().noneMatch(known -> name.startsWith(known + ".")))
                     .as("classes of libraries that NOTICE does not name")
                     .isEmpty();
+            assertThat(jar.stream().map(JarEntry::getName))
+                    .as("the versions of libraries, for vulnerability scanners")
+                    .anyMatch(name -> name.matches("META-INF/maven/(?!io.minikafka).*/pom.properties"));
         }
         assertThat(home.resolve("licenses/jackson-core/META-INF/NOTICE")).exists();
     }
