@@ -10,6 +10,24 @@ import { call } from './api.js';
 const TOPIC = /^[\w.-]{1,249}$/;
 const IMPORT_PATH = /^[\w.:-]*\/[\w.:/-]*$/;
 
+/**
+ * @param {string} type
+ * @param {string} names one name; with `*` at its end, all that begin with it
+ */
+export function resourceOf(type, names) {
+    const isPrefix = names.length > 1 && names.endsWith('*');
+    return { type, pattern: isPrefix ? 'PREFIXED' : 'LITERAL', name: isPrefix ? names.slice(0, -1) : names };
+}
+
+/**
+ * Such an ACL affects no subject, because none needs READ.
+ *
+ * @param {Acl} acl
+ */
+function deniesRead(acl) {
+    return acl.operation === 'READ' && acl.permission === 'DENY';
+}
+
 /** @param {Acl} acl */
 function matchesNoTopic({ type, pattern, name }) {
     if (type !== 'TOPIC') return false;
@@ -24,7 +42,7 @@ function matchesNoTopic({ type, pattern, name }) {
  */
 export function nameWarning(acl) {
     if (!matchesNoTopic(acl)) return '';
-    if (acl.operation === 'READ' && acl.permission === 'DENY') return 'matches no topic'; // and no subject needs READ
+    if (deniesRead(acl)) return 'matches no topic';
     const deniesAll = acl.operation === 'ALL' && acl.permission === 'DENY';
     return IMPORT_PATH.test(acl.name) && !deniesAll ? '' : 'only for a schema subject';
 }
@@ -32,21 +50,23 @@ export function nameWarning(acl) {
 /**
  * Throws if a topic ACL applies to no possible topic, no import path and no existing schema subject.
  *
- * @param {Acl} acl allows an operation on a literal name
+ * @param {Acl} acl
  */
 export async function checkName(acl) {
-    if (!nameWarning(acl) || await namesSubject(acl.name)) return;
+    if (!nameWarning(acl) || (!deniesRead(acl) && await namesSubject(acl))) return;
     throw new Error(`The name "${acl.name}" can match no topic; allowed: 1 to 249 of the characters a-z, A-Z, 0-9, '.', '_' and '-'. `
-        + 'For a schema subject that does not exist yet, use mini-kafka acls add --force.');
+        + (deniesRead(acl) ? 'Deny each topic or prefix separately.'
+            : 'For a schema subject that does not exist yet, use mini-kafka acls add --force.'));
 }
 
-/** @param {string} name */
-async function namesSubject(name) {
+/** @param {Acl} acl */
+async function namesSubject({ pattern, name }) {
     /** @type {{topics: {name: string}[]}} */
     const { topics } = await call('metadata', {});
     // A request to an unused registry would create its topic in a cluster.
     if (!topics.some((topic) => topic.name === '__schemas')) return false;
     /** @type {{versions: {subject: string}[]}} */
     const { versions } = await call('listSchemas', { latestOnly: true, deleted: true });
-    return versions.some(({ subject }) => subject.replace(/-(key|value)$/, '') === name);
+    return versions.map(({ subject }) => subject.replace(/-(key|value)$/, ''))
+        .some((each) => pattern === 'PREFIXED' ? each.startsWith(name) : each === name);
 }

@@ -4,7 +4,7 @@ import { currentUser, toLogin } from './session.js';
 
 /**
  * Calls of the broker: JSON-RPC by `POST /rpc`, all methods of docs/reference/json-rpc.md. Nothing in this console talks to the broker
- * in another way, but for the streams of records (stream.js) and `/health/ready`.
+ * in another way, but for the streams of records (stream.js), `/time` and `/health/ready`.
  *
  * @typedef {{method: string, params: object, broker?: string}} Call `broker` is the id of the one that has to answer; without it, a
  *   cluster answers as a whole
@@ -66,6 +66,17 @@ export function throwFirstError(elements) {
 /** @returns {Promise<{status: string, problems?: string[]}>} */
 export async function readiness() {
     return request('/health/ready', {}, undefined);
+}
+
+/**
+ * @param {string} text a time or an age. A time without a zone is in the reader's, like all times that the console shows
+ * @returns {Promise<number>} ms since the epoch
+ */
+export async function readTime(text) {
+    const zone = Intl.DateTimeFormat().resolvedOptions().timeZone;
+    const { timeMs, error } = await request(`/time?${new URLSearchParams({ text, zone })}`, {}, undefined);
+    if (error) throw new Error(error.message);
+    return timeMs;
 }
 
 /**

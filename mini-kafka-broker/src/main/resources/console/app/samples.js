@@ -26,7 +26,7 @@ import { poll } from './poll.js';
  * @typedef {{
  *   timeMs: number, dir: string, totalBytes: number, usableBytes: number,
  *   partitions: LogDir[], topics: Map<string, TopicSum>, groups: Group[], queues: import('./components/queues.js').Queue[],
- *   recordsPerS: number, bytesPerS: number, consumedPerS: number | null,
+ *   hasRates: boolean, recordsPerS: number, bytesPerS: number, consumedPerS: number | null,
  *   cluster: import('./cluster.js').Cluster | null,
  * }} Sample rates are those since the sample before; the first has none, as 0
  * @typedef {{name: string, partitions: number, records: number, sizeBytes: number, endOffsets: number,
@@ -112,6 +112,7 @@ async function sample() {
         topics,
         groups,
         queues,
+        hasRates: seconds > 0,
         recordsPerS: records,
         bytesPerS: size,
         consumedPerS: before && seconds > 0 ? consumed(before.groups, groups) / seconds : null,

@@ -13,7 +13,7 @@ import { toLogin } from './session.js';
  *   transaction?: string, producerId?: number, truncated?: boolean, size?: number}} StreamRecord `transaction` is `open` or
  *   `aborted`; an open one has a `producerId`. `reason` says why a key or value that names a schema is not decoded
  * @typedef {{partition: number, producerId: number, committed: boolean, offset: number}} TransactionEnd
- * @typedef {{scanned: number, matched: number, skipped?: number, reason?: string,
+ * @typedef {{scanned: number, matched: number, skipped?: number, incomparable?: number, reason?: string,
  *   partitions: {partition: number, offset: number, end: number}[]}} Progress
  * @typedef {{
  *   began?: () => void,

@@ -43,7 +43,7 @@ export function backupTile(figures, signal, onTrouble) {
         tile.root.dataset.state = 'away';
     };
     connection.addEventListener('change', () => connection.awaySince === 0 || showUnknown(), { signal });
-    watch(signal, 3000, (bucket) => {
+    watchBucket(signal, 3000, (bucket) => {
         if (bucket.url === '') tile.root.remove();
         else if (!tile.root.parentNode) figures.append(tile.root);
         const [text, state] = stateOf(bucket);
@@ -72,7 +72,7 @@ export function backupTile(figures, signal, onTrouble) {
  */
 export function bucketNote(topic, signal) {
     const root = h('p', { id: 'in-bucket', class: 'note' });
-    watch(signal, 10000, (bucket) => {
+    watchBucket(signal, 10000, (bucket) => {
         const saved = bucket.topics.find((each) => each.name === topic);
         setText(root, saved ? `${bytes(saved.bytes)} in the bucket` : '');
     }, () => setText(root, ''));
@@ -109,7 +109,7 @@ function stateOf(bucket) {
  * @param {(bucket: Bucket) => void} onBucket
  * @param {(error: Error) => void} onError
  */
-function watch(signal, everyMs, onBucket, onError) {
+export function watchBucket(signal, everyMs, onBucket, onError) {
     let hasAsked = false;
     const again = poll(async () => {
         if (samples.last === null || samples.last.totalBytes < 0) return;

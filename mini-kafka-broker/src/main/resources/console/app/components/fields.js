@@ -33,13 +33,3 @@ export function integer(input, name) {
     if (!/^-?[0-9]{1,15}$/.test(input.value.trim())) throw new Error(`${name} is "${input.value}"; allowed: a whole number`);
     return Number(input.value);
 }
-
-/**
- * @param {HTMLInputElement} input of type datetime-local, in the reader's zone
- * @param {string} name for the message
- */
-export function timeOf(input, name) {
-    const ms = new Date(input.value).getTime();
-    if (Number.isNaN(ms)) throw new Error(`${name} is missing; allowed: a date and a time`);
-    return ms;
-}

@@ -1,6 +1,7 @@
 // @ts-check
 import { callForOne } from '../api.js';
-import { count } from '../format.js';
+import { count, short } from '../format.js';
+import { samples } from '../samples.js';
 import { confirmByName } from './form-dialog.js';
 import { notify } from './notices.js';
 
@@ -9,6 +10,11 @@ import { notify } from './notices.js';
 /** @param {string} name */
 export function isInternal(name) {
     return name.startsWith('__');
+}
+
+/** @param {import('../samples.js').TopicSum} topic of the last sample */
+export function rateText(topic) {
+    return samples.last?.hasRates ? short(topic.recordsPerS) : '–';
 }
 
 /**

@@ -9,7 +9,9 @@ import { table } from '../components/table.js';
 import { fill, h, setText } from '../dom.js';
 import { clock, count, time } from '../format.js';
 import { poll } from '../poll.js';
-import { nameOf } from '../session.js';
+import { ANY, sentence, what, who, words } from './access/acl-text.js';
+import { addAclDialog } from './access/add-acl.js';
+import { addUserDialog } from './access/add-user.js';
 
 /**
  * Who may do what: the users, the ACLs, and what was refused lately, which can be allowed here.
@@ -22,7 +24,6 @@ import { nameOf } from '../session.js';
  */
 
 const EVERY_MS = 3000;
-const ANY = '*';
 const SECURITY_DISABLED = 54;
 
 /** @type {import('../router.js').Page} */
@@ -108,26 +109,32 @@ export function accessPage({ root, signal, title }) {
         empty: 'There are no ACLs: only administrators may do anything.',
         cards: true,
     });
+    /** @type {{users: User[], configuredUsers: {name: string}[]}} */
+    let all = { users: [], configuredUsers: [] };
+    const addUser = h('button', {
+        type: 'button', id: 'add-user', onclick: () => addUserDialog(all.configuredUsers.map((user) => user.name), () => again()),
+    }, 'Add a user');
+    const addAcl = h('button', {
+        type: 'button', id: 'add-acl', onclick: () => addAclDialog([...all.users, ...all.configuredUsers], () => again()),
+    }, 'Add an ACL');
     const parts = [
         part('Users', 'users', 'describeUsers', h('div', {}, users.root, configuredPart), (result) => {
-            users.update(result.users);
-            configured.update(result.configuredUsers ?? []);
+            all = { configuredUsers: [], ...result };
+            users.update(all.users);
+            configured.update(all.configuredUsers);
             configuredPart.hidden = !result.configuredUsers;
-        }),
+        }, addUser),
         part('ACLs', 'acls', 'describeAcls', acls.root, (result) => {
             known = new Set(result.acls.map(keyOf));
             acls.update(result.acls);
-        }),
+        }, addAcl),
         part('Refused lately', 'refusals', 'describeRefusals', refusals.root, (result) => refusals.update(result.refusals)),
     ];
     const content = h('div', { class: 'page' });
-    const help = h('p', { class: 'note' },
-        h('code', {}, 'mini-kafka users add'), ' adds a user, and ',
-        h('code', {}, 'mini-kafka acls add'), ' gives permissions.');
     fill(root, heading('Access'), content);
     const again = poll(async () => {
         for (const { update } of parts) await update(signal);
-        if (!parts[0].root.isConnected) fill(content, parts.map((each) => each.root), help);
+        if (!parts[0].root.isConnected) fill(content, parts.map((each) => each.root));
     }, { everyMs: EVERY_MS, signal, onError: (e) => fill(content, errorBox(e)) });
 }
 
@@ -139,19 +146,21 @@ export function accessPage({ root, signal, title }) {
  * @param {string} method
  * @param {HTMLElement} content
  * @param {(result: any) => void} show
+ * @param {HTMLElement} [action]
  */
-function part(title, id, method, content, show) {
-    const { root, works, fail } = panel(title, { calls: () => ({ method, params: {} }), id }, content);
+function part(title, id, method, content, show, action) {
+    const actions = h('span', {}, action);
+    const { root, works, fail } = panel(title, { calls: () => ({ method, params: {} }), id, actions }, content);
     return {
         root,
         update: async (/** @type {AbortSignal} */ signal) => {
             try {
                 show(await call(method, {}, signal));
-                content.hidden = false;
+                content.hidden = actions.hidden = false;
                 works();
             } catch (e) {
                 if (!(e instanceof BrokerError) || e.code !== SECURITY_DISABLED) throw e;
-                content.hidden = true;
+                content.hidden = actions.hidden = true;
                 fail(e);
             }
         },
@@ -161,30 +170,6 @@ function part(title, id, method, content, show) {
 /** @param {Acl} acl */
 function keyOf(acl) {
     return JSON.stringify([acl.principal, acl.host, acl.permission, acl.operation, acl.type, acl.pattern, acl.name]);
-}
-
-/** @param {Acl} acl */
-function who({ principal }) {
-    return principal === 'User:*' ? 'everybody' : nameOf(principal);
-}
-
-/** @param {Acl} acl such as `read topic orders` */
-function what({ operation, type, pattern, name }) {
-    const resource = type === 'CLUSTER' ? 'the cluster'
-        : name === ANY && pattern === 'LITERAL' ? `every ${words(type)}`
-        : pattern === 'PREFIXED' ? `every ${words(type)} ${name}…`
-        : `${words(type)} ${name}`;
-    return operation === 'ALL' ? `do everything with ${resource}` : `${words(operation)} ${resource}`;
-}
-
-/** @param {string} constant */
-function words(constant) {
-    return constant.toLowerCase().replaceAll('_', ' ');
-}
-
-/** @param {Acl} acl */
-function sentence(acl) {
-    return `${who(acl)} ${acl.permission === 'DENY' ? 'must not' : 'may'} ${what(acl)}`;
 }
 
 /**

@@ -10,7 +10,7 @@ import { figure, heading, panel } from '../components/panel.js';
 import { describeQueues, queuesTable, total } from '../components/queues.js';
 import { table } from '../components/table.js';
 import { VERDICT_COLUMN } from '../components/verdict.js';
-import { isInternal } from '../components/topics.js';
+import { isInternal, rateText } from '../components/topics.js';
 import { connection } from '../connection.js';
 import { fill, h, setText } from '../dom.js';
 import { bytes, clock, count, counted, short } from '../format.js';
@@ -58,9 +58,9 @@ export function overviewPage({ root, signal, title }) {
         caption: 'Topics by what is written to them',
         columns: [
             { title: 'Topic', wide: true, create: (t) => h('a', { href: link(['topics', t.name]) }, t.name) },
-            { title: 'Records/s', numeric: true, text: (t) => short(t.recordsPerS) },
+            { title: 'Records/s', numeric: true, text: rateText },
             { title: 'Records', numeric: true, text: (t) => count(t.records) },
-            { title: 'Size', numeric: true, text: (t) => bytes(t.sizeBytes) },
+            { title: 'On disk', numeric: true, text: (t) => bytes(t.sizeBytes) },
         ],
         key: (t) => t.name,
         empty: 'There are no topics yet.',
@@ -120,8 +120,8 @@ export function overviewPage({ root, signal, title }) {
         recordsPanel.works();
         brokers.update(s.cluster);
         lacking.update(s.cluster);
-        setText(rate.value, `${perS(s.recordsPerS)}`);
-        setText(rate.note, `${bytes(s.bytesPerS)}/s to disk`);
+        setText(rate.value, s.hasRates ? perS(s.recordsPerS) : '–');
+        setText(rate.note, s.hasRates ? `${bytes(s.bytesPerS)}/s to disk` : 'measuring…');
         const own = [...s.topics.values()].filter((t) => !isInternal(t.name));
         setText(topics.value, count(own.length));
         // Those without a leader have no sizes, and are only in the metadata of the cluster.

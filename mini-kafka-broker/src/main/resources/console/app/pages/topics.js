@@ -1,11 +1,12 @@
 // @ts-check
 import { call } from '../api.js';
+import { watchBucket } from '../components/bucket.js';
 import { heading, panel } from '../components/panel.js';
 import { table } from '../components/table.js';
 import { loadSubjects, marksByTopic, showMarks } from '../components/topic-marks.js';
-import { deleteTopic, isInternal, replicasOf } from '../components/topics.js';
+import { deleteTopic, isInternal, rateText, replicasOf } from '../components/topics.js';
 import { fill, h } from '../dom.js';
-import { bytes, count, short } from '../format.js';
+import { bytes, count } from '../format.js';
 import { poll } from '../poll.js';
 import { link, remember } from '../router.js';
 import { onSamples, refresh, samples } from '../samples.js';
@@ -46,8 +47,8 @@ function topicsPage({ root, query, signal, title }) {
             { title: 'Partitions', numeric: true, text: (t) => count(t.partitions), sort: (t) => t.partitions },
             { title: 'Replicas', numeric: true, text: (t) => replicas.get(t.name) ?? '' },
             { title: 'Records', numeric: true, text: (t) => count(t.records), sort: (t) => t.records },
-            { title: 'Records/s', numeric: true, text: (t) => short(t.recordsPerS), sort: (t) => t.recordsPerS },
-            { title: 'Size', numeric: true, text: (t) => bytes(t.sizeBytes), sort: (t) => t.sizeBytes },
+            { title: 'Records/s', numeric: true, text: rateText, sort: (t) => t.recordsPerS },
+            { title: 'On disk', numeric: true, text: (t) => bytes(t.sizeBytes), sort: (t) => t.sizeBytes },
             {
                 title: '', create: (t) => h('span', { class: 'row-actions' },
                     h('a', { class: 'button quiet', href: link(['topics', t.name, 'settings']),
@@ -79,8 +80,10 @@ function topicsPage({ root, query, signal, title }) {
     let subjects = [];
     /** @type {ReturnType<typeof marksByTopic>} */
     let marks = new Map();
+    /** @type {Map<string, number>} */
+    let inBucket = new Map();
     function show() {
-        marks = marksByTopic(metadata.topics, subjects, samples.last?.queues ?? []);
+        marks = marksByTopic(metadata.topics, subjects, samples.last, inBucket);
         const wanted = filter.value.trim().toLowerCase();
         topics.update(known.filter((t) => (internal.checked || !isInternal(t.name)) && t.name.toLowerCase().includes(wanted)));
     }
@@ -89,6 +92,10 @@ function topicsPage({ root, query, signal, title }) {
         known = [...s.topics.values()];
         show();
     }, all.fail);
+    watchBucket(signal, 10_000, (bucket) => {
+        inBucket = new Map(bucket.topics.map((topic) => [topic.name, topic.bytes]));
+        show();
+    }, () => inBucket.clear());
     poll(async () => {
         metadata = await call('metadata', {}, signal);
         replicas = new Map(metadata.topics.map((/** @type {any} */ t) => [t.name, replicasOf(t).text]));

@@ -402,6 +402,7 @@ final class PermissionRows {
             http("POST /login", "", "", "/login"),
             http("POST /logout", "", "", "/logout"),
             http("GET /session", "", "", "/session"),
+            http("GET /time", "", "", "/time?text=1h"),
             http("GET /", "", "", "/"),
             http("GET /webjars/*", "", "", "/webjars/"),
             http("GET /*", "", "", "/console.css"),

@@ -170,7 +170,8 @@ public final class MetadataHandler implements HandlerSet {
                 replicationFactor(topic),
                 IntStream.range(0, topic.partitionCount()).mapToObj(description).toList(),
                 Optional.empty(),
-                topic.mirror().map(copy -> copy.mirror()));
+                topic.mirror().map(copy -> copy.mirror()),
+                topic.isTiered());
     }
 
     private Metadata.Partition single(Access access, TopicImage topic, int partition) {

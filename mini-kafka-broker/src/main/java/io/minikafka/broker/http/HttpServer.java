@@ -60,7 +60,7 @@ public final class HttpServer implements ProtocolService {
         this.router = new Router(
                 Stream.concat(
                                 additions.routes.stream(),
-                                routes(rpc, additions.streams, monitoring, senderCheck, httpLogins).stream())
+                                routes(rpc, additions.streams, monitoring, senderCheck, httpLogins, clock).stream())
                         .toList(),
                 additions.apis,
                 (api, call) -> api.route(rpc, call),
@@ -123,7 +123,8 @@ public final class HttpServer implements ProtocolService {
             RouteHandler streams,
             Monitoring monitoring,
             SameOrigin senderCheck,
-            Optional<HttpLogins> logins) {
+            Optional<HttpLogins> logins,
+            InstantSource clock) {
         HealthRoutes health = new HealthRoutes(monitoring.readiness(), senderCheck, logins, HealthRoutes.HIDDEN);
         StaticFiles console = new StaticFiles("console/", StaticFiles.Caching.REVALIDATED);
         LoginRoute login = new LoginRoute(logins, console);
@@ -141,6 +142,7 @@ public final class HttpServer implements ProtocolService {
                 Route.post(HttpLogins.PAGE, sameOrigin, login).withoutLogin(),
                 Route.post("/logout", sameOrigin, login::logOut).withoutLogin(),
                 Route.get("/session", sameOrigin, login::session),
+                Route.get("/time", sameOrigin, call -> TimeRoute.answer(call, clock)),
                 Route.get("/", sameOrigin, console),
                 Route.get(
                                 "/webjars/*",

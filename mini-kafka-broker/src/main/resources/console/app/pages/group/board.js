@@ -18,6 +18,14 @@ const NOBODY = '';
 /** The UUID in a member id; some clients write it in Base64. */
 const UUID = /^(?:.*-)?([0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12})$|^([\w-]{22})$/;
 
+/** The default client id of a thread of Kafka Streams: the application, its process, and the thread. */
+const STREAM_THREAD = /[\w.-]{1,249}-([0-9a-f]{8})(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}-StreamThread-(\d+)-consumer/g;
+
+/** @param {string} text in which threads of Kafka Streams get names such as `3f2a91bc thread 1` */
+export function withShortNames(text) {
+    return text.replace(STREAM_THREAD, '$1 thread $2');
+}
+
 /**
  * What members are called, as in the log and on the command line: `billing (3f2a91)`.
  *
@@ -26,7 +34,7 @@ const UUID = /^(?:.*-)?([0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12})$|^([\w-]{22
  */
 export function memberNames(members) {
     return new Map(members.map((m) => {
-        const name = m.instanceId ?? m.clientId;
+        const name = m.instanceId ?? withShortNames(m.clientId);
         const uuid = UUID.exec(m.memberId);
         return [m.memberId, name === '' || uuid === null
             ? m.memberId.slice(0, 40)

@@ -34,7 +34,7 @@ export function groupPage({ root, path, signal, title }) {
     const epoch = figure('Epoch');
     const owners = board();
     const history = historyOf();
-    const streams = streamsPanels(() => describe);
+    const streams = streamsPanels(groupId, () => describe);
     const verdict = verdictPanel(() => describe);
     const lagChart = chart({
         label: `Records that ${name} has not committed yet`,
@@ -50,9 +50,9 @@ export function groupPage({ root, path, signal, title }) {
     let group = null;
     /** @type {Map<string, string>} */
     let names = new Map();
-    const partitions = table({
+    const partitionsTable = (/** @type {string[]} */ without) => table({
         caption: `Partitions of ${name}`,
-        columns: [
+        columns: /** @type {import('../../components/table.js').Column<import('../../samples.js').GroupPartition>[]} */ ([
             {
                 title: 'Partition', sort: (p) => `${p.topic}-${p.partition}`,
                 create: (p) => h('a', { href: link(['topics', p.topic, 'records'], { partition: String(p.partition) }) }, `${p.topic}-${p.partition}`),
@@ -62,11 +62,14 @@ export function groupPage({ root, path, signal, title }) {
             { title: 'End', numeric: true, text: (p) => p.lagUnknown ? '–' : count(p.logEndOffset) },
             { title: 'Lag', numeric: true, text: lagText, sort: (p) => p.lag },
             { title: 'Oldest unread', numeric: true, text: (p) => ageOf(p.lagMs), sort: (p) => p.lagMs ?? -1 },
-        ],
+        ]).filter((column) => !without.includes(column.title)),
         key: (p) => `${p.topic}-${p.partition}`,
         empty: 'This group owns nothing and has committed nothing.',
         cards: true,
     });
+    const withOwners = partitionsTable([]);
+    const withoutOwners = partitionsTable(['Owner']);
+    const offsets = h('div', {});
     const ownersPanel = panel('Who owns what', { calls: () => describe }, owners.root);
 
     fill(root,
@@ -79,7 +82,7 @@ export function groupPage({ root, path, signal, title }) {
         h('div', { class: 'columns' },
             panel('Lag', { calls: () => describe }, lagChart.root).root,
             panel('Rebalances', { calls: () => describe }, history.root).root),
-        panel('Partitions', { calls: () => describe }, partitions.root).root);
+        panel('Partitions', { calls: () => describe }, offsets).root);
 
     const again = poll(async () => {
         const now = await callForOne(describe.method, describe.params, 'groups', signal);
@@ -113,8 +116,11 @@ export function groupPage({ root, path, signal, title }) {
         verdictBadge(pace, g.verdict);
         verdict.update(g.verdict);
         streams.update(g, names);
-        owners.update(g);
+        ownersPanel.root.hidden = !!g.streams; // its tasks show the assignment
+        if (!g.streams) owners.update(g);
         history.update(g.rebalances);
+        const partitions = g.streams ? withoutOwners : withOwners;
+        if (offsets.firstChild !== partitions.root) fill(offsets, partitions.root);
         partitions.update(g.partitions);
         showLag(g);
     }

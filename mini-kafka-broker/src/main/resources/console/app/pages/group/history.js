@@ -1,6 +1,7 @@
 // @ts-check
 import { fill, h, setText } from '../../dom.js';
 import { clock, time } from '../../format.js';
+import { withShortNames } from './board.js';
 
 /**
  * Why ownership changed, newest first.
@@ -61,9 +62,9 @@ function entry(r) {
             h('time', { datetime: new Date(r.timeMs).toISOString(), title: time(r.timeMs) }, clock(r.timeMs)),
             h('span', { class: 'badge', 'data-kind': /timeout|interval/.test(r.cause) ? 'warn' : 'plain' }, r.cause),
             h('small', {}, `epoch ${r.epoch}`)),
-        h('p', {}, r.detail),
+        h('p', {}, withShortNames(r.detail)),
         r.partitions.length > 0 && h('ul', {},
             r.partitions.slice(0, MOVES_SHOWN).map((move) => h('li', {}, h('code', {}, `${move.topic}-${move.partition}`),
-                ` ${move.fromName ?? 'nobody'} → ${move.toName ?? 'nobody'}`)),
+                withShortNames(` ${move.fromName ?? 'nobody'} → ${move.toName ?? 'nobody'}`))),
             r.partitions.length > MOVES_SHOWN && h('li', {}, `and ${r.partitions.length - MOVES_SHOWN} more`)));
 }

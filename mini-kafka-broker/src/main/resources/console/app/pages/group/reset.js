@@ -3,10 +3,11 @@ import { call, throwFirstError } from '../../api.js';
 import { curlButton } from '../../components/curl.js';
 import { showDialog } from '../../components/dialog.js';
 import { errorBox } from '../../components/errors.js';
-import { field, integer, select, timeOf } from '../../components/fields.js';
+import { field, integer, select } from '../../components/fields.js';
 import { groupName } from '../../components/groups.js';
 import { notify } from '../../components/notices.js';
 import { table } from '../../components/table.js';
+import { timeField } from '../../components/time-field.js';
 import { fill, h } from '../../dom.js';
 import { count, counted } from '../../format.js';
 
@@ -24,9 +25,8 @@ export function resetDialog(group, done) {
         ['earliest', 'the first record'], ['latest', 'after the last record'], ['time', 'a time …'],
         ['offset', 'an offset …'], ['shift', 'so many records on or back …'],
     ], { name: 'to', onchange: showFields });
-    const at = h('input', { type: 'datetime-local', name: 'at', step: 1 });
+    const at = timeField('');
     const number = h('input', { type: 'number', name: 'number', value: '0' });
-    const atField = field('Time', at);
     const numberField = field('Number', number, 'For a shift: back with a minus.');
     const failure = h('div', {});
     const preview = table({
@@ -56,7 +56,7 @@ export function resetDialog(group, done) {
         group.streams && h('p', { class: 'hint' }, 'A streams application keeps its state, so records that it reads again count twice.'),
         field('Of', topic),
         field('To', to),
-        atField,
+        at.root,
         numberField,
         failure,
         preview.root,
@@ -68,7 +68,7 @@ export function resetDialog(group, done) {
     showFields();
 
     function showFields() {
-        atField.hidden = to.value !== 'time';
+        at.root.hidden = to.value !== 'time';
         numberField.hidden = to.value !== 'offset' && to.value !== 'shift';
     }
 
@@ -81,8 +81,8 @@ export function resetDialog(group, done) {
     }
 
     /** @param {boolean} dryRun */
-    function request(dryRun) {
-        const target = to.value === 'time' ? { time: timeOf(at, 'Time') }
+    async function request(dryRun) {
+        const target = to.value === 'time' ? { time: await at.readMs() }
             : to.value === 'offset' ? { offset: integer(number, 'The offset') }
             : to.value === 'shift' ? { shift: integer(number, 'The shift') }
             : to.value;
@@ -107,7 +107,7 @@ export function resetDialog(group, done) {
 
     async function previewed() {
         outdated();
-        const { method, params } = request(true);
+        const { method, params } = await request(true);
         const { partitions } = await call(method, params);
         preview.update(partitions);
         const moved = partitions.filter((/** @type {any} */ p) => !p.error);

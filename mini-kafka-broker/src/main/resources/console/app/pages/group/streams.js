@@ -4,12 +4,11 @@ import { panel } from '../../components/panel.js';
 import { table } from '../../components/table.js';
 import { fill, h } from '../../dom.js';
 import { count } from '../../format.js';
-import { link } from '../../router.js';
+import { topicsOf, topologyDrawing } from './topology.js';
 
 /**
  * The part of a group's page that only a streams group has: its status, topology, processes and tasks.
  *
- * @typedef {import('../../samples.js').Subtopology} Subtopology
  * @typedef {import('../../samples.js').StreamsProcess} StreamsProcess
  * @typedef {import('../../samples.js').Task & {id: string, member: string}} TaskRow
  */
@@ -19,7 +18,7 @@ import { link } from '../../router.js';
  * @typedef {import('../../components/table.js').Column<Row>} Column
  */
 
-const MOST_ROWS = 50;
+const SHORT = { cards: true, most: 50 };
 const FEW_ROWS = 10; // need no search field
 const UUID = /^([0-9a-f]{8})(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}$/;
 
@@ -31,16 +30,6 @@ const ADVICE = new Map([
     ['MISSING_INTERNAL_TOPICS', 'The broker keeps trying to create them as the user of the application.'],
     ['SHUTDOWN_APPLICATION', 'The log of that member has the cause. Stop all instances before you start one again.'],
 ]);
-
-/** @type {Column<Subtopology>[]} */
-const TOPOLOGY = [
-    { title: 'Subtopology', text: (part) => part.subtopologyId, sort: (part) => part.subtopologyId },
-    { title: 'Reads', create: (part) => topicLinks([...part.sourceTopics, ...part.repartitionSourceTopics]) },
-    { title: 'Repartitions to', create: (part) => topicLinks(part.repartitionSinkTopics) },
-    { title: 'Changelogs', create: (part) => topicLinks(part.changelogTopics) },
-    { title: 'Tasks', numeric: true, text: (part) => part.tasks.length === 0 ? '–' : count(part.tasks.length) },
-    { title: 'Lag', numeric: true, text: (part) => part.tasks.length === 0 ? '–' : totalLagText(part.tasks), sort: lagOf },
-];
 
 /** @type {Column<StreamsProcess>[]} */
 const PROCESSES = [
@@ -58,29 +47,26 @@ const TASKS = [
     { title: 'Lag', numeric: true, text: (task) => totalLagText([task]), sort: (task) => task.lag },
 ];
 
-/** @param {() => import('../../api.js').Call} calls */
-export function streamsPanels(calls) {
+/**
+ * @param {string} groupId
+ * @param {() => import('../../api.js').Call} calls
+ */
+export function streamsPanels(groupId, calls) {
     const status = statusList();
     const topology = searchablePanel('Topology', calls, {
-        columns: TOPOLOGY,
-        key: (part) => JSON.stringify(topicsOf(part)) + part.subtopologyId, // a new topology gets new links
+        list: topologyDrawing(groupId),
         words: (part) => [part.subtopologyId, ...topicsOf(part).flat()],
         find: 'Find a subtopology or topic',
-        empty: 'No subtopologies.',
     });
     const processes = searchablePanel('Processes', calls, {
-        columns: PROCESSES,
-        key: (process) => process.processId,
+        list: table({ ...SHORT, caption: 'Processes', columns: PROCESSES, key: (process) => process.processId, empty: 'No processes.' }),
         words: (process) => [process.processId, process.endpoint],
         find: 'Find a process or endpoint',
-        empty: 'No processes.',
     });
     const tasks = searchablePanel('Tasks', calls, {
-        columns: TASKS,
-        key: (task) => task.id,
+        list: table({ ...SHORT, caption: 'Tasks', columns: TASKS, key: (task) => task.id, empty: 'No tasks.' }),
         words: (task) => [task.id, task.processId, task.member, ...task.standbyProcessIds],
         find: 'Find a task, process or member',
-        empty: 'No tasks.',
     });
     /** @type {HTMLElement} */
     const root = h('div', { id: 'streams', class: 'stack', hidden: true });
@@ -124,17 +110,16 @@ function statusList() {
 }
 
 /**
- * A table that shows only its first rows. Searching and sorting cover all of them.
+ * A table or drawing that shows only its first rows. Searching and sorting cover all of them.
  *
  * @template Row
  * @param {string} title
  * @param {() => import('../../api.js').Call} calls
- * @param {{columns: Column<Row>[], key: (row: Row) => string, words: (row: Row) => (string | null)[], find: string, empty: string}} options
+ * @param {{list: {root: HTMLElement, update: (rows: Row[]) => void}, words: (row: Row) => (string | null)[], find: string}} options
  */
-function searchablePanel(title, calls, { columns, key, words, find, empty }) {
+function searchablePanel(title, calls, { list, words, find }) {
     /** @type {Row[]} */
     let rows = [];
-    const list = table({ caption: title, columns, key, empty, cards: true, most: MOST_ROWS });
     const search = h('input', { type: 'search', placeholder: find, 'aria-label': find, oninput: show });
     const { root, fail, works } = panel(title, { id: title.toLowerCase(), calls }, h('div', { class: 'bar' }, search), list.root);
 
@@ -151,21 +136,6 @@ function searchablePanel(title, calls, { columns, key, words, find, empty }) {
         show();
     }
     return { root, fail, update };
-}
-
-/** @param {string[]} topics */
-function topicLinks(topics) {
-    return topics.length === 0 ? '–' : h('div', {}, topics.map((topic) => h('a', { href: link(['topics', topic]) }, topic)));
-}
-
-/** @param {Subtopology} part */
-function topicsOf(part) {
-    return [part.sourceTopics, part.repartitionSourceTopics, part.repartitionSinkTopics, part.changelogTopics];
-}
-
-/** @param {Subtopology} part */
-function lagOf(part) {
-    return part.tasks.reduce((sum, task) => sum + task.lag, 0);
 }
 
 /** @param {string} processId */

@@ -17,7 +17,7 @@ const LIMIT = `${count(MOST_RECORDS)} records or ${MOST_BYTES / 1024 / 1024} MiB
 /**
  * @param {string} topic
  * @param {StreamRecord[]} shown
- * @param {() => Record<string, string>} selection the parameters of a stream of all that the fields of the page select
+ * @param {() => Promise<Record<string, string>>} selection the parameters of a stream of all that the fields of the page select
  * @param {import('./view.js').View} view
  * @param {AbortSignal} pageSignal
  */
@@ -44,7 +44,7 @@ export function downloadDialog(topic, shown, selection, view, pageSignal) {
         try {
             const file = FILES[kind.value];
             const { records, isAll } = which.value === 'shown'
-                ? { records: shown, isAll: true } : await matches(topic, selection(), (text) => fill(status, text), signal);
+                ? { records: shown, isAll: true } : await matches(topic, await selection(), (text) => fill(status, text), signal);
             const lines = [];
             for (let size = 0; lines.length < records.length && size < MOST_BYTES;) {
                 lines.push(new TextEncoder().encode(file.line(await wholeRecord(topic, records[lines.length], signal), view, topic)));
@@ -92,7 +92,7 @@ async function matches(topic, params, tell, signal) {
  * @param {string} name
  * @param {Blob} content
  */
-function save(name, content) {
+export function save(name, content) {
     const href = URL.createObjectURL(content);
     h('a', { href, download: name }).click();
     setTimeout(() => URL.revokeObjectURL(href), 60_000);

@@ -1,7 +1,8 @@
 // @ts-check
 import { reading } from '../../forms.js';
 import { tokensOf } from '../../json.js';
-import { fieldsOf, partOf } from './view.js';
+import { CELL_CHARS, CSV_TYPE, DIALECTS, csvHead, csvRow, fieldCell, textCell } from './csv.js';
+import { fieldsOf, partOf, wholeField } from './view.js';
 
 /**
  * The kinds of files that records can become.
@@ -12,11 +13,6 @@ import { fieldsOf, partOf } from './view.js';
  *   line: (record: StreamRecord, view: View, topic: string) => string}} FileKind
  */
 
-/** Excel takes 32,767 characters in a cell, and puts the rest into other cells. */
-const CELL_CHARS = 32_000;
-/** Words, JSON, and whole numbers that a spreadsheet shows digit for digit. */
-const STAYS = /^([\p{L}{["]|(0|[1-9]\d{0,10})$|$)/u;
-const BOOLEAN_OR_DATE = /^((true|false)\s*$|(jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec)[a-z]{0,6}\W*\d)/i;
 const JSON_LINES = { ending: 'jsonl', type: 'application/jsonl', head: () => '' };
 
 /** @type {Record<string, FileKind>} */
@@ -33,8 +29,7 @@ export const FILES = {
         hint: 'The command mini-kafka produce --json reads this file.',
         line: (record, _, topic) => jsonLine(record, topic, JSON.stringify(record.key), JSON.stringify(record.value)),
     },
-    comma: csv(',', 'CSV with commas'),
-    semicolon: csv(';', 'CSV with semicolons'),
+    ...Object.fromEntries(Object.entries(DIALECTS).map(([name, dialect]) => [name, csv(dialect)])),
 };
 
 /**
@@ -56,36 +51,26 @@ function shownJson(part) {
 }
 
 /**
- * As RFC 4180 has it. The byte-order mark tells Excel that the file is UTF-8.
- *
- * @param {string} separator
- * @param {string} title
+ * @param {import('./csv.js').Dialect} dialect
  * @returns {FileKind}
  */
-function csv(separator, title) {
-    const row = (/** @type {(string | number)[]} */ cells) => `${cells.join(separator)}\r\n`;
+function csv(dialect) {
     return {
-        title,
-        hint: 'With the chosen forms and columns. An apostrophe stands before what a spreadsheet would calculate, round or take for a '
-            + `date. A cell ends after ${CELL_CHARS.toLocaleString('en-US')} characters.`,
+        title: dialect.title,
+        hint: 'With the chosen forms and columns. Numbers stay numbers. An apostrophe stands before text that a spreadsheet would calculate '
+            + `or convert. A cell ends after ${CELL_CHARS.toLocaleString('en-US')} characters.`,
         ending: 'csv',
-        type: 'text/csv;charset=utf-8',
-        head: ({ columns }) => `\ufeff${row(
-            ['partition', 'offset', 'time', 'key', ...columns.map((column) => column.title), 'value', 'headers', 'transaction'].map(cell))}`,
-        line: (record, view) => row([
+        type: CSV_TYPE,
+        head: ({ columns }) => csvHead(
+            ['partition', 'offset', 'time', 'key', ...columns.map((column) => column.title), 'value', 'headers', 'transaction'], dialect),
+        line: (record, view) => csvRow([
             record.partition,
-            cell(String(record.offset)),
-            record.timestamp < 0 ? '' : new Date(record.timestamp).toJSON() ?? cell(String(record.timestamp)),
-            ...[partOf(record, 'key', view)?.text, ...fieldsOf(record, view.columns), partOf(record, 'value', view)?.text].map(cell),
-            cell(record.headers?.map(({ key, value }) => `${key}: ${value === null ? null : reading(value).text}`).join('\n') || undefined),
+            record.offset,
+            record.timestamp < 0 ? '' : new Date(record.timestamp).toJSON() ?? textCell(String(record.timestamp)),
+            ...[wholeField(record, 'key', view), ...fieldsOf(record, view.columns), wholeField(record, 'value', view)]
+                .map((field) => fieldCell(field, dialect)),
+            textCell(record.headers?.map(({ key, value }) => `${key}: ${value === null ? null : reading(value).text}`).join('\n') || undefined),
             record.transaction ?? '',
-        ]),
+        ], dialect),
     };
-}
-
-/** @param {string | undefined} text nothing gives an empty cell, and an empty text gives `""` */
-function cell(text) {
-    if (text === undefined) return '';
-    const mark = STAYS.test(text) && !BOOLEAN_OR_DATE.test(text) ? '' : "'";
-    return `"${mark}${(text.length > CELL_CHARS ? `${text.slice(0, CELL_CHARS)}…` : text).replaceAll('"', '""')}"`;
 }

@@ -2,6 +2,7 @@
 import { errorBox } from '../../components/errors.js';
 import { field } from '../../components/fields.js';
 import { h } from '../../dom.js';
+import { count } from '../../format.js';
 
 /**
  * The fields of the broker's filter: a text, a condition, and whether case counts.
@@ -40,4 +41,14 @@ export function filterFields(query) {
             return box;
         },
     };
+}
+
+/**
+ * Says which records a search may have missed. The text is empty, or begins with a space.
+ *
+ * @param {import('../../stream.js').Progress} progress
+ */
+export function untestedText({ skipped, incomparable }) {
+    return (skipped ? ` ${count(skipped)} were too much work to test.` : '')
+        + (incomparable ? ` ${count(incomparable)} had a value that could not be compared, such as a text that is no time or number.` : '');
 }

@@ -36,7 +36,7 @@ export function partitionsTab({ root, topic, signal }) {
                 title: 'Records', numeric: true, text: (p) => known(count, p.logEndOffset && p.logEndOffset - p.logStartOffset),
                 sort: (p) => p.logEndOffset - p.logStartOffset,
             },
-            { title: 'Size', numeric: true, text: (p) => known(bytes, p.sizeBytes), sort: (p) => p.sizeBytes },
+            { title: 'On disk', numeric: true, text: (p) => known(bytes, p.sizeBytes), sort: (p) => p.sizeBytes },
             { title: 'Segments', numeric: true, text: (p) => known(count, p.segments), sort: (p) => p.segments },
             {
                 title: '', create: (p) => !isInternal(topic) && h('button', {

@@ -112,7 +112,7 @@ function row(record, view, actions) {
         h('td', { class: 'num', 'data-title': 'Offset' }, button),
         h('td', { class: 'time', 'data-title': 'Time' }, time(timestamp)),
         h('td', { class: key === null ? 'none' : 'mono', 'data-title': 'Key' }, preview(key, 60, record.decodedKey, view.key)),
-        fieldsOf(record, view.columns).map((text, i) => h('td', { class: 'chosen mono', 'data-title': view.columns[i].title },
+        fieldsOf(record, view.columns).map((field) => field?.text).map((text, i) => h('td', { class: 'chosen mono', 'data-title': view.columns[i].title },
             oneLine(text ?? '', 60))),
         h('td', { class: `value ${value === null ? 'none' : 'mono'}`, 'data-title': 'Value' },
             transaction && transactionBadge(transaction),

@@ -1,7 +1,7 @@
 // @ts-check
 import { curlOfStream } from '../../api.js';
 import { errorBox } from '../../components/errors.js';
-import { field, integer, select, timeOf } from '../../components/fields.js';
+import { field, select } from '../../components/fields.js';
 import { panel } from '../../components/panel.js';
 import { isInternal } from '../../components/topics.js';
 import { decode } from '../../decode.js';
@@ -11,10 +11,12 @@ import { link, remember } from '../../router.js';
 import { readStream, streamPath } from '../../stream.js';
 import { batches } from './batches.js';
 import { Browser, wholeRecord } from './browse.js';
+import { countDialog } from './count.js';
 import { downloadDialog } from './download.js';
-import { filterFields } from './filter.js';
+import { filterFields, untestedText } from './filter.js';
 import { produceDialog } from './produce.js';
 import { recordTable } from './record-table.js';
+import { startFields } from './start-fields.js';
 import { viewFields } from './view-fields.js';
 
 /**
@@ -33,13 +35,8 @@ export function recordsTab({ root, topic, partitions, isMirrored, query, signal 
     const partition = select(
         [['', 'all'], .../** @type {[string, string][]} */ (Array.from({ length: partitions }, (_, i) => [String(i), String(i)]))],
         { name: 'partition', value: query.get('partition') ?? '' });
-    const from = select([['latest', 'newest'], ['earliest', 'oldest'], ['offset', 'offset …'], ['time', 'time …']],
-        { name: 'from', value: query.get('from') ?? 'latest', onchange: showFields });
-    const offset = h('input', { type: 'number', name: 'offset', min: 0, value: query.get('offset') ?? '0' });
-    const at = h('input', { type: 'datetime-local', name: 'at', step: 1, value: query.get('at') ?? '' });
+    const from = startFields(query);
     const filter = filterFields(query);
-    const offsetField = field('Offset', offset);
-    const atField = field('Time', at);
     const show = h('button', { type: 'submit', id: 'show' }, 'Show');
     const follow = h('button', { type: 'button', id: 'follow', 'aria-pressed': 'false', onclick: toggleFollow }, 'Follow live');
     // Only a phone shows this button, and hides the fields until it is pressed.
@@ -54,13 +51,13 @@ export function recordsTab({ root, topic, partitions, isMirrored, query, signal 
             ? h('small', {}, 'It cannot be sent again while the topic is mirrored.')
             : !isInternal(topic) && h('button', { type: 'button', onclick: () => sendAgain(record) }, 'Send again'));
     const view = viewFields(query, records, rememberFields);
-    const download = h('button', {
-        type: 'button', class: 'quiet', id: 'download',
-        onclick: () => downloadDialog(topic, records.all(), () => streamParams(false), view.chosen(), signal),
-    }, 'Download');
+    const action = (/** @type {string} */ text, /** @type {typeof countDialog} */ dialog) => h('button', {
+        type: 'button', class: 'quiet', id: text.toLowerCase(),
+        onclick: () => dialog(topic, records.all(), () => streamParams(false), view.chosen(), signal),
+    }, text);
 
-    /** @type {() => string | import('../../api.js').Call[]} */
-    let curl = () => curlOfStream(streamPath(topic, streamParams(false)));
+    /** @type {() => Promise<import('../../components/curl.js').Calls>} */
+    let curl = async () => curlOfStream(streamPath(topic, await streamParams(false)));
     /** How far the search has come. */
     let searched = '';
     /** Shows the records of a stream that still wait. */
@@ -68,9 +65,9 @@ export function recordsTab({ root, topic, partitions, isMirrored, query, signal 
     let work = new AbortController();
     signal.addEventListener('abort', () => work.abort());
 
-    const all = panel('Records', { id: 'records', calls: () => curl(), actions: download },
+    const all = panel('Records', { id: 'records', calls: () => curl(), actions: [action('Count', countDialog), action('Download', downloadDialog)] },
         h('form', { class: 'bar records-bar', onsubmit: submitted },
-            unfold, field('Partition', partition), field('From', from), offsetField, atField, filter.fields, show, follow),
+            unfold, field('Partition', partition), from.fields, filter.fields, show, follow),
         view.root,
         h('div', { class: 'bar status' }, progress, status, stop),
         failure,
@@ -78,13 +75,7 @@ export function recordsTab({ root, topic, partitions, isMirrored, query, signal 
         h('div', { class: 'bar' }, more));
     fill(root, all.root);
     document.addEventListener('produced', shownAnew, { signal });
-    showFields();
     start();
-
-    function showFields() {
-        offsetField.hidden = from.value !== 'offset';
-        atField.hidden = from.value !== 'time';
-    }
 
     function isUnfolded() {
         return unfold.getAttribute('aria-expanded') === 'true';
@@ -103,7 +94,7 @@ export function recordsTab({ root, topic, partitions, isMirrored, query, signal 
 
     /** A record that was produced here is to be seen, unless somebody reads older ones. */
     function shownAnew() {
-        if (!isFollowing() && from.value === 'latest' && filter.isEmpty()) start();
+        if (!isFollowing() && from.isNewest() && filter.isEmpty()) start();
     }
 
     /** @param {StreamRecord} record */
@@ -116,13 +107,11 @@ export function recordsTab({ root, topic, partitions, isMirrored, query, signal 
     }
 
     function rememberFields() {
-        const isNarrowed = partition.value !== '' || from.value !== 'latest' || !filter.isEmpty();
+        const isNarrowed = partition.value !== '' || !from.isNewest() || !filter.isEmpty();
         setText(unfold, isNarrowed ? 'Search and view: in use' : 'Search and view');
         remember(link(['topics', topic, 'records'], {
             partition: partition.value,
-            from: from.value === 'latest' ? '' : from.value,
-            offset: from.value === 'offset' ? offset.value : '',
-            at: from.value === 'time' ? at.value : '',
+            ...from.params(),
             ...filter.params(),
             ...view.params(),
         }));
@@ -182,9 +171,9 @@ export function recordsTab({ root, topic, partitions, isMirrored, query, signal 
 
     async function browsing() {
         const browser = new Browser(topic, partition.value === '' ? null : Number(partition.value), PAGE, work.signal);
-        curl = () => browser.calls;
+        curl = async () => browser.calls;
         setText(status, 'Reading…');
-        await showPage(browser, await browser.first(fromFields()));
+        await showPage(browser, await browser.first(await from.read()));
     }
 
     /**
@@ -198,9 +187,9 @@ export function recordsTab({ root, topic, partitions, isMirrored, query, signal 
         records.clear();
         records.append(page);
         setText(status, page.length === 0 ? 'No records here.' : `${counted(page.length, 'record')}, ${
-            from.value === 'latest' ? 'newest first' : 'oldest first'}.`);
+            from.isNewest() ? 'newest first' : 'oldest first'}.`);
         more.hidden = !browser.hasMore;
-        setText(more, from.value === 'latest' ? 'Older records' : 'Newer records');
+        setText(more, from.isNewest() ? 'Older records' : 'Newer records');
         more.onclick = async () => {
             try {
                 await showPage(browser, await browser.more());
@@ -211,23 +200,12 @@ export function recordsTab({ root, topic, partitions, isMirrored, query, signal 
         };
     }
 
-    /** @returns {import('./browse.js').From} */
-    function fromFields() {
-        switch (from.value) {
-            case 'offset': return { kind: 'offset', offset: integer(offset, 'Offset') };
-            case 'time': return { kind: 'time', timeMs: timeOf(at, 'Time') };
-            default: return { kind: from.value };
-        }
-    }
-
     /**
-     * The same for a stream.
-     *
      * @param {boolean} forever
-     * @returns {Record<string, string>}
+     * @returns {Promise<Record<string, string>>} those of a stream of what the fields select
      */
-    function streamParams(forever) {
-        const start = fromFields();
+    async function streamParams(forever) {
+        const start = await from.read();
         const begins = start.kind === 'offset' ? String(start.offset)
             : start.kind === 'time' ? new Date(start.timeMs).toISOString()
             : start.kind;
@@ -242,11 +220,23 @@ export function recordsTab({ root, topic, partitions, isMirrored, query, signal 
         };
     }
 
+    /**
+     * Fails if other work begins meanwhile.
+     *
+     * @param {boolean} forever
+     */
+    async function pathOfWork(forever) {
+        const mine = work.signal;
+        const path = streamPath(topic, await streamParams(forever));
+        mine.throwIfAborted();
+        curl = async () => curlOfStream(path);
+        return path;
+    }
+
     /** @param {string} lastId where an earlier search stopped */
     async function searching(lastId) {
-        const path = streamPath(topic, streamParams(false));
-        const newestFirst = from.value === 'latest';
-        curl = () => curlOfStream(path);
+        const path = await pathOfWork(false);
+        const newestFirst = from.isNewest();
         const rows = batches(records, newestFirst ? records.prepend : records.append, work.signal);
         flush = rows.flush;
         progress.hidden = false;
@@ -270,7 +260,7 @@ export function recordsTab({ root, topic, partitions, isMirrored, query, signal 
                 idle();
                 setText(status, `${counted(p.scanned, 'record')} searched, ${count(p.matched)} found`
                     + `${p.matched > records.count() ? `; the newest ${count(records.count())} are shown` : ''}.`
-                    + (p.skipped ? ` ${count(p.skipped)} were too much work to test.` : ''));
+                    + untestedText(p));
             },
             failed,
             broken,
@@ -283,8 +273,7 @@ export function recordsTab({ root, topic, partitions, isMirrored, query, signal 
     }
 
     async function following() {
-        const path = streamPath(topic, streamParams(true));
-        curl = () => curlOfStream(path);
+        const path = await pathOfWork(true);
         const rows = batches(records, records.prepend, work.signal);
         flush = rows.flush;
         follow.setAttribute('aria-pressed', 'true');

@@ -10,6 +10,7 @@ import { fill, h } from '../../dom.js';
 import { poll } from '../../poll.js';
 import { link } from '../../router.js';
 import { onSamples, refresh, samples } from '../../samples.js';
+import { topicFacts } from './facts.js';
 import { groupsTab } from './groups.js';
 import { partitionsTab } from './partitions.js';
 import { produceDialog } from './produce.js';
@@ -58,9 +59,9 @@ export async function topicPage({ root, path, query, signal, title }) {
                 mirror = now.topics[0].mirror;
                 showHeading();
             }
-            marks.setSubjects(await loadSubjects(now, signal));
+            marks.update(await loadSubjects(now, signal), now.topics[0].tiered);
         }, { everyMs: 5000, signal });
-        heads.after(replicasNote(found), note, bucketNote(topic, signal), marks.root, tabs(topic, tab));
+        heads.after(topicFacts(topic, signal), replicasNote(found), note, bucketNote(topic, signal), marks.root, tabs(topic, tab));
         (TABS[tab] ?? TABS.records).show({ root: content, topic, partitions, isMirrored: () => !!mirror, query, signal });
     } catch (e) {
         if (!signal.aborted) fill(content, errorBox(/** @type {Error} */ (e)));
@@ -90,7 +91,7 @@ function deleteButton(topic) {
 }
 
 /**
- * The links to the topic's subjects and queues.
+ * The links to the topic's subjects, queues, streams groups and tiering.
  *
  * @param {string} name
  * @param {AbortSignal} signal
@@ -99,13 +100,18 @@ function related(name, signal) {
     const root = h('div', { id: 'related' });
     /** @type {string[]} */
     let subjects = [];
-    const show = () => showMarks(root, marksByTopic([{ name }], subjects, samples.last?.queues ?? []).get(name) ?? []);
+    let tiered = false;
+    const show = () => showMarks(root, marksByTopic([{ name, tiered }], subjects, samples.last).get(name) ?? []);
     onSamples(signal, show);
     return {
         root,
-        /** @param {string[]} now all that the user may see */
-        setSubjects: (now) => {
+        /**
+         * @param {string[]} now all subjects that the user may see
+         * @param {boolean} [isTiered]
+         */
+        update: (now, isTiered = false) => {
             subjects = now;
+            tiered = isTiered;
             show();
         },
     };

@@ -3,11 +3,9 @@ import { errorBox } from '../../components/errors.js';
 import { field, select } from '../../components/fields.js';
 import { fill, h } from '../../dom.js';
 import { FORMS } from '../../forms.js';
-import { parseColumns, pathsOf } from './view.js';
+import { parseColumns, suggestedPaths } from './view.js';
 
 const READ_FORMS = ['schema', 'json', 'text', 'number', 'float', 'uuid', 'hex'];
-const SAMPLED_RECORDS = 20;
-const MOST_SUGGESTIONS = 100;
 
 /**
  * The fields with which a reader chooses forms and columns. They change the table at once, and read nothing anew.
@@ -44,8 +42,7 @@ export function viewFields(query, table, changed) {
     /** Offers the fields of the first records for the place after the last comma. */
     function suggest() {
         const before = /^.*,\s*/.exec(columns.value)?.[0] ?? '';
-        const paths = new Set(table.all().slice(0, SAMPLED_RECORDS).flatMap(pathsOf));
-        fill(suggestions, [...paths].slice(0, MOST_SUGGESTIONS).map((path) => h('option', { value: before + path })));
+        fill(suggestions, suggestedPaths(table.all()).map((path) => h('option', { value: before + path })));
     }
 
     function onchange() {

@@ -9,18 +9,23 @@ import { membersOf, tokensOf } from '../../json.js';
  * @typedef {import('../../stream.js').StreamRecord} StreamRecord
  * @typedef {{title: string, part: 'key' | 'value' | 'headers', path: string[]}} Column
  * @typedef {{key: string, value: string, columns: Column[]}} View an empty form means the automatic one
+ * @typedef {{text: string, isJson: boolean}} Field a string without its quotes, or other JSON as it is
  */
 
 const MOST_COLUMNS = 12;
+const SAMPLED_RECORDS = 20;
+const MOST_SUGGESTIONS = 100;
 const PARTS = /** @type {const} */ (['key', 'value', 'headers']);
 const STEP = /\s*(?:\.?([^\s.,[\]"']+)|\[(\d+)\]|\[("(?:[^"\\]|\\.)*")\]|\['([^']*)'\])/y;
 
 /**
  * @param {string} text paths as in a filter, between commas: `value.items[0].name, key.id, headers["trace id"]`. A path that begins
  *   with another name is one of the value
+ * @param {string} [label] of the form field, for messages
+ * @param {number} [most]
  * @returns {Column[]}
  */
-export function parseColumns(text) {
+export function parseColumns(text, label = 'Columns', most = MOST_COLUMNS) {
     /** @type {Column[]} */
     const columns = [];
     for (let at = 0; /[^\s,]/.test(text.slice(at)); at++) {
@@ -32,12 +37,12 @@ export function parseColumns(text) {
         }
         at += text.slice(at).search(/\S|$/);
         if (path.length === 0 || (at < text.length && text[at] !== ',')) {
-            throw new Error(`Columns has "${text[at]}" at character ${at + 1}; allowed: paths such as value.items[0].name, between commas`);
+            throw new Error(`${label} has "${text[at]}" at character ${at + 1}; allowed: paths such as value.items[0].name, between commas`);
         }
         const part = PARTS.find((name) => path.length > 1 && path[0] === name);
         columns.push({ title: text.slice(start, at).trim(), part: part ?? 'value', path: part ? path.slice(1) : path });
     }
-    if (columns.length > MOST_COLUMNS) throw new Error(`Columns has ${columns.length} fields; allowed: at most ${MOST_COLUMNS}`);
+    if (columns.length > most) throw new Error(`${label} has ${columns.length} fields; allowed: at most ${most}`);
     return columns;
 }
 
@@ -53,9 +58,24 @@ export function partOf(record, part, view) {
 }
 
 /**
+ * A whole key or value. A value that is a JSON number is a number, unless the reader has chosen text. A key is more likely an id.
+ *
+ * @param {StreamRecord} record
+ * @param {'key' | 'value'} part
+ * @param {View} view
+ * @returns {Field | undefined}
+ */
+export function wholeField(record, part, view) {
+    const read = partOf(record, part, view);
+    if (read === null) return undefined;
+    const isNumber = read.form === 'text' && part === 'value' && view.value === '' && /^-?\d/.test(read.text) && tokensOf(read.text) !== null;
+    return { text: read.text, isJson: isNumber || ['schema', 'json', 'number', 'float'].includes(read.form) };
+}
+
+/**
  * @param {StreamRecord} record
  * @param {Column[]} columns
- * @returns {(string | undefined)[]} for each column a string without its quotes, other JSON as it is, or nothing
+ * @returns {(Field | undefined)[]} for each column
  */
 export function fieldsOf(record, columns) {
     /** @type {Record<string, string[] | null>} */
@@ -63,20 +83,29 @@ export function fieldsOf(record, columns) {
     return columns.map(({ part, path }) => {
         if (part === 'headers') {
             const value = record.headers?.findLast((header) => header.key === path.join('.'))?.value;
-            return value === undefined ? undefined : value === null ? 'null' : reading(value).text;
+            return value === undefined ? undefined : { text: value === null ? 'null' : reading(value).text, isJson: value === null };
         }
         /** @type {string[] | null | undefined} */
         let tokens = parsed[part] ??= jsonOf(record, part);
         for (const name of path) tokens = tokens && membersOf(tokens).get(name);
-        return tokens?.[0].startsWith('"') ? JSON.parse(tokens[0]) : tokens?.join('');
+        if (!tokens) return undefined;
+        return tokens[0].startsWith('"') ? { text: JSON.parse(tokens[0]), isJson: false } : { text: tokens.join(''), isJson: true };
     });
+}
+
+/**
+ * @param {StreamRecord[]} records
+ * @returns {string[]} the paths of fields that the first of them have
+ */
+export function suggestedPaths(records) {
+    return [...new Set(records.slice(0, SAMPLED_RECORDS).flatMap(pathsOf))].slice(0, MOST_SUGGESTIONS);
 }
 
 /**
  * @param {StreamRecord} record
  * @returns {string[]} the paths of the fields of its value, down to the third level
  */
-export function pathsOf(record) {
+function pathsOf(record) {
     /** @type {(tokens: string[] | null, path: string, depth: number) => string[]} */
     const below = (tokens, path, depth) => tokens?.[0] !== '{' || depth === 3 ? [path] : [...membersOf(tokens)].flatMap(
         ([name, member]) => below(member, path + (/^[a-z_]\w*$/i.test(name) ? `.${name}` : `[${JSON.stringify(name)}]`), depth + 1));

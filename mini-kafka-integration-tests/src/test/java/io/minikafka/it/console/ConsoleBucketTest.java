@@ -82,6 +82,23 @@ final class ConsoleBucketTest extends ConsoleTestBase {
     }
 
     @Test
+    void theListMarksATieredTopicWithItsSizeInTheBucket(@TempDir Path own) throws IOException {
+        try (Broker broker = start(own)) {
+            Rpc there = new Rpc(broker.address());
+            there.call(
+                    "createTopics",
+                    "{'topics':[{'name':'local'},{'name':'clicks','configs':{'remote.storage.enable':'true'}}]}");
+            there.produce("clicks", 0, "[{'value':'a'}]");
+            long bytes = savedBytes(there);
+
+            open(broker, "topics");
+
+            browser.awaitText("tr[data-key=clicks] .marks", "tiered " + bytes + " B in the bucket");
+            assertThat(browser.find("tr[data-key=local]").getText()).doesNotContain("tiered");
+        }
+    }
+
+    @Test
     void aWarningIsNotGreenAndItsTextIsNoMarkup() {
         open("topics");
         browser.find("main h1");

@@ -153,19 +153,19 @@ final class ConsoleRecordsTest extends ConsoleTestBase {
         List<String> marked = List.of(
                 "=1+1",
                 "+1",
-                "-1",
+                "-1+1",
                 "@SUM(A1)",
                 "\t=1",
                 " =1",
                 "＝1",
                 "12345678901234567891",
                 "007",
-                "1e5",
+                "1e",
                 "1-2",
                 "MARCH1",
                 "true",
                 "'a");
-        List<String> plain = List.of("42", "Zoë, 東京; \"x\"\r\nnext", "");
+        List<String> plain = List.of("Zoë, 東京; \"x\"\r\nnext", "");
         String topic = "cells-" + kind;
         rpc.createWith(topic, Stream.concat(marked.stream(), plain.stream()).toList());
         open("topics/" + topic + "?from=earliest&columns=%3D1");
@@ -184,6 +184,26 @@ final class ConsoleRecordsTest extends ConsoleTestBase {
                 .forEach(text -> assertThat(file)
                         .contains("Z" + separator.repeat(3) + '"' + text.replace("\"", "\"\"") + '"'
                                 + separator.repeat(2) + "\r\n"));
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {"comma|,|.", "semicolon|;|,", "semicolonPoint|;|."})
+    void numbersInCsvAreNumbersAndTheSameDigitsInAStringAreText(String kind, String separator, String decimal)
+            throws IOException {
+        rpc.createWith("sums-" + kind, List.of("""
+                {"a":32.50,"b":-1,"c":1e5,"d":true,"e":null,"f":"1e5","g":"01067","h":"42","i":1234567890123456}""", "-2.5"));
+        open("topics/sums-" + kind + "?from=earliest&columns=a,b,c,d,e,f,g,h,i");
+        browser.find("td.value");
+
+        assertThat(download("shown", kind))
+                .contains(Stream.of(
+                                "Z||32.50|-1|1e5|true||\"'1e5\"|\"'01067\"|\"42\"|\"'1234567890123456\"|",
+                                "\n0|1|",
+                                "|-2.5||\r\n")
+                        .map(cells -> cells.replace(".", decimal).replace("|", separator))
+                        .toList());
     }
 
     @Test

@@ -6,7 +6,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.minikafka.it.kafka.IdleStreamsApplication;
 import java.io.IOException;
 import java.util.List;
+import java.util.stream.Stream;
 import org.apache.kafka.common.message.StreamsGroupHeartbeatRequestData.Subtopology;
+import org.apache.kafka.common.message.StreamsGroupHeartbeatRequestData.TopicInfo;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -38,11 +40,78 @@ final class ConsoleStreamsTest extends ConsoleTestBase {
             }
             assertThat(browser.textOf("#processes")).contains("one:8080", "<i>two</i>:8080");
             assertThat(browser.all("#streams i, #streams-status p")).isEmpty();
-            browser.find("#topology [data-title=Changelogs] a[href='#/topics/words-changelog']");
+            browser.find("#topology a[data-kind=changelog][href='#/topics/words-changelog']");
+            assertThat(browser.all(".tile, [data-title=Owner]"))
+                    .as("further lists of the assignment")
+                    .isEmpty();
+            browser.screen(360, 740);
+            browser.assertFitsAPhone();
+            visit("topics");
+            browser.awaitText("tr[data-key=words-changelog] .marks", "changelog of counter");
+            browser.awaitText("tr[data-key=words-repartition] .marks", "repartition of counter");
+        }
+        browser.assertNoComplaints();
+    }
+
+    @Test
+    void aTopologyWithACycleIsDrawnAndNoArrowCrossesABox() throws IOException {
+        rpc.createWith("orders", List.of("a", "b"));
+        rpc.createTopic("customers", 1);
+        List<Subtopology> topology = List.of(
+                part("0", List.of("orders"), "responses", "orders", "lookups", "by-country"),
+                part("1", List.of("customers"), "lookups", "customers", "responses"),
+                part("2", List.of(), "by-country", "totals"));
+        try (IdleStreamsApplication application = new IdleStreamsApplication(port(), "revenue", topology)) {
+            application.join("3f2a91bc-0000-4000-8000-000000000000", "one");
+            application.awaitTasks(3, 0);
+            open("groups/revenue");
+            browser.awaitText("#topology", "1 task, lag 2");
+            if (Boolean.getBoolean("minikafka.writeDocs")) {
+                new Pictures(browser, this::visit).take("streams", "groups/revenue", ".node");
+            }
+
+            assertThat(browser.all("#topology path.repartition")).hasSize(3);
+            assertThat(browser.all("#topology path.flow")).hasSize(8);
+            assertThat(browser.textOf("[title=revenue-totals-changelog]")).isEqualTo("totals" + "changelog topic");
+            assertThat(browser.script("""
+                    const origin = document.querySelector('.topology').getBoundingClientRect();
+                    const boxes = [...document.querySelectorAll('.node')].map(node => node.getBoundingClientRect());
+                    return [...document.querySelectorAll('.topology path')]
+                        .flatMap(path => Array.from({length: path.getTotalLength() / 4}, (_, i) => path.getPointAtLength(4 * i)))
+                        .map(p => [p.x + origin.x, p.y + origin.y])
+                        .filter(([x, y]) => boxes.some(b => x > b.left + 2 && x < b.right - 2 && y > b.top + 2 && y < b.bottom - 2));""")).isEqualTo(List.of());
             browser.screen(360, 740);
             browser.assertFitsAPhone();
         }
         browser.assertNoComplaints();
+    }
+
+    private static Subtopology part(String id, List<String> sources, String reads, String store, String... writes) {
+        return new Subtopology()
+                .setSubtopologyId(id)
+                .setSourceTopics(sources)
+                .setRepartitionSourceTopics(List.of(new TopicInfo()
+                        .setName("revenue-" + reads + "-repartition")
+                        .setPartitions(1)))
+                .setStateChangelogTopics(List.of(new TopicInfo().setName("revenue-" + store + "-changelog")))
+                .setRepartitionSinkTopics(Stream.of(writes)
+                        .map(name -> "revenue-" + name + "-repartition")
+                        .toList());
+    }
+
+    @Test
+    void threadsOfKafkaStreamsHaveShortNames() {
+        rpc.call(
+                "consumerGroupHeartbeat",
+                "{'groupId':'word-count','memberId':'abcdefghijklmnopqrstuv','memberEpoch':0,"
+                        + "'clientId':'word-count-3f2a91bc-0000-4000-8000-000000000000-StreamThread-2-consumer',"
+                        + "'sessionTimeoutMs':600000,'subscribedTopics':['bookings'],'owned':[]}");
+
+        open("groups/word-count");
+
+        browser.awaitText(".lanes", "3f2a91bc thread 2 (abcdef)");
+        browser.awaitText(".history", "nobody → 3f2a91bc thread 2");
+        assertThat(browser.textOf("main")).doesNotContain("StreamThread");
     }
 
     @Test

@@ -23,6 +23,7 @@ final class Pictures {
     void take(String name, String page, String shown) throws IOException {
         visit.accept(page);
         browser.find(shown);
+        browser.awaitGone("#stale:not([hidden]), #facts > :empty");
         browser.await().until(d -> Boolean.TRUE.equals(browser.script("return document.getAnimations().length === 0")));
         Files.write(folder.resolve(name + ".png"), browser.screenshot());
     }

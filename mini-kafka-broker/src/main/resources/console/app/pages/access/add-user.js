@@ -1,0 +1,81 @@
+// @ts-check
+import { checkName, resourceOf } from '../../acl-names.js';
+import { call } from '../../api.js';
+import { copyButton } from '../../components/copy.js';
+import { showDialog } from '../../components/dialog.js';
+import { field } from '../../components/fields.js';
+import { formDialog } from '../../components/form-dialog.js';
+import { notify } from '../../components/notices.js';
+import { h } from '../../dom.js';
+
+const PLAIN = { type: 'text', autocomplete: 'off', autocapitalize: 'off', spellcheck: 'false' };
+
+/**
+ * Adds a user with their first permissions, as `users add` does.
+ *
+ * @param {string[]} configured the names of the users in the broker's configuration
+ * @param {() => void} done
+ */
+export function addUserDialog(configured, done) {
+    const name = h('input', { ...PLAIN, name: 'name', required: true, autofocus: true });
+    const password = h('input', { type: 'password', name: 'password', autocomplete: 'new-password' });
+    const admin = h('input', { type: 'checkbox', name: 'admin' });
+    const [read, write, groups] = ['read', 'write', 'groups'].map((list) => h('input', { ...PLAIN, name: list }));
+    const grants = h('div', { class: 'stack' },
+        field('May read the topics', read, 'Names between commas. orders* means all that begin with orders.'),
+        field('May create and write to the topics', write),
+        field('May consume in the groups and queues', groups));
+    const namesake = h('p', { class: 'hint', hidden: true },
+        'This user also has a password in the configuration of a listener, which overrides the new one there.');
+    const namesIn = (/** @type {HTMLInputElement} */ input) => admin.checked ? [] : input.value.split(',').map((each) => each.trim()).filter(Boolean);
+    const request = (/** @type {string} */ secret) => ({
+        method: 'createUser',
+        params: {
+            name: name.value.trim(), admin: admin.checked, read: namesIn(read), write: namesIn(write), groups: namesIn(groups),
+            password: secret || undefined,
+        },
+    });
+    const { dialog } = formDialog({
+        title: 'Add a user',
+        fields: [
+            field('Name', name), namesake, field('Password', password, 'If you leave it empty, the broker generates one.'),
+            h('label', { class: 'check' }, admin, 'Administrator, who may do everything'), grants,
+        ],
+        submit: 'Add',
+        calls: () => request(password.value),
+        shown: async () => [request(password.value && 'PASSWORD')],
+        run: async ({ method, params }) => {
+            for (const topic of [...params.read, ...params.write]) {
+                await checkName({ ...resourceOf('TOPIC', topic), principal: `User:${params.name}`, host: '*', operation: 'READ', permission: 'ALLOW' });
+            }
+            const result = await call(method, params);
+            notify(`User ${params.name} is added.`);
+            done();
+            if (result.password) await showPassword(dialog, params.name, result.password);
+        },
+    });
+    dialog.addEventListener('input', () => {
+        grants.hidden = admin.checked;
+        namesake.hidden = !configured.includes(name.value.trim());
+    });
+}
+
+/**
+ * Shows a generated password in place of the form, or in a new dialog if that was closed meanwhile.
+ *
+ * @param {HTMLDialogElement} form
+ * @param {string} user
+ * @param {string} password
+ * @returns {Promise<unknown>} completes when the dialog is closed
+ */
+function showPassword(form, user, password) {
+    const dialog = form.open ? form : showDialog('Add a user', null);
+    const copy = copyButton(() => password);
+    dialog.querySelector('form')?.remove();
+    dialog.append(h('div', { class: 'stack' },
+        h('p', {}, 'This is the password of ', h('strong', {}, user), '. Copy it now: it cannot be shown again.'),
+        h('div', { class: 'command' }, h('pre', { id: 'new-password' }, password), copy),
+        h('footer', {}, h('span', { class: 'grow' }), h('button', { type: 'button', class: 'primary', onclick: () => dialog.close() }, 'Done'))));
+    copy.focus();
+    return new Promise((resolve) => dialog.addEventListener('close', resolve));
+}

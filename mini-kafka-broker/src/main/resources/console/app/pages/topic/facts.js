@@ -1,0 +1,52 @@
+// @ts-check
+import { BrokerError, callForOne } from '../../api.js';
+import { h, setText } from '../../dom.js';
+import { bytes, counted, duration } from '../../format.js';
+import { poll } from '../../poll.js';
+import { onSamples } from '../../samples.js';
+
+/** @type {Set<string>} the topics whose configs the user may not see. They are asked for once: each refusal is in the audit log. */
+const refused = new Set();
+
+/**
+ * The line under a topic's name: how much it has, and how long it keeps that.
+ *
+ * @param {string} topic
+ * @param {AbortSignal} signal
+ * @returns {HTMLElement}
+ */
+export function topicFacts(topic, signal) {
+    const amount = h('span', { title: 'By offsets, so it includes transaction markers and what compaction has removed' });
+    const retention = h('span', {});
+    onSamples(signal, ({ topics }) => {
+        const sum = topics.get(topic);
+        setText(amount, !sum ? '' : `${counted(sum.records, 'record')} in ${counted(sum.partitions, 'partition')}`
+            + (sum.sizeBytes < 0 ? '' : ` · ${bytes(sum.sizeBytes)} on disk`));
+    });
+    poll(async () => {
+        if (refused.has(topic)) return;
+        /** @type {{configs: import('../../components/settings.js').Entry[]}} */
+        const { configs } = await callForOne('describeConfigs', { topics: [topic] }, 'topics', signal);
+        setText(retention, retentionText(Object.fromEntries(configs.map(({ name, value }) => [name, value]))));
+    }, {
+        everyMs: 5000,
+        signal,
+        onError: (e) => {
+            setText(retention, '');
+            if (e instanceof BrokerError && e.error === 'TOPIC_AUTHORIZATION_FAILED') refused.add(topic);
+        },
+    });
+    return h('p', { id: 'facts' }, amount, retention);
+}
+
+/** @param {Record<string, string>} configs */
+function retentionText(configs) {
+    const policy = configs['cleanup.policy'];
+    const [ms, size] = [Number(configs['retention.ms']), Number(configs['retention.bytes'])];
+    const limits = !policy.includes('delete') ? [] : [
+        ms >= 0 && duration(ms).replace(/ 0 \w+$/, ''),
+        size >= 0 && `${bytes(size)} per partition`,
+        configs['retention.consumed.by'] && `until finished by ${configs['retention.consumed.by']}`,
+    ].filter(Boolean);
+    return `${policy.includes('compact') ? 'compacted · ' : ''}retention ${limits.join(' or ') || 'unlimited'}`;
+}

@@ -1,0 +1,92 @@
+package io.minikafka.it.console;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.minikafka.admin.MiniKafkaAdmin;
+import io.minikafka.broker.Broker;
+import io.minikafka.common.acl.AclFilter;
+import io.minikafka.it.TestBroker;
+import java.io.IOException;
+import java.util.Map;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** An administrator adds users and ACLs. */
+@Tag("browser")
+final class ConsoleAccessTest extends ConsoleTestBase {
+    private static final String PASSWORD = "admins password";
+    private static final String SUBMIT = "dialog [type=submit]";
+
+    @Test
+    void aNewUserLogsInAndHasExactlyThePermissionsThatWereEntered() throws IOException {
+        try (Broker secure = TestBroker.start(
+                folder.resolve("access"),
+                "authentication=required",
+                "authorization=acl",
+                "admin.password=" + PASSWORD)) {
+            browser.open("http://" + TestBroker.addressOf(secure) + "/#/access");
+            browser.type("[name=user]", "admin");
+            browser.type("[name=password]", PASSWORD);
+            browser.click("#login button");
+
+            String password = addUser();
+            denyAPrefix();
+            allowTheCluster();
+
+            try (MiniKafkaAdmin billing = new MiniKafkaAdmin(Map.of(
+                    "bootstrap.servers", TestBroker.addressOf(secure), "user", "billing", "password", password))) {
+                assertThat(billing.listAcls(AclFilter.ALL).join())
+                        .map(Object::toString)
+                        .containsExactlyInAnyOrder(
+                                "ALLOW User:billing from * READ TOPIC PREFIXED orders",
+                                "ALLOW User:billing from * READ TOPIC LITERAL payments",
+                                "ALLOW User:billing from * READ GROUP LITERAL billing",
+                                "DENY User:billing from * READ TOPIC PREFIXED orders-secret",
+                                "ALLOW User:* from 127.0.0.1 DESCRIBE CLUSTER LITERAL kafka-cluster");
+            }
+            browser.open("about:blank");
+        }
+    }
+
+    private String addUser() {
+        browser.click("#add-user");
+        browser.type("dialog [name=name]", "billing");
+        browser.type("dialog [name=groups]", "billing");
+        browser.type("dialog [name=read]", "orders payments");
+        browser.click(SUBMIT);
+        browser.awaitText("dialog .error", "can match no topic");
+        browser.type("dialog [name=read]", "orders*, payments");
+        browser.click(SUBMIT);
+        String password = browser.find("#new-password").getText();
+        browser.clickText("dialog", "Done");
+        browser.awaitGone("dialog");
+        browser.find("#users [data-key=billing]");
+        return password;
+    }
+
+    private void denyAPrefix() {
+        browser.click("#add-acl");
+        browser.type("dialog [name=user]", "biling");
+        browser.choose("dialog [name=permission]", "DENY");
+        browser.type("dialog [name=name]", "orders*-secret");
+        browser.awaitText("#effect", "There is no user biling");
+        browser.click(SUBMIT);
+        browser.awaitText("dialog .error", "Deny each topic or prefix separately");
+        browser.type("dialog [name=user]", "billing");
+        browser.type("dialog [name=name]", "orders-secret*");
+        browser.awaitText("#effect", "billing must not read every topic orders-secret…");
+        browser.click(SUBMIT);
+        browser.awaitText("#acls", "orders-secret");
+    }
+
+    private void allowTheCluster() {
+        browser.screen(360, 740);
+        browser.press("#add-acl");
+        browser.type("dialog [name=user]", "*");
+        browser.type("dialog [name=host]", "127.0.0.1");
+        browser.choose("dialog [name=type]", "CLUSTER");
+        browser.assertFitsAPhone();
+        browser.click(SUBMIT);
+        browser.awaitText("#acls", "describe the cluster");
+    }
+}
