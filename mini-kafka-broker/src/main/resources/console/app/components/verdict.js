@@ -34,7 +34,7 @@ export function verdictBadge(badge, verdict) {
     badge.dataset.kind = KINDS.get(verdict.code) ?? 'plain';
 }
 
-/** For a table of groups. */
+/** @type {import('./table.js').Column<import('../samples.js').Group>} */
 export const VERDICT_COLUMN = {
     title: 'Verdict',
     create: () => h('span', { class: 'badge' }),
