@@ -72,6 +72,10 @@
                 <exclude>internals/**</exclude> <!-- for contributors, with links to the sources -->
             </excludes>
         </fileSet>
+        <fileSet>
+            <directory>helm</directory>
+            <outputDirectory>helm</outputDirectory>
+        </fileSet>
         <fileSet> <!-- for the libraries whose jars bring no licence file -->
             <directory>licenses</directory>
             <outputDirectory>licenses</outputDirectory>

@@ -12,7 +12,7 @@
     <artifactId>mini-kafka-distribution</artifactId>
     <packaging>pom</packaging>
     <name>Mini Kafka: distribution</name>
-    <description>One archive that runs anywhere without Maven: jars, launcher, config and docs.</description>
+    <description>One archive that runs anywhere without Maven: jars, launcher, config and docs. Also the other files of a release.</description>
 
     <dependencies>
         <dependency>
@@ -102,4 +102,128 @@
             </plugin>
         </plugins>
     </build>
+
+    <profiles>
+        <profile>
+            <!-- For scripts/release.sh: the archive with Java, the Debian package and the SBOM. -->
+            <id>release</id>
+            <dependencies>
+                <!-- The SBOM lists the dependencies, so these name only the parts of Netty that the jars contain. -->
+                <dependency>
+                    <groupId>io.minikafka</groupId>
+                    <artifactId>mini-kafka-broker</artifactId>
+                    <exclusions>
+                        <exclusion>
+                            <groupId>io.netty</groupId>
+                            <artifactId>netty-all</artifactId>
+                        </exclusion>
+                    </exclusions>
+                </dependency>
+                <dependency>
+                    <groupId>io.netty</groupId>
+                    <artifactId>netty-codec-http</artifactId>
+                </dependency>
+                <dependency>
+                    <groupId>io.netty</groupId>
+                    <artifactId>netty-transport-native-epoll</artifactId>
+                </dependency>
+                <!-- The jars also contain their optional dependencies. -->
+                <dependency>
+                    <groupId>org.bitbucket.b_c</groupId>
+                    <artifactId>jose4j</artifactId>
+                </dependency>
+                <dependency>
+                    <groupId>org.slf4j</groupId>
+                    <artifactId>slf4j-simple</artifactId>
+                </dependency>
+            </dependencies>
+            <build>
+                <plugins>
+                    <plugin>
+                        <groupId>org.codehaus.mojo</groupId>
+                        <artifactId>exec-maven-plugin</artifactId>
+                        <executions>
+                            <execution>
+                                <id>add-java</id>
+                                <phase>package</phase>
+                                <goals>
+                                    <goal>exec</goal>
+                                </goals>
+                                <configuration>
+                                    <executable>${project.basedir}/add-java.sh</executable>
+                                    <arguments>
+                                        <argument>${project.build.directory}/mini-kafka-${project.version}.tar.gz</argument>
+                                    </arguments>
+                                    <environmentVariables>
+                                        <JAVA_HOME>${java.home}</JAVA_HOME>
+                                    </environmentVariables>
+                                </configuration>
+                            </execution>
+                            <execution>
+                                <id>stage-debian</id>
+                                <phase>package</phase>
+                                <goals>
+                                    <goal>exec</goal>
+                                </goals>
+                                <configuration>
+                                    <executable>${project.basedir}/debian/stage.sh</executable>
+                                    <arguments>
+                                        <argument>${project.build.directory}/mini-kafka-${project.version}.tar.gz</argument>
+                                        <argument>${project.version}</argument>
+                                        <argument>${project.build.directory}/debian</argument>
+                                    </arguments>
+                                </configuration>
+                            </execution>
+                        </executions>
+                    </plugin>
+                    <plugin>
+                        <groupId>org.vafer</groupId>
+                        <artifactId>jdeb</artifactId>
+                        <version>1.15</version>
+                        <executions>
+                            <execution>
+                                <id>debian</id>
+                                <phase>package</phase>
+                                <goals>
+                                    <goal>jdeb</goal>
+                                </goals>
+                                <configuration>
+                                    <skipPOMs>false</skipPOMs>
+                                    <attach>false</attach>
+                                    <deb>${project.build.directory}/mini-kafka_${project.version}_all.deb</deb>
+                                    <controlDir>${project.build.directory}/debian/control</controlDir>
+                                    <dataSet>
+                                        <data>
+                                            <type>archive</type>
+                                            <src>${project.build.directory}/debian/data.tar</src>
+                                        </data>
+                                    </dataSet>
+                                </configuration>
+                            </execution>
+                        </executions>
+                    </plugin>
+                    <plugin>
+                        <groupId>org.cyclonedx</groupId>
+                        <artifactId>cyclonedx-maven-plugin</artifactId>
+                        <version>2.9.3</version>
+                        <executions>
+                            <execution>
+                                <id>sbom</id>
+                                <phase>package</phase>
+                                <goals>
+                                    <goal>makeBom</goal>
+                                </goals>
+                                <configuration>
+                                    <projectType>application</projectType>
+                                    <outputFormat>json</outputFormat>
+                                    <outputName>mini-kafka-${project.version}.cdx</outputName>
+                                    <skipAttach>true</skipAttach>
+                                </configuration>
+                            </execution>
+                        </executions>
+                    </plugin>
+                </plugins>
+            </build>
+        </profile>
+    </profiles>
 </project>
