@@ -49,12 +49,11 @@ final class YamlDocument {
             }
             problems.add(Problems.NO_LINE, "the file has only comments; mini-kafka export shows the format");
         } catch (MarkedYAMLException e) {
-            problems.add(e.getProblemMark().getLine() + 1, syntaxError(e));
+            problems.add(e.getProblemMark().getLine() + 1, syntaxError(e) + noBreakSpace(text));
         } catch (ReaderException e) {
-            long line = text.substring(0, text.indexOf(e.getCodePoint()) + 1)
-                    .lines()
-                    .count();
-            problems.add((int) line, String.format("YAML does not allow the character U+%04X", e.getCodePoint()));
+            problems.add(
+                    lineOf(text, e.getCodePoint()),
+                    String.format("YAML does not allow the character U+%04X", e.getCodePoint()));
         } catch (YAMLException e) {
             problems.add(Problems.NO_LINE, "invalid YAML: " + e.getMessage());
         }
@@ -67,6 +66,19 @@ final class YamlDocument {
                 : e.getContext() + " from line " + (e.getContextMark().getLine() + 1) + ", ";
         return "invalid YAML: " + context + e.getProblem()
                 + (context.contains("alias") || context.contains("flow") ? "; a value with * or { needs quotes" : "");
+    }
+
+    /** Text from a web page often has one, and the parser fails only in a later line. */
+    private static String noBreakSpace(String text) {
+        int line = lineOf(text, 0xA0);
+        return line == Problems.NO_LINE
+                ? ""
+                : "; line " + line + " has a no-break space (U+00A0), which is no space in YAML";
+    }
+
+    /** The first line with this character, or {@link Problems#NO_LINE}. */
+    private static int lineOf(String text, int codePoint) {
+        return (int) text.substring(0, text.indexOf(codePoint) + 1).lines().count();
     }
 
     private Value value(String name, Node place, Node node) {

@@ -47,6 +47,7 @@ final class SetupReaderTest {
             topics:| - name: a = f:1: topics is a list
             topics:| a:|  partitions: 1.000 = f:3: partitions is '1.000'
             topics:| a:|  configs:|   retention.ms: = f:4: retention.ms has no value
+            topics:| a:|  partitions:\u00a06|  configs: = line 3 has a no-break space
             topics:|---|queues: = f:2: invalid YAML
             topics: !include {} = f:1: topics has a YAML tag
             users:| a:|  password: hunter2hunter2 = f:3: password is no reference
