@@ -15,7 +15,7 @@ COPY mini-kafka NOTICE /opt/mini-kafka/
 COPY licenses /opt/mini-kafka/licenses/
 COPY config/container-start.sh config/container-health.sh config/container-tools.sh config/container-links.sh \
     config/container-java.sh /opt/mini-kafka/
-COPY config/broker-jvm.options config/training.sh /opt/mini-kafka/config/
+COPY config/broker-jvm.options config/broker-java.sh config/training.sh /opt/mini-kafka/config/
 # The training, and the brokers that commands start, get their options only from this file.
 RUN . /opt/mini-kafka/container-java.sh && printf '%s\n' $image_options >>/opt/mini-kafka/config/broker-jvm.options
 COPY lib/mini-kafka-broker.jar lib/mini-kafka-quorum.jar lib/mini-kafka-formats.jar lib/mini-kafka-s3.jar lib/mini-kafka-cli.jar /opt/mini-kafka/lib/

@@ -45,6 +45,9 @@ fi
 . /opt/mini-kafka/container-java.sh
 memory=$(memory_options "$options ${JAVA_TOOL_OPTIONS:-} ${JDK_JAVA_OPTIONS:-} ${_JAVA_OPTIONS:-}")
 defaults=$(grep -Ev '^(#|-Xm[sx])' /opt/mini-kafka/config/broker-jvm.options)
+# shellcheck source=config/broker-java.sh
+. /opt/mini-kafka/config/broker-java.sh
+tune_broker java "$defaults $memory" "$options"
 
 # The launcher names the archive of the image, unless the jar or Java was replaced, or the options choose another archive.
 archive=$(JAVA_HOME='' MINI_KAFKA_CACHE='' MINI_KAFKA_OPTS=$options /opt/mini-kafka/mini-kafka --print-archive) || archive=
@@ -54,5 +57,5 @@ case $archive in
 esac
 
 # shellcheck disable=SC2086 # the options are split at blanks
-exec java $defaults $memory $image_options $options \
+exec java $defaults $tuning $memory $image_options $options \
     -jar /opt/mini-kafka/lib/mini-kafka-broker.jar "$@"

@@ -32,7 +32,8 @@ if "%~1"=="perf" set "quick="
 exit /b %errorlevel%
 
 :broker
-"%java%" "@%~dp0config\broker-jvm.options" %collector% %MINI_KAFKA_OPTS% -jar "%lib%\mini-kafka-broker.jar" %arguments:*broker=%
+if not "%MINI_KAFKA_JIT%"=="quick" set "quick="
+"%java%" "@%~dp0config\broker-jvm.options" %quick% %collector% %MINI_KAFKA_OPTS% -jar "%lib%\mini-kafka-broker.jar" %arguments:*broker=%
 exit /b %errorlevel%
 
 :dump_log

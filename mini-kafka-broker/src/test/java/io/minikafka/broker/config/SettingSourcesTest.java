@@ -141,6 +141,8 @@ final class SettingSourcesTest {
                 "-Xmx1g",
                 "MINI_KAFKA_BOOTSTRAP",
                 "a:1",
+                "MINI_KAFKA_JIT",
+                "quick",
                 "MINI_KAFKA_CACHE",
                 "/c",
                 "MINI_KAFKA_TRAINING",
@@ -157,7 +159,8 @@ final class SettingSourcesTest {
                 .contains(named)
                 .contains("KAFKA_HOST (MINI_KAFKA_HOST is one)", "(did you mean KAFKA_NUM_PARTITIONS?)")
                 .contains("(did you mean MINI_KAFKA_LOG_FORMAT?)")
-                .doesNotContain("hush", "MINI_KAFKA_OPTS", "BOOTSTRAP", "MINI_KAFKA_CACHE", "TRAINING");
+                .doesNotContain(
+                        "hush", "MINI_KAFKA_JIT", "MINI_KAFKA_OPTS", "BOOTSTRAP", "MINI_KAFKA_CACHE", "TRAINING");
     }
 
     @Test

@@ -20,6 +20,7 @@ import picocli.CommandLine.Option;
         name = "cluster",
         description = {
             "Runs three brokers on this machine, which replicate each other's records. Ctrl-C stops them one by one.",
+            "They warm up quickly, but reach a server's throughput only with MINI_KAFKA_JIT=full.",
             "With a subcommand, it shows or changes a running cluster."
         })
 public final class ClusterCommand implements Callable<Integer> {

@@ -20,16 +20,9 @@ final class LocalBrokers {
     private static final int STOP_SECONDS = 35; // a broker gives the others its partitions first
     private static final int LOOK_MS = 200;
 
-    /** Brokers that start together need the whole processor. So only what runs really often is compiled for a second time. */
-    private static final List<String> QUICK_START = List.of(
-            "-XX:Tier4InvocationThreshold=50000",
-            "-XX:Tier4MinInvocationThreshold=6000",
-            "-XX:Tier4CompileThreshold=150000",
-            "-XX:Tier4BackEdgeThreshold=400000");
-
     private final Streams streams;
     private final BrokerJar jar;
-    private final List<String> jvmOptions = new ArrayList<>(QUICK_START);
+    private final List<String> jvmOptions = new ArrayList<>(BrokerJvm.localCompiler(System.getenv()));
     private final Path folder;
     private final List<Running> all = new ArrayList<>();
     private final CountDownLatch interrupted = new CountDownLatch(1);

@@ -1,8 +1,11 @@
 package io.minikafka.cli.tools;
 
+import io.minikafka.cli.failure.CliException;
+import io.minikafka.cli.failure.ExitCode;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 
 /** The options of Java for the brokers that commands start. They are those of the launcher. */
@@ -33,5 +36,15 @@ public final class BrokerJvm {
         return archive.endsWith(".aot")
                 ? List.of("-XX:AOTCache=" + archive, "-Xlog:disable", "-Xlog:all=error,cds*=off,aot*=off:stderr")
                 : List.of("-XX:SharedArchiveFile=" + archive, "-Xlog:disable", "-Xlog:all=error,cds=off:stderr");
+    }
+
+    /** For brokers that share a machine. The optimizing compiler would take half of their time at first, so it is off by default. */
+    public static List<String> localCompiler(Map<String, String> environment) {
+        String jit = environment.getOrDefault("MINI_KAFKA_JIT", "");
+        return switch (jit) {
+            case "", "quick" -> List.of("-XX:TieredStopAtLevel=1");
+            case "full" -> List.of();
+            default -> throw new CliException(ExitCode.FAILED, "MINI_KAFKA_JIT is " + jit, "set it to quick or full");
+        };
     }
 }

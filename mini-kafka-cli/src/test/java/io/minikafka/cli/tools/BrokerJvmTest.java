@@ -1,10 +1,12 @@
 package io.minikafka.cli.tools;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -32,5 +34,13 @@ final class BrokerJvmTest {
         assertThat(BrokerJvm.using("")).isEmpty();
         assertThat(BrokerJvm.using("a.jsa")).startsWith("-XX:SharedArchiveFile=a.jsa");
         assertThat(BrokerJvm.using("a.aot")).startsWith("-XX:AOTCache=a.aot");
+    }
+
+    @Test
+    void aLocalClusterHasTheQuickCompilerByDefault() {
+        assertThat(BrokerJvm.localCompiler(Map.of())).containsExactly("-XX:TieredStopAtLevel=1");
+        assertThat(BrokerJvm.localCompiler(Map.of("MINI_KAFKA_JIT", "full"))).isEmpty();
+        assertThatThrownBy(() -> BrokerJvm.localCompiler(Map.of("MINI_KAFKA_JIT", "fast")))
+                .hasMessageContaining("MINI_KAFKA_JIT is fast");
     }
 }

@@ -58,6 +58,7 @@ public final class Variables {
             "MINI_KAFKA_BOOTSTRAP",
             "MINI_KAFKA_CACHE",
             "MINI_KAFKA_CONTEXT",
+            "MINI_KAFKA_JIT",
             "MINI_KAFKA_OPTS",
             "MINI_KAFKA_TRAINING",
             Image.VARIABLE,
