@@ -16,6 +16,7 @@ import io.minikafka.common.TopicPartition;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -257,7 +258,7 @@ final class Draft {
         Stream<MetadataChange> ofPartitions = changedPartitions.entrySet().stream()
                 .filter(partition ->
                         !changedTopics.containsKey(partition.getKey().topic()))
-                .sorted(Map.Entry.comparingByKey())
+                .sorted(Comparator.comparing(this::keepsLeader).thenComparing(Map.Entry.comparingByKey()))
                 .map(partition -> new MetadataChange.PutPartition(partition.getKey(), partition.getValue()));
         Stream<MetadataChange> ofProducers = Stream.of(nextProducerId)
                 .filter(next -> next != firstProducerId)
@@ -284,6 +285,13 @@ final class Draft {
                         mirrorChanges().stream())
                 .flatMap(change -> change)
                 .toList();
+    }
+
+    /** Partitions with a new leader come first: nobody can use them meanwhile, and their replicas and clients have most to do. */
+    private boolean keepsLeader(Map.Entry<TopicPartition, PartitionImage> changed) {
+        TopicPartition id = changed.getKey();
+        return topics.get(id.topic()).replicas().get(id.partition()).leader()
+                == changed.getValue().leader();
     }
 
     /** They come last: a mirror is created after the producer ids have moved, and promoted after its topics are released. */

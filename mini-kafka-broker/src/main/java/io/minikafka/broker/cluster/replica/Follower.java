@@ -55,6 +55,14 @@ final class Follower {
         return nowMs - caughtUpMs(nowMs) <= lagTimeMaxMs && nowMs - disconnectedMs <= PATIENCE_MS;
     }
 
+    /** Before this time, only a fetch or a disconnect can give a reason to take it into the ISR or out of it. */
+    long settledUntilMs(boolean isInIsr, long nowMs, long lagTimeMaxMs) {
+        if (isInIsr) {
+            return disconnectedMs == Long.MAX_VALUE ? caughtUpMs(nowMs) + lagTimeMaxMs : nowMs;
+        }
+        return position == UNKNOWN || nowMs - disconnectedMs > PATIENCE_MS ? Long.MAX_VALUE : nowMs;
+    }
+
     private long caughtUpMs(long nowMs) {
         return Math.max(caughtUpMs, nowMs - lagMs.getAsLong());
     }

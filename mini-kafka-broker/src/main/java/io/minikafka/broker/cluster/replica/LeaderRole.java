@@ -34,6 +34,7 @@ public final class LeaderRole implements PartitionRole {
             Set.of(ErrorCode.FENCED_LEADER_EPOCH, ErrorCode.INVALID_UPDATE_VERSION, ErrorCode.INELIGIBLE_REPLICA);
 
     private static final long REFUSED_MS = 300;
+    private static final long UNSETTLED = Long.MIN_VALUE;
 
     private final Partition partition;
     private final ReplicaContext context;
@@ -51,6 +52,7 @@ public final class LeaderRole implements PartitionRole {
     private volatile HighWatermark highWatermark; // written under the lock
     private volatile Optional<ReplicationThrottle> throttle = Optional.empty(); // written by the metadata thread
     private volatile long nextCheckMs = Long.MAX_VALUE; // after a disconnect; a race leaves it to the regular check
+    private volatile long settledUntilMs = UNSETTLED; // see LeaderState; written under the lock
     private volatile long refusedUntilMs; // a race costs a proposal too many
 
     LeaderRole(Partition partition, HighWatermark known, ReplicaContext context, ReplicaChecks checks) {
@@ -188,6 +190,9 @@ public final class LeaderRole implements PartitionRole {
         change(
                 () -> {
                     connections.put(fetch.replica(), connection);
+                    if (!image.isr().contains(fetch.replica())) {
+                        settledUntilMs = UNSETTLED;
+                    }
                     diverging.set(state.fetched(fetch, now()));
                 },
                 Runnable::run);
@@ -218,6 +223,7 @@ public final class LeaderRole implements PartitionRole {
                 () -> {
                     if (connections.remove(follower, connection)) { // otherwise it has a newer one already
                         state.disconnected(follower, now());
+                        settledUntilMs = UNSETTLED;
                     }
                 },
                 Runnable::run);
@@ -227,6 +233,9 @@ public final class LeaderRole implements PartitionRole {
 
     /** Ends the waits for followers that are over, and asks for a change of the ISR if one is due. */
     void check(ReplicaChecks.Due due, long nowMs) {
+        if (nowMs < settledUntilMs && (due == ReplicaChecks.Due.WAITS || isAtRest())) {
+            return;
+        }
         if (highWatermark.offset() < partition.log().logEndOffset()) {
             change(() -> state.appended(now()), Runnable::run); // it may have waited for a follower that is gone
         }
@@ -238,11 +247,16 @@ public final class LeaderRole implements PartitionRole {
         }
     }
 
+    private boolean isAtRest() {
+        return highWatermark.offset() >= partition.log().logEndOffset() && !partition.shouldHandOver();
+    }
+
     private void propose() {
         Optional<IsrProposal> proposal;
         lock.lock();
         try {
             proposal = refusal.isPresent() ? Optional.empty() : state.propose(partition.shouldHandOver(), now());
+            settledUntilMs = state.settledUntilMs(now());
             waits.removeDone();
         } finally {
             lock.unlock();

@@ -203,6 +203,19 @@ public final class LeaderState {
         return Optional.of(new IsrProposal(image.leaderEpoch(), image.partitionEpoch(), members));
     }
 
+    /**
+     * Before this time, nothing has to be proposed and no wait for a follower ends. That holds until the image changes, a follower
+     * disconnects, one outside the ISR fetches, or this leader wants to hand over.
+     */
+    long settledUntilMs(long nowMs) {
+        long untilMs = answerIsOpen || answerWasLost ? nowMs : Long.MAX_VALUE;
+        for (Map.Entry<Integer, Follower> follower : followers.entrySet()) {
+            boolean isInIsr = image.isr().contains(follower.getKey());
+            untilMs = Math.min(untilMs, follower.getValue().settledUntilMs(isInIsr, nowMs, lagTimeMaxMs));
+        }
+        return untilMs;
+    }
+
     private List<Integer> wantedIsr(boolean handsOver, long nowMs) {
         List<Integer> inSync = image.replicas().stream()
                 .filter(id -> id == image.leader() || isInSync(id, nowMs))

@@ -18,6 +18,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 final class DecisionTest {
@@ -137,5 +138,19 @@ final class DecisionTest {
         }
 
         assertThat(now.brokers().get(1).epoch()).isEqualTo(now.version());
+    }
+
+    @Test
+    void partitionsThatHaveLostTheirLeaderAreInTheFirstEntry() {
+        TopicImage mixed = topic().withReplicas(IntStream.range(0, PARTITIONS)
+                .mapToObj(i -> PartitionImage.create(i % 3 == 0 ? List.of(1, 2) : List.of(2, 1)))
+                .toList());
+        MetadataImage before = new MetadataImage(7, Map.of("t", mixed), image.brokers(), 0, SecurityImage.EMPTY);
+
+        List<MetadataEntry> entries =
+                controller.decide(before, List.of(new BrokerGone(1, 1)), 0).entries(before.version());
+
+        assertThat(entries).hasSizeGreaterThan(1);
+        assertThat(leaders(entries.get(0).applyTo(before))).containsExactly(2);
     }
 }

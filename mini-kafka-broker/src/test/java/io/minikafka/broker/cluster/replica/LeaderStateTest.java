@@ -115,6 +115,39 @@ final class LeaderStateTest {
         assertThat(leader.propose(true, nowMs).orElseThrow().isr()).isEqualTo(Map.of(2, 7L));
     }
 
+    @Test
+    void aFollowerInSyncNeedsNoCheckUntilItCouldLagOrDisconnects() {
+        LeaderState leader = leader(List.of(1, 2));
+        leader.fetched(new FollowerFetch(2, 7, 0, 10, 0, 10), nowMs);
+        assertThat(leader.settledUntilMs(nowMs + 10)).isEqualTo(nowMs + LAG_TIME_MAX_MS);
+
+        leader.disconnected(2, nowMs);
+
+        assertThat(leader.settledUntilMs(nowMs)).isEqualTo(nowMs);
+    }
+
+    @Test
+    void aFollowerOutsideTheIsrNeedsChecksOnlyWhileItIsConnected() {
+        LeaderState leader = leader(List.of(1));
+        assertThat(leader.settledUntilMs(nowMs)).isEqualTo(Long.MAX_VALUE);
+
+        fetchAndAppend(leader, 0);
+        assertThat(leader.settledUntilMs(nowMs)).isEqualTo(nowMs);
+
+        leader.disconnected(2, nowMs);
+        assertThat(leader.settledUntilMs(nowMs + Follower.PATIENCE_MS + 1)).isEqualTo(Long.MAX_VALUE);
+    }
+
+    @Test
+    void anUnansweredProposalNeedsChecks() {
+        LeaderState leader = leader(List.of(1, 2));
+        leader.fetched(new FollowerFetch(2, 7, 0, 10, 0, 10), nowMs);
+
+        assertThat(leader.propose(true, nowMs)).isPresent();
+
+        assertThat(leader.settledUntilMs(nowMs)).isEqualTo(nowMs);
+    }
+
     private LeaderState leader(List<Integer> isr) {
         List<Integer> none = List.of();
         PartitionImage image = new PartitionImage(List.of(1, 2), none, none, isr, none, none, 1, 0, 0, -1);
