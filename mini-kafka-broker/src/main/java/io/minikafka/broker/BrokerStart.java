@@ -255,7 +255,8 @@ final class BrokerStart {
         writer = new BatchWriter(
                 config.network().maxRequestBytes(),
                 context.clock,
-                context.threads.start("mini-kafka-writer"),
+                context.threads.startForLoops(
+                        "mini-kafka-writer", config.network().threads()),
                 context.threads.start("mini-kafka-compressor"),
                 port.memory().forOffloadedRequests());
         writer.withSchemas(features.schemas);

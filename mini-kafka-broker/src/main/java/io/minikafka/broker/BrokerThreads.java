@@ -3,11 +3,14 @@ package io.minikafka.broker;
 import io.minikafka.broker.clock.BrokerClock;
 import io.minikafka.broker.health.PeriodicTasks;
 import io.minikafka.broker.log.FlushThreads;
+import io.minikafka.broker.overload.ThreadCounts;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.netty.util.concurrent.EventExecutor;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -45,6 +48,13 @@ final class BrokerThreads {
             }
         });
         return executor;
+    }
+
+    /** The threads of one kind to which so many event loops offload work. Each starts with its first task. */
+    List<EventExecutor> startForLoops(String name, int eventLoops) {
+        return Stream.generate(() -> start(name))
+                .limit(ThreadCounts.offloadThreads(eventLoops))
+                .toList();
     }
 
     /** Lets the watchdog see whether a thread runs its tasks. Any thread may call it. */

@@ -82,10 +82,12 @@ final class StartContext {
         this.threads =
                 new BrokerThreads(clock, new PeriodicTasks(config.watchdogTimeout(), BrokerClock.system()), teardown);
         this.view = threads.start("mini-kafka-view");
-        this.worker = threads.start("mini-kafka-worker");
+        List<EventExecutor> workers =
+                threads.startForLoops("mini-kafka-worker", config.network().threads());
+        this.worker = workers.get(0);
         this.dispatcher = new Dispatcher(
                 new RequestStats(System::nanoTime),
-                new Offload(worker, threads.start("mini-kafka-long")),
+                new Offload(workers, threads.start("mini-kafka-long")),
                 new WaitingRequests(HeapBudgets.WAITING_REQUESTS.bytes()));
         hook.ifPresent(dispatcher::with);
         this.metrics = new BrokerMetrics(view).with(new RequestMetrics(dispatcher.requests()));

@@ -28,7 +28,7 @@ final class TestProducer {
 
     TestProducer(RunningBroker broker) {
         this.broker = broker;
-        this.writer = new BatchWriter(MAX_BYTES, broker.clock(), Runnable::run, Runnable::run, Long.MAX_VALUE)
+        this.writer = new BatchWriter(MAX_BYTES, broker.clock(), List.of(Runnable::run), Runnable::run, Long.MAX_VALUE)
                 .withSchemas(() -> broker.schemas().get());
     }
 

@@ -9,6 +9,7 @@ import io.minikafka.broker.log.cleaner.CheckConfig;
 import io.minikafka.broker.log.cleaner.CleanerConfig;
 import io.minikafka.broker.metadata.TopicNames;
 import io.minikafka.broker.network.NetworkConfig;
+import io.minikafka.broker.overload.ThreadCounts;
 import io.minikafka.broker.security.JwtConfig;
 import io.minikafka.broker.security.SecurityConfig;
 import io.minikafka.broker.tls.TlsConfig;
@@ -113,9 +114,10 @@ public record BrokerConfig(
             "data.dir", "", Parser.text(), "Directory for all data. If unset, the broker uses data/broker-ID");
     static final Key<Integer> NETWORK_THREADS = new Key<>(
             "num.network.threads",
-            "2",
-            Parser.int32(1, Integer.MAX_VALUE),
-            "Number of event loop threads, among which the connections are distributed");
+            "-1",
+            Parser.int32Or(-1, 1, Integer.MAX_VALUE),
+            "Number of event loop threads, among which the connections are distributed. With -1, there is one per core, up"
+                    + " to one per 30 MB of heap, and at least 2");
     static final Key<Integer> REQUEST_MAX_BYTES = new Key<>(
             "socket.request.max.bytes",
             "104857600",
@@ -452,7 +454,7 @@ public record BrokerConfig(
         return new NetworkConfig(
                 listeners.first().host(),
                 listeners.first().port(),
-                s.get(NETWORK_THREADS),
+                s.get(NETWORK_THREADS) < 0 ? ThreadCounts.eventLoops() : s.get(NETWORK_THREADS),
                 s.get(REQUEST_MAX_BYTES),
                 s.get(QUEUED_MAX_BYTES),
                 s.get(MAX_CONNECTIONS),

@@ -84,6 +84,11 @@ public final class LoopShare {
         this.periodNanos = nanoTime.getAsLong();
     }
 
+    /** On any thread. */
+    EventExecutor loop() {
+        return loop;
+    }
+
     /** The clients of one address share a position in the fair queues. On any thread. */
     public ClientKey address() {
         if (address == null) { // most clients never wait

@@ -4,14 +4,18 @@ import io.minikafka.broker.overload.ClientKey;
 import io.minikafka.broker.overload.FairExecutor;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 
 /**
- * Offload: runs tasks of clients on two other threads, as a feedback queue with two levels. A client whose {@link CostEstimate} is
+ * Offload: runs tasks of clients on other threads, as a feedback queue with two levels. A client whose {@link CostEstimate} is
  * high moves to the thread for long tasks. On each thread, a {@link FairExecutor} orders the tasks by address and estimated cost.
+ * The event loops are distributed among the threads for short tasks, so the short tasks of one client never run at the same time.
  *
  * <p>Threads: any.
  */
@@ -24,7 +28,9 @@ public final class OffloadQueue {
     /** Event loops can find results faster than this thread writes them. Above so many, they write them themselves, and so slow down. */
     private static final int MAX_RESPONSES = 16;
 
-    private final FairExecutor<ClientKey> thread;
+    private final List<FairExecutor<ClientKey>> threads;
+    private final Map<Executor, FairExecutor<ClientKey>> threadOfLoop = new ConcurrentHashMap<>(); // set once for each
+    private final AtomicInteger assignedLoops = new AtomicInteger();
     private final FairExecutor<ClientKey> longThread;
     private final Function<LoopShare, CostEstimate> costs;
     private final AtomicInteger queuedResponses = new AtomicInteger();
@@ -42,10 +48,15 @@ public final class OffloadQueue {
      * @param longThread for clients whose tasks take very long
      * @param costs gives the estimated cost of a client in this queue
      */
-    public OffloadQueue(Executor thread, Executor longThread, Function<LoopShare, CostEstimate> costs) {
-        this.thread = new FairExecutor<>(thread, () -> Processor.usedNanos(), AGING_INTERVAL);
-        this.longThread = new FairExecutor<>(longThread, () -> Processor.usedNanos(), AGING_INTERVAL);
+    public OffloadQueue(
+            List<? extends Executor> threads, Executor longThread, Function<LoopShare, CostEstimate> costs) {
+        this.threads = threads.stream().map(OffloadQueue::fair).toList();
+        this.longThread = fair(longThread);
         this.costs = costs;
+    }
+
+    private static FairExecutor<ClientKey> fair(Executor thread) {
+        return new FairExecutor<>(thread, () -> Processor.usedNanos(), AGING_INTERVAL);
     }
 
     /** Runs the tasks of one client. Throws a {@link RejectedExecutionException} if too many wait. */
@@ -94,6 +105,11 @@ public final class OffloadQueue {
 
     private void run(LoopShare client, long nanos, Runnable task) {
         CostEstimate cost = costs.apply(client);
-        (cost.isLong() ? longThread : thread).execute(client.address(), nanos, task, cost::took);
+        (cost.isLong() ? longThread : threadOf(client)).execute(client.address(), nanos, task, cost::took);
+    }
+
+    private FairExecutor<ClientKey> threadOf(LoopShare client) {
+        return threadOfLoop.computeIfAbsent(
+                client.loop(), loop -> threads.get(assignedLoops.getAndIncrement() % threads.size()));
     }
 }

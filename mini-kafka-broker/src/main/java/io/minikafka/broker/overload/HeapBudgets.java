@@ -32,7 +32,7 @@ public enum HeapBudgets {
     /** The partitions of all fetch sessions. */
     FETCH_SESSIONS(16, Scope.BROKER),
 
-    /** A response with records in JSON. Making it takes several times as much, and two threads make responses. */
+    /** A response with records in JSON. Making it takes several times as much, so only the thread for long work makes large ones. */
     JSON_RESPONSE(16, Scope.RESPONSE),
 
     /** What the batches of a response in JSON may inflate to. */
@@ -41,6 +41,8 @@ public enum HeapBudgets {
     /** The largest batch that the broker can be trusted to receive and return. It is no limit, but a larger one gets a warning. */
     ONE_BATCH(4, Scope.RESPONSE),
 
+    /** What the threads of one kind need for the batches that they work on. See {@link ThreadCounts}. */
+    THREADS(4, Scope.RESPONSE),
     /** What the cached parsed schemas retain. The newest one stays, even if it is larger. */
     PARSED_SCHEMAS(8, Scope.REGISTRY),
 

@@ -17,6 +17,7 @@ import io.minikafka.common.record.InflateBudget;
 import io.minikafka.common.record.RecordBatch;
 import io.minikafka.common.record.RecordRules;
 import java.nio.ByteBuffer;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -40,15 +41,19 @@ public final class BatchWriter {
 
     /**
      * @param maxRequestBytes also limits the records of one request after decompression
-     * @param slowWriter a thread for requests that take long
+     * @param slowWriters threads for requests that take long
      * @param longWriter another one, for clients whose requests take very long
-     * @param maxSlowBytes of the requests that may wait for both
+     * @param maxSlowBytes of the requests that may wait for all of them
      */
     public BatchWriter(
-            int maxRequestBytes, BrokerClock clock, Executor slowWriter, Executor longWriter, long maxSlowBytes) {
+            int maxRequestBytes,
+            BrokerClock clock,
+            List<? extends Executor> slowWriters,
+            Executor longWriter,
+            long maxSlowBytes) {
         this.maxRequestBytes = maxRequestBytes;
         this.clock = clock;
-        this.order = new WriteOrder(slowWriter, longWriter, maxSlowBytes, this::newBudget);
+        this.order = new WriteOrder(slowWriters, longWriter, maxSlowBytes, this::newBudget);
     }
 
     /** Lets topics validate schemas. {@code lookup} is first called when one does. */

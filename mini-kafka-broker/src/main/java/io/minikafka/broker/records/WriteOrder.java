@@ -9,6 +9,7 @@ import io.minikafka.broker.request.SlowWriteException;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import io.minikafka.common.record.InflateBudget;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
@@ -50,13 +51,17 @@ public final class WriteOrder {
     }
 
     /**
-     * @param writer has one thread
+     * @param writers have one thread each
      * @param longWriter has another one, for clients whose writes take very long
-     * @param maxQueuedBytes of the requests that may wait for it. Others need the rest of the memory
+     * @param maxQueuedBytes of the requests that may wait for them. Others need the rest of the memory
      * @param budgets limit what the batches of one request may inflate to
      */
-    WriteOrder(Executor writer, Executor longWriter, long maxQueuedBytes, Supplier<InflateBudget> budgets) {
-        this.writer = new OffloadQueue(writer, longWriter, LoopShare::writeCost);
+    WriteOrder(
+            List<? extends Executor> writers,
+            Executor longWriter,
+            long maxQueuedBytes,
+            Supplier<InflateBudget> budgets) {
+        this.writer = new OffloadQueue(writers, longWriter, LoopShare::writeCost);
         this.queuedBytes = new Budget(maxQueuedBytes);
         this.budgets = budgets;
     }

@@ -44,11 +44,11 @@ public final class Offload {
     private final HandlerFailures failures = new HandlerFailures();
 
     /**
-     * @param worker has one thread
+     * @param workers have one thread each
      * @param longWorker has another one, for clients whose work takes very long
      */
-    public Offload(Executor worker, Executor longWorker) {
-        this.worker = new OffloadQueue(worker, longWorker, LoopShare::readCost);
+    public Offload(List<? extends Executor> workers, Executor longWorker) {
+        this.worker = new OffloadQueue(workers, longWorker, LoopShare::readCost);
         this.largeResponses = new LargeResponses(this.worker);
     }
 

@@ -56,7 +56,7 @@ final class Member {
                 id, config, BrokerClock.system(), cluster.loop(), controller, Optional.empty(), true);
         mode = new ClusterMode(context, folder, quorum, metadata, reason -> {}, () -> {});
         Dispatcher dispatcher = new Dispatcher(
-                new RequestStats(System::nanoTime), new Offload(slow, slow), new WaitingRequests(1 << 30));
+                new RequestStats(System::nanoTime), new Offload(List.of(slow), slow), new WaitingRequests(1 << 30));
         dispatcher.with(new ControllerHandlers(mode.requests()));
         RpcService rpc = new RpcService(new JsonRpc(dispatcher), 100 << 20);
         NetworkConfig network =

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 final class OffloadQueueTest {
     private final Deque<Runnable> thread = new ArrayDeque<>();
     private final Deque<Runnable> longThread = new ArrayDeque<>();
-    private final OffloadQueue turns = new OffloadQueue(thread::add, longThread::add, LoopShare::readCost);
+    private final OffloadQueue turns = new OffloadQueue(List.of(thread::add), longThread::add, LoopShare::readCost);
     private final List<String> ran = new ArrayList<>();
 
     private static LoopShare newClient() {
@@ -165,5 +165,19 @@ final class OffloadQueueTest {
         runNext();
 
         assertThat(ran).containsExactly("made", "written");
+    }
+
+    @Test
+    void eachEventLoopKeepsItsOwnThread() {
+        Deque<Runnable> second = new ArrayDeque<>();
+        OffloadQueue queue = new OffloadQueue(List.of(thread::add, second::add), longThread::add, LoopShare::readCost);
+        LoopShare one = newClient();
+
+        for (LoopShare client : List.of(one, one, newClient(), one)) {
+            queue.of(client).execute(() -> {});
+        }
+
+        assertThat(thread).hasSize(3);
+        assertThat(second).hasSize(1);
     }
 }

@@ -50,7 +50,7 @@ final class QuotaHandlersTest implements Responder<ApiMessage> {
                 .toList();
         new Dispatcher(
                         new RequestStats(System::nanoTime),
-                        new Offload(Runnable::run, Runnable::run),
+                        new Offload(List.of(Runnable::run), Runnable::run),
                         new WaitingRequests(Long.MAX_VALUE))
                 .with(handlers)
                 .dispatch(

@@ -58,7 +58,7 @@ final class TransactionHandlersTest {
         Deque<Runnable> worker = new ArrayDeque<>();
         Dispatcher dispatcher = new Dispatcher(
                         new RequestStats(System::nanoTime),
-                        new Offload(worker::add, worker::add),
+                        new Offload(List.of(worker::add), worker::add),
                         new WaitingRequests(Long.MAX_VALUE))
                 .with(new TransactionHandlers(unusedCoordinator(), null, null, null, null));
 

@@ -21,7 +21,8 @@ final class FailingAnswerTest {
     @Test
     void anAnswerOfTheProtocolThatCannotBeWrittenIsAnError() {
         String answer = answerOf(call -> channel.eventLoop()
-                .execute(() -> new RpcOverHttp(call, new Offload(Runnable::run, Runnable::run).largeResponses())
+                .execute(() -> new RpcOverHttp(
+                                call, new Offload(List.of(Runnable::run), Runnable::run).largeResponses())
                         .reply(
                                 out -> {
                                     throw new OutOfMemoryError("too long");

@@ -15,6 +15,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.channel.embedded.EmbeddedChannel;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
+import java.util.List;
 import java.util.Queue;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -75,9 +76,9 @@ final class BatchingPauseTest {
 
     private void serve(int pauseMs) {
         BatchWriter writer = new BatchWriter(
-                TestProduce.MAX_BYTES, BrokerClock.system(), offloaded::add, offloaded::add, Long.MAX_VALUE);
-        Dispatcher dispatcher =
-                new Dispatcher(stats, new Offload(Runnable::run, Runnable::run), new WaitingRequests(Long.MAX_VALUE));
+                TestProduce.MAX_BYTES, BrokerClock.system(), List.of(offloaded::add), offloaded::add, Long.MAX_VALUE);
+        Dispatcher dispatcher = new Dispatcher(
+                stats, new Offload(List.of(Runnable::run), Runnable::run), new WaitingRequests(Long.MAX_VALUE));
         TestProduce.serve(producer, dispatcher, new ProduceApi(topics.registry, writer, null, pauseMs));
     }
 

@@ -17,6 +17,7 @@ import io.minikafka.broker.stats.RequestStats;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.embedded.EmbeddedChannel;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -49,7 +50,7 @@ final class KafkaConnectionTest {
         Client client = Client.ofConnection(channel, peer, Client.Notifier.NONE);
         KafkaHandlers handlers = new KafkaHandlers(new Dispatcher(
                 new RequestStats(System::nanoTime),
-                new Offload(Runnable::run, Runnable::run),
+                new Offload(List.of(Runnable::run), Runnable::run),
                 new WaitingRequests(Long.MAX_VALUE)));
         new FetchApi(null, System::nanoTime).addTo(handlers);
         SessionBudget sessions = new SessionBudget(1);

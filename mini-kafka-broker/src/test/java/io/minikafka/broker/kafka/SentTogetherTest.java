@@ -28,6 +28,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Collections;
+import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -44,9 +45,11 @@ final class SentTogetherTest {
     private final EmbeddedChannel consumer = TestShares.channel();
     private final EmbeddedChannel producer = TestShares.channel();
     private final Dispatcher dispatcher = new Dispatcher(
-            new RequestStats(() -> 0), new Offload(Runnable::run, Runnable::run), new WaitingRequests(Long.MAX_VALUE));
+            new RequestStats(() -> 0),
+            new Offload(List.of(Runnable::run), Runnable::run),
+            new WaitingRequests(Long.MAX_VALUE));
     private final BatchWriter writer =
-            new BatchWriter(MAX_BYTES, BrokerClock.system(), Runnable::run, Runnable::run, Long.MAX_VALUE);
+            new BatchWriter(MAX_BYTES, BrokerClock.system(), List.of(Runnable::run), Runnable::run, Long.MAX_VALUE);
     private ServedTopics topics;
 
     @BeforeEach

@@ -30,7 +30,7 @@ final class DroppedWritesTest {
     private final RequestStats stats = new RequestStats(System::nanoTime);
     private final Deque<Runnable> slowWriter = new ArrayDeque<>();
     private final WriteOrder order =
-            new WriteOrder(slowWriter::add, slowWriter::add, 1000, () -> new InflateBudget(1, 1, "test"));
+            new WriteOrder(List.of(slowWriter::add), slowWriter::add, 1000, () -> new InflateBudget(1, 1, "test"));
     private final List<String> events = new ArrayList<>();
 
     private void add(int acks) {

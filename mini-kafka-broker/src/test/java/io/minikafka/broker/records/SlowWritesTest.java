@@ -32,7 +32,7 @@ final class SlowWritesTest {
     private final Deque<Runnable> writer = new ArrayDeque<>();
     private final Deque<Runnable> longWriter = new ArrayDeque<>();
     private final WriteOrder order =
-            new WriteOrder(writer::add, longWriter::add, MAX_BYTES, () -> new InflateBudget(1, 1, "test"));
+            new WriteOrder(List.of(writer::add), longWriter::add, MAX_BYTES, () -> new InflateBudget(1, 1, "test"));
     private final RequestStats stats = new RequestStats(System::nanoTime);
     private final List<Object> answers = new ArrayList<>();
 

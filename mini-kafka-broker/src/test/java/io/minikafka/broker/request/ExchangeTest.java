@@ -73,7 +73,7 @@ final class ExchangeTest {
         List<Runnable> worker = new ArrayList<>();
         List<Integer> served = new ArrayList<>();
 
-        Offload offload = new Offload(worker::add, worker::add);
+        Offload offload = new Offload(List.of(worker::add), worker::add);
         offload.run(exchange, Cost.ofTopics(1000), () -> served.add(1000));
         offload.run(exchange, Cost.ofTopics(10), () -> served.add(10));
 

@@ -35,7 +35,7 @@ final class ForwardedQuotasTest {
     private final Quotas quotas = new Quotas(() -> nowNanos);
     private final Dispatcher dispatcher = new Dispatcher(
                     new RequestStats(() -> nowNanos),
-                    new Offload(Runnable::run, Runnable::run),
+                    new Offload(List.of(Runnable::run), Runnable::run),
                     new WaitingRequests(Long.MAX_VALUE))
             .with(quotas);
     private int served;

@@ -28,7 +28,7 @@ final class ListingLimiterTest {
     private final List<Asking> clients = new ArrayList<>();
     private final Dispatcher dispatcher = new Dispatcher(
                     new RequestStats(System::nanoTime),
-                    new Offload(Runnable::run, Runnable::run),
+                    new Offload(List.of(Runnable::run), Runnable::run),
                     new WaitingRequests(Long.MAX_VALUE))
             .<ListGroups.Request, ListGroups.Result>with(
                     ApiMethod.LIST_GROUPS, (request, exchange) -> served.add(exchange));

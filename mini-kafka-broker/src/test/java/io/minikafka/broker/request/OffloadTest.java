@@ -35,7 +35,7 @@ final class OffloadTest {
     private final Client client = Client.ofConnection(channel, TestPeer.of(channel), Client.Notifier.NONE);
     private final RequestStats stats = new RequestStats(System::nanoTime);
     private final Deque<Runnable> worker = new ArrayDeque<>();
-    private final Offload offload = new Offload(worker::add, worker::add);
+    private final Offload offload = new Offload(List.of(worker::add), worker::add);
     private final List<Object> answers = new ArrayList<>();
 
     private <R> Exchange<R> exchange() {
@@ -86,7 +86,7 @@ final class OffloadTest {
         Deque<Runnable> longWorker = new ArrayDeque<>();
         Exchange<String> exchange = exchange();
 
-        new Offload(worker::add, longWorker::add).run(exchange, Cost.HIGH, () -> {
+        new Offload(List.of(worker::add), longWorker::add).run(exchange, Cost.HIGH, () -> {
             if (!client.mayTakeLong()) {
                 throw YieldException.longWork();
             }
@@ -103,7 +103,7 @@ final class OffloadTest {
     @Test
     void aLongPartOfAStreamDoesNotKeepTheRestWaiting() {
         Deque<Runnable> longWorker = new ArrayDeque<>();
-        Offload work = new Offload(worker::add, longWorker::add);
+        Offload work = new Offload(List.of(worker::add), longWorker::add);
         Runnable part = () -> {
             if (!client.mayTakeLong()) {
                 throw YieldException.longWork();

@@ -30,7 +30,7 @@ final class OneRequestAtATimeTest {
     private final Client client = Client.ofConnection(channel, TestPeer.of(channel), Client.Notifier.NONE);
     private final Dispatcher dispatcher = new Dispatcher(
             new RequestStats(System::nanoTime),
-            new Offload(Runnable::run, Runnable::run),
+            new Offload(List.of(Runnable::run), Runnable::run),
             new WaitingRequests(Long.MAX_VALUE));
     private final CompletableFuture<ListGroups.Result> groups = new CompletableFuture<>();
 

@@ -273,7 +273,7 @@ final class SchemaValidationTest {
         ByteBuffer batch =
                 builder.build(RecordBatch.NO_PRODUCER_ID, RecordBatch.NO_PRODUCER_EPOCH, RecordBatch.NO_SEQUENCE);
         Partition partition = broker.state().registry().partition(Access.BROKER, AclOperation.WRITE, "many", 0);
-        BatchWriter writer = new BatchWriter(1 << 20, BrokerClock.system(), Runnable::run, Runnable::run, 0)
+        BatchWriter writer = new BatchWriter(1 << 20, BrokerClock.system(), List.of(Runnable::run), Runnable::run, 0)
                 .withSchemas(broker.state().schemas());
         writer.writeBlocking(Access.BROKER, partition, batch.duplicate());
         ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();

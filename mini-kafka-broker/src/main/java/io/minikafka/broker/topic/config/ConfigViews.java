@@ -7,6 +7,7 @@ import io.minikafka.broker.metadata.GroupConfigs;
 import io.minikafka.broker.metadata.MetadataStore;
 import io.minikafka.broker.metadata.PartitionImage;
 import io.minikafka.broker.metadata.TopicImage;
+import io.minikafka.broker.overload.ThreadCounts;
 import io.minikafka.broker.security.Access;
 import io.minikafka.broker.topic.config.ConfigView.Synonym;
 import io.minikafka.common.TopicPartition;
@@ -126,10 +127,11 @@ public final class ConfigViews {
                 .orElse(-1);
     }
 
-    /** What -1 means for a new topic now. Kafka's tools do not know that these settings may be -1. */
+    /** What -1 means now. Kafka's tools do not know that these settings may be -1. */
     private String effective(String name, String value) {
         int replicas = Math.max(1, Math.min(3, metadata.brokers().size()));
         return switch (value.equals("-1") ? name : "") {
+            case "num.network.threads" -> Integer.toString(ThreadCounts.eventLoops());
             case DEFAULT_REPLICAS -> Integer.toString(replicas);
             case "offsets.topic.replication.factor", "transaction.state.log.replication.factor" ->
                 Integer.toString(defaultReplicas() > 3 ? defaultReplicas() : replicas);

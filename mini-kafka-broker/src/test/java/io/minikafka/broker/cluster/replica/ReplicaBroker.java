@@ -37,6 +37,7 @@ import io.netty.util.concurrent.DefaultEventExecutor;
 import io.netty.util.concurrent.EventExecutor;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -108,8 +109,8 @@ public final class ReplicaBroker {
         metadata.submit(() -> registry.open(first)).syncUninterruptibly();
         copying.next().scheduleAtFixedRate(replicas::check, 50, 50, TimeUnit.MILLISECONDS);
         Dispatcher dispatcher = new Dispatcher(
-                new RequestStats(System::nanoTime), new Offload(slow, slow), new WaitingRequests(1 << 30));
-        BatchWriter writer = new BatchWriter(100 << 20, BrokerClock.system(), slow, slow, Long.MAX_VALUE);
+                new RequestStats(System::nanoTime), new Offload(List.of(slow), slow), new WaitingRequests(1 << 30));
+        BatchWriter writer = new BatchWriter(100 << 20, BrokerClock.system(), List.of(slow), slow, Long.MAX_VALUE);
         dispatcher.with(new RecordHandlers(
                         null, // creates topics, but the test does that
                         registry,

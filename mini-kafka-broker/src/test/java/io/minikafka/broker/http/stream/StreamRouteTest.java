@@ -31,7 +31,7 @@ final class StreamRouteTest {
         List<Runnable> worker = new ArrayList<>();
         Dispatcher dispatcher = new Dispatcher(
                 new RequestStats(System::nanoTime),
-                new Offload(worker::add, worker::add),
+                new Offload(List.of(worker::add), worker::add),
                 new WaitingRequests(Long.MAX_VALUE));
         StreamRoute route = new StreamRoute(dispatcher, null, TestRoute.CONFIG, System::nanoTime);
 
