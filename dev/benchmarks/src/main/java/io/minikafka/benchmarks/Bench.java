@@ -8,8 +8,11 @@ import io.minikafka.benchmarks.result.Results;
 import io.minikafka.benchmarks.scenario.Benchmark;
 import io.minikafka.benchmarks.scenario.Benchmarks;
 import io.minikafka.benchmarks.system.BrokerSystem;
+import io.minikafka.benchmarks.system.Build;
 import io.minikafka.benchmarks.system.Home;
+import io.minikafka.benchmarks.system.MiniKafka;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.LocalDate;
@@ -73,6 +76,13 @@ public final class Bench implements Callable<Integer> {
     private Path folder;
 
     @Option(
+            names = "--baseline",
+            paramLabel = "FOLDER",
+            description =
+                    "Another checkout or unpacked archive of Mini Kafka. scale and scale-cluster also measure its brokers.")
+    private Path baseline;
+
+    @Option(
             names = "--report-only",
             description =
                     "Writes the page from the results in docs/benchmarks.json, prints them with their goals, and measures nothing.")
@@ -126,6 +136,14 @@ public final class Bench implements Callable<Integer> {
 
     private int measure(List<Benchmark> benchmarks, Results results) throws IOException, InterruptedException {
         Path data = folder == null ? Home.folder().resolve("dev/benchmarks/target/bench") : folder;
+        Optional<Build> other = Optional.ofNullable(baseline).map(home -> Build.other(home, data.resolve("baseline")));
+        if (other.isPresent()) {
+            if (!Files.isRegularFile(other.get().launcher())) {
+                System.err.println("--baseline is " + baseline + "; allowed: a folder with the launcher mini-kafka");
+                return USAGE;
+            }
+            other.get().prepare();
+        }
         Map<String, String> machine = describeMachine(data);
         String today = LocalDate.now(ZoneOffset.UTC).toString();
         Runner runner = new Runner(data, runs, seconds);
@@ -141,9 +159,14 @@ public final class Bench implements Callable<Integer> {
             if (peers.isEmpty() && !benchmark.peers().isEmpty()) {
                 continue;
             }
+            Duration limit = timeLimit();
+            if (other.isPresent() && !benchmark.baselineGoals().isEmpty()) {
+                peers.add(MiniKafka.baseline(other.get()));
+                limit = limit.multipliedBy(3); // the other build may be slower
+            }
             long startNanos = System.nanoTime();
             try {
-                List<Measurement> measured = Watchdog.call(timeLimit(), () -> runner.run(benchmark, peers));
+                List<Measurement> measured = Watchdog.call(limit, () -> runner.run(benchmark, peers));
                 store(results, benchmark.name(), new Results.Entry(today, runs, seconds, machine, measured));
             } catch (ExecutionException | TimeoutException | RuntimeException e) {
                 System.out.println("  " + benchmark.name() + " failed: " + e.getMessage());

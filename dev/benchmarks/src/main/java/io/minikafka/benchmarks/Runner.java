@@ -1,6 +1,7 @@
 package io.minikafka.benchmarks;
 
 import io.minikafka.benchmarks.machine.HotMemory;
+import io.minikafka.benchmarks.result.Goal;
 import io.minikafka.benchmarks.result.Measurement;
 import io.minikafka.benchmarks.result.Metric;
 import io.minikafka.benchmarks.result.Spread;
@@ -56,7 +57,10 @@ final class Runner {
         Folders.delete(place);
 
         List<Measurement> measurements = new ArrayList<>();
-        for (Metric metric : benchmark.metrics()) {
+        Map<String, Goal> goals =
+                peers.stream().anyMatch(MiniKafka.class::isInstance) ? benchmark.baselineGoals() : Map.of();
+        for (Metric declared : benchmark.metrics()) {
+            Metric metric = declared.with(goals.getOrDefault(declared.name(), declared.goal()));
             Map<String, List<Double>> theirs = new HashMap<>();
             peers.forEach(peer -> theirs.put(peer.name(), values(rounds, peer, metric)));
             theirs.values().removeIf(List::isEmpty);
@@ -71,7 +75,8 @@ final class Runner {
     private record Round(Map<String, Map<String, Double>> figures, long nanos) {}
 
     private Stand stand(Benchmark benchmark, BrokerSystem system, Path place) {
-        String clients = benchmark.usesKafkaClients() ? new Kafka().id() : system.id();
+        BrokerSystem owner = system instanceof MiniKafka ? new MiniKafka() : system; // a baseline serves our clients
+        String clients = benchmark.usesKafkaClients() ? new Kafka().id() : owner.id();
         return new Stand(system, clients, place.resolve(system.id()), seconds);
     }
 

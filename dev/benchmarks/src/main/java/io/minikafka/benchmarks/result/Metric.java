@@ -24,6 +24,10 @@ public record Metric(String benchmark, String name, String unit, Better better, 
         return new Metric(benchmark, name, unit, Better.LOWER, goal);
     }
 
+    public Metric with(Goal other) {
+        return new Metric(benchmark, name, unit, better, other);
+    }
+
     /** How many times Mini Kafka is better: 2 means twice the records per second, or half the time. */
     public double factor(double ours, double kafka) {
         return better == Better.HIGHER ? ours / kafka : kafka / ours;

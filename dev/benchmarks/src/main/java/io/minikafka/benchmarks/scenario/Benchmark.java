@@ -1,5 +1,6 @@
 package io.minikafka.benchmarks.scenario;
 
+import io.minikafka.benchmarks.result.Goal;
 import io.minikafka.benchmarks.result.Metric;
 import io.minikafka.benchmarks.system.BrokerSystem;
 import io.minikafka.benchmarks.system.Kafka;
@@ -26,6 +27,14 @@ public interface Benchmark {
     /** The systems to compare with. Those that are not installed are left out. */
     default List<BrokerSystem> peers() {
         return List.of(new Kafka());
+    }
+
+    /**
+     * The goals that replace those of {@link #metrics()} when another build of Mini Kafka is measured too, by the metric's name.
+     * Empty if the benchmark does not run such a build.
+     */
+    default Map<String, Goal> baselineGoals() {
+        return Map.of();
     }
 
     /** Says how to install a program that the benchmark needs, if this machine does not have it. */

@@ -6,7 +6,7 @@ import io.minikafka.admin.NewTopic;
 import io.minikafka.benchmarks.result.Goal;
 import io.minikafka.benchmarks.result.Metric;
 import io.minikafka.benchmarks.system.BrokerSystem;
-import io.minikafka.benchmarks.system.FewFiles;
+import io.minikafka.benchmarks.system.MiniKafka;
 import io.minikafka.benchmarks.system.Pause;
 import io.minikafka.benchmarks.system.Server;
 import io.minikafka.benchmarks.worker.WorkerProcess;
@@ -33,14 +33,14 @@ final class ScaleBenchmark implements Benchmark {
     private static final String TOPIC = "wide";
     private static final String IDLE = "idle CPU, 10000";
 
-    private final Map<String, Double> figures = new HashMap<>();
+    private final Map<Stand, Map<String, Double>> measured = new HashMap<>();
 
     private enum Figure {
         CREATE("create one topic"),
         OURS("write and read, our clients"),
         METADATA("metadata"),
         SCRAPE("scrape"),
-        AFTER_KILL("ready after kill -9", "s", 5),
+        AFTER_KILL("ready after kill -9", "s", 4),
         KAFKAS("write and read, Kafka's clients"),
         MEMORY("peak memory", "MB", 400),
         STOP("stop"),
@@ -99,18 +99,25 @@ final class ScaleBenchmark implements Benchmark {
     }
 
     @Override
+    public Map<String, Goal> baselineGoals() {
+        return Map.of(Figure.AFTER_KILL.with(MANY), Goal.factor(1.5));
+    }
+
+    @Override
     public boolean warmsUp() {
         return false;
     }
 
     @Override
     public Map<String, Double> run(Stand stand) {
-        return Map.copyOf(figures);
+        return Map.copyOf(measured.get(stand));
     }
 
     /** Measures once for all runs, because that takes about a minute. */
     @Override
     public void prepare(Stand stand) throws IOException {
+        Map<String, Double> figures = new HashMap<>();
+        measured.put(stand, figures);
         try (WorkerProcess kafkas = new WorkerProcess("kafka", Stand.HEAP, stand.logFile("kafka-worker"))) {
             new Round(stand, FEW, figures).run(kafkas);
             new Round(stand, MANY, figures).run(kafkas);
@@ -139,7 +146,8 @@ final class ScaleBenchmark implements Benchmark {
 
         void run(WorkerProcess kafkas) throws IOException {
             Path folder = stand.newFolder();
-            server = stand.keep(FewFiles.start(folder, OPEN_FILES)).awaitListening();
+            server = stand.keep(((MiniKafka) stand.system()).startWithFewFiles(folder, OPEN_FILES))
+                    .awaitListening();
             try (MiniKafkaAdmin admin = admin()) {
                 time(
                         Figure.CREATE,

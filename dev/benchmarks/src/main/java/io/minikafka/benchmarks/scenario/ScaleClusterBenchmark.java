@@ -8,7 +8,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 
 /** How the loss of the controller grows with the number of partitions. */
 final class ScaleClusterBenchmark implements Benchmark {
@@ -21,8 +20,6 @@ final class ScaleClusterBenchmark implements Benchmark {
     private static final String IN_SYNC = "restart until the broker is in sync";
     private static final String MEMORY = "memory of all brokers";
     private static final String GROWTH = "largest growth from 1000 to 10000";
-
-    private final Map<Integer, ScaleCluster> clusters = new TreeMap<>();
 
     @Override
     public String name() {
@@ -39,9 +36,10 @@ final class ScaleClusterBenchmark implements Benchmark {
     public List<Metric> metrics() {
         List<Metric> metrics = new ArrayList<>();
         for (int count : List.of(FEW, MANY)) {
+            Goal failover = Goal.limit(count == FEW ? 2 : 4);
             metrics.add(Metric.lower(NAME, of(count, WRITTEN), "s", Goal.NONE));
-            metrics.add(Metric.lower(NAME, of(count, WRITABLE), "s", Goal.limit(2)));
-            metrics.add(Metric.lower(NAME, of(count, ALL_WRITTEN), "s", Goal.limit(2)));
+            metrics.add(Metric.lower(NAME, of(count, WRITABLE), "s", failover));
+            metrics.add(Metric.lower(NAME, of(count, ALL_WRITTEN), "s", failover));
             metrics.add(Metric.lower(NAME, of(count, IN_SYNC), "s", Goal.NONE));
             metrics.add(Metric.lower(NAME, of(count, MEMORY), "MB", Goal.NONE));
         }
@@ -59,25 +57,19 @@ final class ScaleClusterBenchmark implements Benchmark {
     }
 
     @Override
+    public Map<String, Goal> baselineGoals() {
+        return Map.of(of(MANY, ALL_WRITTEN), Goal.factor(2));
+    }
+
+    @Override
     public boolean warmsUp() {
         return false;
     }
 
     @Override
-    public void prepare(Stand stand) throws Exception {
-        for (int count : List.of(FEW, MANY)) {
-            ScaleCluster cluster =
-                    new ScaleCluster(stand, stand.system().startCluster(stand.newFolder(), Map.of()), count);
-            cluster.createTopics();
-            cluster.writeToAll();
-            clusters.put(count, cluster);
-        }
-    }
-
-    @Override
     public Map<String, Double> run(Stand stand) throws Exception {
-        Map<String, Double> few = measure(clusters.get(FEW));
-        Map<String, Double> many = measure(clusters.get(MANY));
+        Map<String, Double> few = measure(stand, FEW);
+        Map<String, Double> many = measure(stand, MANY);
         Map<String, Double> figures = new HashMap<>();
         for (String figure : few.keySet()) {
             figures.put(of(FEW, figure), few.get(figure));
@@ -85,6 +77,17 @@ final class ScaleClusterBenchmark implements Benchmark {
             figures.merge(GROWTH, many.get(figure) / few.get(figure), Math::max);
         }
         return figures;
+    }
+
+    /** One cluster runs at a time: the checkpoints of another one would take much of the processor. */
+    private static Map<String, Double> measure(Stand stand, int count) throws Exception {
+        try (Stand part = stand.part(count + "-partitions")) {
+            ScaleCluster cluster =
+                    new ScaleCluster(part, part.system().startCluster(part.newFolder(), Map.of()), count);
+            cluster.createTopics();
+            cluster.writeToAll();
+            return measure(cluster);
+        }
     }
 
     private static Map<String, Double> measure(ScaleCluster cluster) throws Exception {

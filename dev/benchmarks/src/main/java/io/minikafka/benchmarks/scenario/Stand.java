@@ -72,6 +72,12 @@ public final class Stand implements AutoCloseable {
         return created;
     }
 
+    /** A stand for processes that end before this one does. It deletes what the last part of that name has left. */
+    Stand part(String name) throws IOException {
+        Folders.delete(folder.resolve(name));
+        return new Stand(system, clients, folder.resolve(name), seconds);
+    }
+
     /** Returns the broker of this benchmark. It has a heap of 1 GiB. */
     public Server server() {
         if (server == null) {

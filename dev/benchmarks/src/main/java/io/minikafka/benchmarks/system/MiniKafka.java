@@ -11,14 +11,33 @@ import java.util.stream.IntStream;
 
 /** Mini Kafka, started by its launcher, as users start it. */
 public final class MiniKafka implements BrokerSystem {
+    private final String id;
+    private final String name;
+    private final Build build;
+
+    public MiniKafka() {
+        this("mini", "Mini Kafka", Build.own());
+    }
+
+    private MiniKafka(String id, String name, Build build) {
+        this.id = id;
+        this.name = name;
+        this.build = build;
+    }
+
+    /** Another build, as a peer. */
+    public static MiniKafka baseline(Build build) {
+        return new MiniKafka("baseline", "baseline build", build);
+    }
+
     @Override
     public String id() {
-        return "mini";
+        return id;
     }
 
     @Override
     public String name() {
-        return "Mini Kafka";
+        return name;
     }
 
     @Override
@@ -45,11 +64,20 @@ public final class MiniKafka implements BrokerSystem {
                 .toList();
     }
 
-    /** Starts as a new installation does: without a class archive. The training sees the benchmark, and ends before it runs Java. */
-    public static Server startUntrained(Path folder) {
+    /** Starts with a limit of open files that Java cannot raise. Does not wait until the broker is ready. */
+    public Server startWithFewFiles(Path folder, int openFiles) {
         int port = Ports.free();
         ProcessBuilder builder =
                 broker(List.of("--port", Integer.toString(port)), 1, folder.resolve("data"), Map.of(), List.of());
+        builder.command().addAll(0, List.of("sh", "-c", "ulimit -n " + openFiles + " && exec \"$@\"", "sh"));
+        return new Server(builder, port, folder.resolve("data.log"));
+    }
+
+    /** Starts as a new installation does: without a class archive. The training sees the benchmark, and ends before it runs Java. */
+    public static Server startUntrained(Path folder) {
+        int port = Ports.free();
+        ProcessBuilder builder = new MiniKafka()
+                .broker(List.of("--port", Integer.toString(port)), 1, folder.resolve("data"), Map.of(), List.of());
         builder.environment().put("MINI_KAFKA_CACHE", folder.toString());
         builder.environment().remove("MINI_KAFKA_TRAINING");
         return new Server(builder, port, folder.resolve("data.log"));
@@ -72,7 +100,8 @@ public final class MiniKafka implements BrokerSystem {
     public static void restoreCopy(Path folder, Map<String, String> settings, List<String> jvm)
             throws IOException, InterruptedException {
         Path log = folder.resolve("restore.log");
-        int status = broker(List.of("restore", "--copy"), 1, folder.resolve("data"), settings, jvm)
+        int status = new MiniKafka()
+                .broker(List.of("restore", "--copy"), 1, folder.resolve("data"), settings, jvm)
                 .redirectErrorStream(true)
                 .redirectOutput(log.toFile())
                 .start()
@@ -82,20 +111,18 @@ public final class MiniKafka implements BrokerSystem {
         }
     }
 
-    private static Server start(int id, int port, Path data, Map<String, String> settings, List<String> jvm) {
+    private Server start(int id, int port, Path data, Map<String, String> settings, List<String> jvm) {
         ProcessBuilder builder = broker(List.of("--port", Integer.toString(port)), id, data, settings, jvm);
         return new Server(builder, port, data.resolveSibling(data.getFileName() + ".log"));
     }
 
-    private static ProcessBuilder broker(
+    private ProcessBuilder broker(
             List<String> arguments, int id, Path data, Map<String, String> settings, List<String> jvm) {
-        List<String> command =
-                new ArrayList<>(List.of(Home.folder().resolve("mini-kafka").toString(), "broker"));
+        List<String> command = new ArrayList<>(List.of("broker"));
         command.addAll(arguments);
         command.addAll(List.of("--broker-id", Integer.toString(id), "--data-dir", data.toString()));
         settings.forEach((key, value) -> command.addAll(List.of("--set", key + "=" + value)));
-        ProcessBuilder builder = new ProcessBuilder(command);
-        builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
+        ProcessBuilder builder = build.command(command);
         builder.environment().put("MINI_KAFKA_OPTS", String.join(" ", jvm));
         SeaweedFs.replaceCredentials(builder.environment());
         return builder;
