@@ -97,7 +97,7 @@ final class GuidesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"topics", "files", "queues", "schemas", "search", "http"})
+    @ValueSource(strings = {"topics", "files", "queues", "schemas", "search", "setup", "http"})
     @Tag("process")
     void theCommandsWorkFromTopToBottom(String guide) throws Exception {
         assumeTrue(runs("curl", "--json", "{}", "--version"), "curl 7.82 or newer is not installed");
