@@ -36,7 +36,7 @@ public final class CsvOutput {
         return (isFormula ? "\"'" : "\"") + (out.isTerminal() ? SafeText.of(text) : text).replace("\"", "\"\"") + '"';
     }
 
-    /** @param cells from {@link #literal} or {@link #text}, or empty */
+    /** Prints cells that come from {@link #literal} or {@link #text}, or are empty. */
     public void row(List<String> cells) {
         String line = String.join(String.valueOf(delimiter), cells);
         out.line(start + (line.isEmpty() ? "\"\"" : line)); // readers skip an empty line

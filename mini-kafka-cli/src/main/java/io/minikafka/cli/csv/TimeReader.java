@@ -25,7 +25,7 @@ public record TimeReader(Optional<ZoneId> zone, Optional<DateOrder> order) {
         MDY
     }
 
-    /** @param what begins the message if the text is refused */
+    /** Reads a time. {@code what} begins the message if the text is refused. */
     public Instant instant(String text, Supplier<String> what) {
         String time = withYearFirst(text, what);
         return TimeText.since1970(time)
