@@ -30,6 +30,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.IntFunction;
+import java.util.function.IntUnaryOperator;
 import java.util.stream.IntStream;
 
 /** {@code metadata}: tells the client what topics there are, who leads their partitions, and at which addresses. */
@@ -119,10 +120,10 @@ public final class MetadataHandler implements HandlerSet {
         Access access = client.access();
         List<Metadata.Topic> answers = new ArrayList<>();
         if (request.topics.isEmpty()) {
-            metadata.topics(access).forEach(topic -> answers.add(describe(client, topic)));
+            metadata.topics(access).forEach(topic -> answers.add(describe(client, request, topic)));
         } else {
             for (String name : request.topics.get()) {
-                answers.add(describe(client, name, Optional.ofNullable(creations.get(name))));
+                answers.add(describe(client, request, name, Optional.ofNullable(creations.get(name))));
             }
         }
         List<Metadata.Broker> brokers = addresses.all(client);
@@ -147,31 +148,63 @@ public final class MetadataHandler implements HandlerSet {
                         .orElse(NO_CONTROLLER);
     }
 
-    private Metadata.Topic describe(Client client, String name, Optional<CompletableFuture<Void>> creation) {
+    private Metadata.Topic describe(
+            Client client, Metadata.Request request, String name, Optional<CompletableFuture<Void>> creation) {
         try {
             creation.filter(CompletableFuture::isCompletedExceptionally).ifPresent(CompletableFuture::join);
             TopicName.check(name);
-            return describe(client, metadata.topic(client.access(), AclOperation.DESCRIBE, name));
+            return describe(client, request, metadata.topic(client.access(), AclOperation.DESCRIBE, name));
         } catch (RuntimeException e) {
             RpcError error = RpcError.of(BrokerException.of(e));
             return new Metadata.Topic(name, Optional.empty(), false, 1, List.of(), Optional.of(error));
         }
     }
 
-    private Metadata.Topic describe(Client client, TopicImage topic) {
-        Set<Integer> running = metadata.running();
-        IntFunction<Metadata.Partition> description = metadata.isCluster()
-                ? partition -> replicated(topic, partition, running, client)
-                : partition -> single(client.access(), topic, partition);
+    private Metadata.Topic describe(Client client, Metadata.Request request, TopicImage topic) {
         return new Metadata.Topic(
                 topic.name(),
                 Optional.of(topic.topicId()),
                 topic.isInternal(),
                 replicationFactor(topic),
-                IntStream.range(0, topic.partitionCount()).mapToObj(description).toList(),
+                request.leadersOnly ? List.of() : partitions(client, topic),
                 Optional.empty(),
                 topic.mirror().map(copy -> copy.mirror()),
-                topic.isTiered());
+                topic.isTiered(),
+                request.leadersOnly ? Optional.of(leaders(client, topic)) : Optional.empty());
+    }
+
+    private List<Metadata.Partition> partitions(Client client, TopicImage topic) {
+        Set<Integer> running = metadata.running();
+        IntUnaryOperator reachable = reachableLeaders(client);
+        IntFunction<Metadata.Partition> description = metadata.isCluster()
+                ? partition -> replicated(topic, partition, running, reachable)
+                : partition -> single(client.access(), topic, partition);
+        return IntStream.range(0, topic.partitionCount()).mapToObj(description).toList();
+    }
+
+    private Metadata.Leaders leaders(Client client, TopicImage topic) {
+        List<Integer> ids = new ArrayList<>();
+        List<Integer> epochs = new ArrayList<>();
+        if (metadata.isCluster()) {
+            IntUnaryOperator reachable = reachableLeaders(client);
+            for (PartitionImage partition : topic.replicas()) {
+                ids.add(reachable.applyAsInt(partition.leader()));
+                epochs.add(partition.leaderEpoch());
+            }
+        } else {
+            for (Metadata.Partition partition : partitions(client, topic)) {
+                ids.add(partition.leader);
+                epochs.add(partition.leaderEpoch);
+            }
+        }
+        return new Metadata.Leaders(ids, epochs);
+    }
+
+    /** Hides a leader that lacks the client's listener. It looks each broker up once. */
+    private IntUnaryOperator reachableLeaders(Client client) {
+        Map<Integer, Integer> known = new HashMap<>();
+        return leader ->
+                known.computeIfAbsent(leader, id -> addresses.isOutOfReach(id, client) ? PartitionImage.NO_LEADER : id);
     }
 
     private Metadata.Partition single(Access access, TopicImage topic, int partition) {
@@ -187,14 +220,14 @@ public final class MetadataHandler implements HandlerSet {
                 served.filter(Partition::isOutOfService).isPresent() ? replicas : List.of());
     }
 
-    private Metadata.Partition replicated(TopicImage topic, int partition, Set<Integer> running, Client client) {
+    private static Metadata.Partition replicated(
+            TopicImage topic, int partition, Set<Integer> running, IntUnaryOperator reachable) {
         PartitionImage image = topic.replicas().get(partition);
         List<Integer> offline =
                 image.replicas().stream().filter(id -> !running.contains(id)).toList();
-        int leader = addresses.isOutOfReach(image.leader(), client) ? PartitionImage.NO_LEADER : image.leader();
         return new Metadata.Partition(
                 partition,
-                leader,
+                reachable.applyAsInt(image.leader()),
                 image.leaderEpoch(),
                 image.replicas(),
                 image.isr(),

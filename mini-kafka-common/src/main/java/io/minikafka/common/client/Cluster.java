@@ -49,13 +49,21 @@ public final class Cluster {
             this.internal = told.internal;
             this.error = told.error.orElse(null);
             Optional<Topic> same = known.filter(topic -> !topicId.isEmpty() && topicId.equals(topic.topicId));
-            int count = Math.max(
-                    told.partitions.size(), same.map(Topic::partitionCount).orElse(0));
+            int toldCount = told.leaders
+                    .map(all -> Math.min(all.ids.size(), all.epochs.size()))
+                    .orElse(told.partitions.size());
+            int count = Math.max(toldCount, same.map(Topic::partitionCount).orElse(0));
             this.leaders =
                     same.map(topic -> Arrays.copyOf(topic.leaders, count)).orElseGet(() -> new int[count]);
             this.leaderEpochs =
                     same.map(topic -> Arrays.copyOf(topic.leaderEpochs, count)).orElseGet(() -> new int[count]);
-            for (Metadata.Partition partition : told.partitions) {
+            if (told.leaders.isPresent()) {
+                Metadata.Leaders all = told.leaders.get();
+                for (int partition = 0; partition < toldCount; partition++) {
+                    learn(partition, all.ids.get(partition), all.epochs.get(partition));
+                }
+            }
+            for (Metadata.Partition partition : told.partitions) { // from an older broker
                 if (partition.partition >= 0 && partition.partition < count) {
                     learn(partition.partition, partition.leader, partition.leaderEpoch);
                 }

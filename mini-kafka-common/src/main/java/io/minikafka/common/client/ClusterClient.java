@@ -73,13 +73,13 @@ public final class ClusterClient implements AutoCloseable {
 
     /** Requests the metadata of some topics. Their errors are in the result; other topics do not change. */
     public CompletableFuture<Cluster> refresh(Collection<String> topics, boolean autoCreate) {
-        Metadata.Request request = new Metadata.Request(Optional.of(List.copyOf(topics)), autoCreate);
+        Metadata.Request request = new Metadata.Request(Optional.of(List.copyOf(topics)), autoCreate, true);
         return onLoop(() -> ask(request).thenApply(result -> learn(cluster.with(result))));
     }
 
     /** Requests the metadata of all topics. Removes deleted ones. */
     public CompletableFuture<Cluster> refreshAll() {
-        Metadata.Request request = new Metadata.Request(Optional.empty(), false);
+        Metadata.Request request = new Metadata.Request(Optional.empty(), false, true);
         return onLoop(() -> ask(request).thenApply(result -> learn(cluster.withAll(result))));
     }
 
@@ -282,7 +282,7 @@ public final class ClusterClient implements AutoCloseable {
                 || !questioned.add(address)) {
             return;
         }
-        Metadata.Request request = new Metadata.Request(Optional.of(cluster.topicsLedBy(address)), false);
+        Metadata.Request request = new Metadata.Request(Optional.of(cluster.topicsLedBy(address)), false, true);
         ask(request, others).whenComplete((result, failure) -> {
             questioned.remove(address);
             if (failure == null) {

@@ -58,4 +58,28 @@ final class ClusterTest {
                 .containsExactly(known.leaderAddress(ORDERS).orElseThrow());
         assertThat(known.with(told("id-1", 1, 4)).replacedSince(known)).isEmpty();
     }
+
+    @Test
+    void leadersAloneAreMergedByTheirEpochsToo() {
+        Metadata.Leaders leaders = new Metadata.Leaders(List.of(1, -1, 1), List.of(4, 3, 7));
+        Metadata.Topic told = new Metadata.Topic(
+                "orders",
+                Optional.of("id-1"),
+                false,
+                2,
+                List.of(),
+                Optional.empty(),
+                Optional.empty(),
+                false,
+                Optional.of(leaders));
+
+        Cluster.Topic topic = known.with(new Metadata.Result("cluster", 1, List.of(), List.of(told)))
+                .topic("orders")
+                .orElseThrow();
+
+        assertThat(topic.leader(0)).hasValue(2);
+        assertThat(topic.leader(1)).isEmpty();
+        assertThat(topic.leader(2)).hasValue(1);
+        assertThat(topic.leaderEpoch(2)).isEqualTo(7);
+    }
 }

@@ -3,6 +3,8 @@ package io.minikafka.it.clients;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import io.minikafka.admin.MiniKafkaAdmin;
 import io.minikafka.admin.NewTopic;
 import io.minikafka.broker.TestCluster;
@@ -61,6 +63,29 @@ final class ClusterClientsTest {
             stopped.join();
             assertThat(read).containsExactlyElementsOf(numbers());
         }
+    }
+
+    @Test
+    void theLeadersAloneAreThoseOfThePartitions() throws Exception {
+        try (TestCluster cluster = TestCluster.start(folder, 3);
+                MiniKafkaAdmin admin = new MiniKafkaAdmin(Map.of("bootstrap.servers", cluster.bootstrap()))) {
+            admin.createTopic(new NewTopic("orders", 6)).get(30, SECONDS);
+            cluster.awaitMetadata();
+
+            JsonNode whole = firstTopic(admin, "{\"topics\":[\"orders\"]}");
+            JsonNode brief = firstTopic(admin, "{\"topics\":[\"orders\"],\"leadersOnly\":true}");
+
+            assertThat(whole.has("leaders")).isFalse();
+            assertThat(brief.get("partitions")).isEmpty();
+            assertThat(brief.at("/leaders/ids")).hasSize(6).containsExactlyElementsOf(whole.findValues("leader"));
+            assertThat(brief.at("/leaders/epochs")).containsExactlyElementsOf(whole.findValues("leaderEpoch"));
+        }
+    }
+
+    private static JsonNode firstTopic(MiniKafkaAdmin admin, String params) throws Exception {
+        return new ObjectMapper()
+                .readTree(admin.rpc("metadata", params).get(30, SECONDS))
+                .at("/topics/0");
     }
 
     private static void take(MiniKafkaConsumer<String, String> consumer, Duration timeout, List<String> read) {
