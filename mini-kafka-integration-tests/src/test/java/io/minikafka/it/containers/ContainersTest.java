@@ -106,7 +106,7 @@ final class ContainersTest {
         broker.awaitHealthy(IMAGE.healthCheck());
 
         succeeds(broker, "for d in /var/lib/kafka/data /bitnami/kafka/data /kafka; do mkdir $d/new || exit; done");
-        succeeds(broker, "mini-kafka login -y --data-dir /data && kafka-topics --bootstrap-server 127.0.0.1:9092 --list");
+        succeeds(broker, "mini-kafka login -y --data-dir /data && kafka-topics --bootstrap-server 127.0.0.1:9092 --create --topic orders");
         for (String codec : List.of("zstd", "snappy", "lz4")) {
             succeeds(broker, "echo " + codec.repeat(50) + " | mini-kafka produce orders --set compression.type=" + codec);
         }

@@ -66,7 +66,7 @@ final class KubernetesTest {
         prepareSecuredValues();
         changeTo(1, UPGRADE + 1);
         logIn();
-        inPod("echo first | mini-kafka produce orders");
+        inPod("mini-kafka topics create orders && echo first | mini-kafka produce orders");
         assertClientsAndPrometheusReachIt();
 
         changeTo(3, UPGRADE + 3);
