@@ -124,7 +124,7 @@ final class BrokerMutantsTest {
     static Stream<Mutant> mutantsOfTheJournal() {
         return Stream.of(
                 new Mutant(
-                        "the journal is not synced", "log/journal/JournalWriter.java", "channel.force(false);", "", 1),
+                        "the journal is not synced", "log/journal/JournalWriter.java", "channel.force(false);", "", 3),
                 new Mutant(
                         "a replay writes nothing",
                         "log/JournalReplay.java",
