@@ -5,6 +5,7 @@ import { loadCluster } from './cluster.js';
 import { redriveId } from './letters/position.js';
 import { describeLogs } from './logs.js';
 import { poll } from './poll.js';
+import { countReadyJobs } from './ready-jobs.js';
 
 /**
  * What the broker's logs and groups look like, every two seconds while the console is open. Rates are the difference of two
@@ -86,7 +87,7 @@ async function sample() {
     const [logs, { groups, queues }] = await Promise.all([describeLogs(call, {}), allGroups()]);
     const cluster = logs.dirs ? await loadCluster(logs.dirs) : null;
     const timeMs = Date.now();
-    await addBacklogs(queues, logs.partitions);
+    await Promise.all([addBacklogs(queues, logs.partitions), countReadyJobs(queues)]);
     const before = samples.last;
     const hasHistory = logs.totalBytes >= 0; // who may not see the disks may not see it either
     if (hasHistory && (!before || timeMs - before.timeMs > GAP_MS)) await loadHistory(timeMs);
