@@ -39,16 +39,19 @@ final class ImportWarnings {
         }
     }
 
+    /** Returns whether the loss is certain enough to ask the user. */
     boolean warnsOfAge(Place place, long timestampMs) {
         if (!hasToldOfAge && timestampMs < oldestKeptMs) {
             oldestKeptMs = timestampMs;
             hasToldOfAge = tell(place.toString(), retention().ofTimestamp(timestampMs, System.currentTimeMillis()));
         }
-        return hasToldOfAge;
+        return hasToldOfAge && retention().isKnown();
     }
 
+    /** As {@link #warnsOfAge}. */
     boolean warnsOfSize(long bytes) {
-        return tell("the input", retention().ofSize(bytes / partitions));
+        return tell("the input", retention().ofSize(bytes / partitions))
+                && retention().isExceededBySegment(bytes / partitions);
     }
 
     private Retention retention() {

@@ -11,9 +11,7 @@ import io.minikafka.cli.failure.ExitCode;
 import io.minikafka.cli.terminal.Confirmation;
 import io.minikafka.cli.terminal.Progress;
 import io.minikafka.cli.terminal.Streams;
-import io.minikafka.common.QueueHeaders;
 import io.minikafka.common.acl.AclOperation;
-import io.minikafka.common.config.DurationText;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import io.minikafka.common.record.Header;
@@ -117,6 +115,7 @@ public final class Produce implements Callable<Integer> {
                 input.rewind();
             }
             int partitions = checkTopic(format.schemas().encodesValues() ? session -> {} : plainJson::prepare);
+            JobTimes.requireReadable(common, topic, template.headers());
             Optional<TopicLimits> limits = input.isRegularFile() ? Optional.of(limits()) : Optional.empty();
             ImportWarnings losses = new ImportWarnings(
                     warnings,
@@ -231,27 +230,8 @@ public final class Produce implements Callable<Integer> {
             if (equals <= 0) {
                 throw CliException.usage("--header: '" + header + "' is not NAME=VALUE", "");
             }
-            parsed.add(header(header.substring(0, equals), header.substring(equals + 1)));
+            parsed.add(JobTimes.header(header.substring(0, equals), header.substring(equals + 1)));
         }
         return parsed;
-    }
-
-    /** A queue would run a job at once if it could not read its time. */
-    private static Header header(String name, String text) {
-        boolean isDelay = name.equals(QueueHeaders.DELAY);
-        String value = isDelay
-                ? DurationText.parse(text.strip())
-                        .map(delay -> Long.toString(delay.toMillis()))
-                        .orElse(text)
-                : text;
-        Header header = new Header(name, value.getBytes(StandardCharsets.UTF_8));
-        if (QueueHeaders.isTime(header) && QueueHeaders.millis(header).isEmpty()) {
-            throw CliException.usage(
-                    "--header: " + name + " is '" + text + "', which a queue cannot read; nothing was written",
-                    isDelay
-                            ? "allowed: milliseconds, or a duration such as " + DurationText.EXAMPLES
-                            : "allowed: milliseconds since 1970, or a time with its zone, such as 2030-01-31T12:00:00Z");
-        }
-        return header;
     }
 }

@@ -31,7 +31,7 @@ public final class Retention {
         boolean mayBeSeconds = Long.toString(timestampMs).length() == 10;
         return Optional.of("is from " + Instant.ofEpochMilli(timestampMs)
                 + (mayBeSeconds ? " (" + timestampMs + " looks like seconds, but timestamps are milliseconds)" : "")
-                + ", and " + (configs.containsKey("retention.ms") ? topic : "a topic by default")
+                + ", and " + (isKnown() ? topic : "a topic by default")
                 + " keeps records for " + Amount.time(retentionMs)
                 + ", so retention may delete it and all as old within minutes" + remedy("retention.ms"));
     }
@@ -44,6 +44,16 @@ public final class Retention {
                 : Optional.of("has " + Amount.bytes(bytesPerPartition) + " for each partition, and " + topic + " keeps "
                         + Amount.bytes(retentionBytes) + ", so retention may delete its first records within minutes"
                         + remedy("retention.bytes"));
+    }
+
+    /** False if {@link #ofTimestamp} only assumes the default. */
+    boolean isKnown() {
+        return configs.containsKey("retention.ms");
+    }
+
+    /** Whether the excess that {@link #ofSize} names fills a segment. Retention deletes only whole segments. */
+    boolean isExceededBySegment(long bytesPerPartition) {
+        return bytesPerPartition - limit("retention.bytes", -1) >= limit("segment.bytes", Long.MAX_VALUE);
     }
 
     private long limit(String config, long unknown) {

@@ -98,6 +98,10 @@ final class ImportExportTest extends CliTestBase {
         assertThat(command("produce old --json -F " + path).err())
                 .contains("retention.bytes=-1")
                 .hasLineCount(1);
+        assertThat(run("n\n", PERSON, "produce", "old", "-F", path).status()).isZero();
+        ok(command("configs set old segment.bytes=1MiB"));
+        String large = file("large.txt", ("x".repeat(1000) + "\n").repeat(1100));
+        assertThat(run("n\n", PERSON, "produce", "old", "-F", large).status()).isEqualTo(5);
     }
 
     @Test
@@ -180,6 +184,11 @@ final class ImportExportTest extends CliTestBase {
     @Test
     void aDelayIsConvertedOrRefused() {
         ok(pipe("a", "produce jobs --create -H x-delay=1h"));
+        Ran withoutQueue = pipe("a", "produce notes --create -H x-delay=soon");
+        assertThat(withoutQueue.status()).isZero();
+        assertThat(withoutQueue.err()).contains("a queue cannot read");
+        ok(command("queues create workers jobs"));
+        assertThat(pipe("", "produce jobs -H x-delay=").status()).isZero();
         assertFails(pipe("b", "produce jobs -H x-delay=soon"), 2, "produce: --header: x-delay is 'soon'");
 
         assertThat(out("consume jobs --headers")).isEqualTo("x-delay=3600000\ta\n");
