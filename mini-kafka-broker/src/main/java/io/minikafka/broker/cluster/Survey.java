@@ -89,7 +89,7 @@ record Survey(
                     .toList();
             if (!member.clusterId.isEmpty() && !lost.isEmpty() && 2 * lost.size() >= member.voters.size()) {
                 return Optional.of("the majority is lost: of the voters " + member.voters + ", the brokers " + lost
-                        + " have new data folders, so nobody can elect a controller. Start them with their old folders,"
+                        + " have new data directories, so nobody can elect a controller. Start them with their old ones,"
                         + " or stop all brokers and run \"mini-kafka broker leave-cluster\" with the options of broker "
                         + member.self.id);
             }

@@ -99,8 +99,8 @@ final class LogFolders {
         try {
             if (!exists(partition)) {
                 if (files.exists(of(partition))) {
-                    throw new IOException("this disk ignores case, and has a folder whose name differs only in case;"
-                            + " delete one of the two topics, or move that folder away");
+                    throw new IOException("this disk ignores case, and has a directory whose name differs only in case;"
+                            + " delete one of the two topics, or move that directory away");
                 }
                 files.createFolders(of(partition));
             }
@@ -122,7 +122,7 @@ final class LogFolders {
         try {
             return files.list(data.path());
         } catch (IOException e) {
-            throw PartitionLog.storageError("data folder " + data.path() + " cannot be listed", e);
+            throw PartitionLog.storageError("data directory " + data.path() + " cannot be listed", e);
         }
     }
 

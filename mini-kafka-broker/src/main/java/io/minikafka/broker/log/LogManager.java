@@ -337,7 +337,8 @@ public final class LogManager {
         try {
             if (!folder.isInCluster() && !folders.exists(partition, listing) && syncedOffset == 0) {
                 folders.create(partition);
-                reportLoss(partition, "its folder was missing, so it begins at offset 0; records that it had are lost");
+                reportLoss(
+                        partition, "its directory was missing, so it begins at offset 0; records that it had are lost");
             }
             Optional<String> refusal = guard.flatMap(it -> it.check(partition, spec, syncedOffset, folders, listing));
             return refusal.isPresent()

@@ -79,8 +79,8 @@ public final class Doctor implements Callable<Integer> {
     }
 
     private void print(Finding finding) {
-        // Scripts know this check by its first name.
-        String check = finding.check().equals("folder") && streams.out().isTerminal() ? "directory" : finding.check();
+        // Scripts know this check by its name in JSON.
+        String check = finding.check().equals("folder") ? "directory" : finding.check();
         String word = String.format(
                 "%-4s", finding.level() == Level.OK ? "ok" : finding.level().name());
         streams.out().line(word + "  " + String.format("%-12s", check) + "  " + SafeText.of(finding.found()));

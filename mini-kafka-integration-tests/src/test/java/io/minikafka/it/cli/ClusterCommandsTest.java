@@ -177,7 +177,7 @@ final class ClusterCommandsTest extends CliTestBase {
 
             assertThat(doctor.out())
                     .contains("gone-0: it begins again at offset 0, although it had records up to offset 1")
-                    .contains("gone-1: its folder was missing, so it begins at offset 0");
+                    .contains("gone-1: its directory was missing, so it begins at offset 0");
         }
     }
 

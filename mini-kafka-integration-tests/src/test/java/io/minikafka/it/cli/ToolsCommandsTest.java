@@ -103,7 +103,7 @@ final class ToolsCommandsTest extends CliTestBase {
         assertThat(ran.out())
                 .contains("FAIL  broker        no broker at 127.0.0.1:1: nothing listens there")
                 .contains("-> start one with mini-kafka broker --broker-id 1")
-                .contains("has no meta.json");
+                .contains("FAIL  directory ", "has no meta.json");
     }
 
     @Test
