@@ -6,6 +6,7 @@ import io.minikafka.broker.group.classic.ClassicMembers;
 import io.minikafka.broker.group.classic.ConsumerProtocol;
 import io.minikafka.broker.group.classic.JoinGroup;
 import io.minikafka.broker.group.classic.JoinedGroup;
+import io.minikafka.common.CopyGroup;
 import io.minikafka.common.Redrive;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.api.AlterOffsets;
@@ -451,7 +452,7 @@ public final class Group {
                 || isEmptySinceUnknown()) {
             return false;
         }
-        if (id.endsWith(Redrive.SUFFIX) && offsets.size() > 0) {
+        if ((id.endsWith(Redrive.SUFFIX) || CopyGroup.isId(id)) && offsets.size() > 0) {
             return false;
         }
         if (offsets.renewCopies(most) == most) {

@@ -24,6 +24,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Retention is 7 days, and groups are looked at every 10 minutes from the start of the broker on. */
 final class OffsetsExpiryTest {
@@ -410,12 +412,13 @@ final class OffsetsExpiryTest {
                 .join();
     }
 
-    @Test
-    void thePositionOfARedriveLastsAsLongAsItsTopic() {
+    @ParameterizedTest
+    @ValueSource(strings = {"pay.redrive", "orders.copy-of.old"})
+    void thePositionOfARedriveOrCopyLastsAsLongAsItsTopic(String groupId) {
         OffsetCommit.Partition position = new OffsetCommit.Partition(order(0), Optional.empty(), 2, "");
-        harness.commit(new OffsetCommit.Request("pay.redrive", "", -1, List.of(position)));
+        harness.commit(new OffsetCommit.Request(groupId, "", -1, List.of(position)));
         Supplier<DescribeGroups.Group> described = () -> harness.coordinator
-                .describe(Access.BROKER, new DescribeGroups.Request(List.of("pay.redrive")))
+                .describe(Access.BROKER, new DescribeGroups.Request(List.of(groupId)))
                 .join()
                 .groups
                 .get(0);

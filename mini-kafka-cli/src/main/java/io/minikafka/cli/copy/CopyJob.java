@@ -3,6 +3,7 @@ package io.minikafka.cli.copy;
 import io.minikafka.admin.TopicDescription;
 import io.minikafka.cli.failure.CliException;
 import io.minikafka.cli.failure.ExitCode;
+import io.minikafka.common.CopyGroup;
 import io.minikafka.common.TopicPartition;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -15,7 +16,7 @@ import java.util.stream.IntStream;
 record CopyJob(TopicDescription source, String target, String selection) {
     /** The group id and the transactional id under which the checkpoints are stored. */
     String id() {
-        return target + ".copy-of." + source.name();
+        return CopyGroup.id(source.name(), target);
     }
 
     int partitions() {

@@ -144,7 +144,7 @@ final class CopyRun {
         return new Range(range.partition(), from, range.until());
     }
 
-    /** Unknown records may be those of this copy, whose checkpoints have expired or were deleted. */
+    /** Unknown records may be those of this copy, whose checkpoints were deleted. */
     private void requireOnlyOwnRecords(Map<Integer, Checkpoint> known, List<Long> targetEnds) {
         for (int partition = 0; partition < job.partitions() && !options.appends; partition++) {
             Checkpoint at = known.getOrDefault(partition, new Checkpoint(0, 0));
@@ -153,7 +153,10 @@ final class CopyRun {
                         ExitCode.FAILED,
                         job.to(partition) + " has had records from offset " + at.targetOffset()
                                 + " on that are not known to be from this copy",
-                        "copy to a new topic, or add --append to write after them");
+                        "copy to a new topic, or add --append to write after them"
+                                + (known.isEmpty()
+                                        ? "; no position is stored, so that repeats the records of any earlier copy"
+                                        : ""));
             }
         }
     }

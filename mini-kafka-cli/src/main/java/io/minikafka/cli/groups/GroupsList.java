@@ -8,6 +8,7 @@ import io.minikafka.cli.terminal.Amount;
 import io.minikafka.cli.terminal.SafeText;
 import io.minikafka.cli.terminal.Streams;
 import io.minikafka.cli.terminal.TextTable;
+import io.minikafka.common.CopyGroup;
 import io.minikafka.common.api.DescribeGroups;
 import io.minikafka.common.api.DescribeQueues;
 import io.minikafka.common.api.PartitionLag;
@@ -88,6 +89,8 @@ public final class GroupsList implements Callable<Integer> {
         for (DescribeGroups.Group group : groups) {
             if (streams.out().isTerminal() && GroupQuery.isRedrive(group)) {
                 table.row(group.groupId, "position of redrives", "-", "-", "-");
+            } else if (streams.out().isTerminal() && group.members.isEmpty() && CopyGroup.isId(group.groupId)) {
+                table.row(group.groupId, "position of a copy", "-", "-", "-");
                 continue;
             }
             OptionalLong lag = lag(group);

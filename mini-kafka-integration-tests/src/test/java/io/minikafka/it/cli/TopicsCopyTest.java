@@ -213,9 +213,13 @@ final class TopicsCopyTest extends CliTestBase {
         assertThat(ok(copy("gaps", "--skip-deleted")).out()).contains("1 deleted offset skipped");
         ok(run("groups", "delete", "gaps2.copy-of.gaps", "--yes"));
         assertRefused(copy("gaps"), "not known to be from this copy");
+        assertRefused(copy("gaps"), "repeats the records of any earlier copy");
         ok(copy("gaps", "--append"));
 
         assertThat(values("gaps2")).isEqualTo("a\nc\nc\n");
+        assertThat(run("", PERSON, "groups", "list").out()).containsPattern("copy-of.gaps +position of a copy");
+        assertThat(ok(run("groups", "describe", "gaps2.copy-of.gaps", "--json")).out())
+                .doesNotContain("verdict");
     }
 
     @Test

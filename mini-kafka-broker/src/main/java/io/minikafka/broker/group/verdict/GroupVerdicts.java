@@ -1,6 +1,7 @@
 package io.minikafka.broker.group.verdict;
 
 import io.minikafka.broker.group.verdict.PartitionVerdict.Finding;
+import io.minikafka.common.CopyGroup;
 import io.minikafka.common.Redrive;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.api.DescribeGroups;
@@ -31,7 +32,7 @@ public final class GroupVerdicts {
 
     /** Returns empty if the group has nothing to keep up with. */
     public Optional<DescribeGroups.Verdict> judge(GroupActivity group, List<PartitionLag> partitions) {
-        if (!group.hasMembers() && group.groupId().endsWith(Redrive.SUFFIX)) {
+        if (!group.hasMembers() && (group.groupId().endsWith(Redrive.SUFFIX) || CopyGroup.isId(group.groupId()))) {
             return Optional.empty();
         }
         List<Finding> findings = new ArrayList<>();
