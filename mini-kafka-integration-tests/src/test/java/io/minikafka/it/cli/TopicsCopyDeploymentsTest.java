@@ -43,7 +43,6 @@ final class TopicsCopyDeploymentsTest extends CliTestBase {
                 assertThat(copy.err())
                         .contains("no permission to", "acls add ann ")
                         .hasLineCount(1);
-                System.out.println("DEBUG " + copy.err());
                 ok(run(words(admin, copy.err().replaceFirst("(?s).*(acls add ann \\S+ (--\\S+ )?[-.\\w]+).*", "$1"))));
                 copy = run(words(ann, "topics copy shop test"));
             }
