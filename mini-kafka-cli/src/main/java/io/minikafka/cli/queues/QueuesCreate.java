@@ -95,7 +95,7 @@ public final class QueuesCreate implements Callable<Integer> {
             configs.put(QueueQuery.DEAD_LETTER_TOPIC, deadLetters);
             session.get(session.admin().alterGroupConfigs(groupId, QueueOptions.setting(configs), Execution.APPLY));
             if (existing.map(this::isIdleWithoutTopic).orElse(true)) {
-                begin(session, groupId, topic);
+                begin(session, groupId, topic, OffsetSpec.earliest());
             }
             List<ConfigEntry> changed = before.stream()
                     .filter(old -> existing.isPresent()
@@ -153,11 +153,11 @@ public final class QueuesCreate implements Callable<Integer> {
     }
 
     /** Creates the group, so that it can be seen before its first worker comes. */
-    public static void begin(Session session, String groupId, String topic) {
+    public static void begin(Session session, String groupId, String topic, OffsetSpec start) {
         Map<TopicPartition, OffsetSpec> starts = new HashMap<>();
         session.getOfTopic(topic, session.admin().describeTopic(topic))
                 .partitions()
-                .forEach(one -> starts.put(new TopicPartition(topic, one.partition()), OffsetSpec.earliest()));
+                .forEach(one -> starts.put(new TopicPartition(topic, one.partition()), start));
         session.get(session.admin()
                 .alterShareGroupOffsets(groupId, starts, Execution.APPLY)
                 .all());

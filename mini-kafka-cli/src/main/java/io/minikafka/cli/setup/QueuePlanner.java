@@ -4,6 +4,7 @@ import io.minikafka.admin.Admin;
 import io.minikafka.admin.ConfigChanges;
 import io.minikafka.admin.ConfigEntry;
 import io.minikafka.admin.Execution;
+import io.minikafka.admin.OffsetSpec;
 import io.minikafka.cli.connection.GroupDeletion;
 import io.minikafka.cli.connection.Session;
 import io.minikafka.cli.queues.QueueDefaults;
@@ -11,6 +12,7 @@ import io.minikafka.cli.queues.QueueQuery;
 import io.minikafka.cli.queues.QueuesCreate;
 import io.minikafka.common.TopicName;
 import io.minikafka.common.api.DescribeQueues;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -86,7 +88,7 @@ final class QueuePlanner {
         fields.addAll(diff.fields());
         Runnable requests = () -> {
             alter(id, diff.changes(), Execution.APPLY);
-            added.forEach(topic -> QueuesCreate.begin(session, id, topic));
+            added.forEach(topic -> QueuesCreate.begin(session, id, topic, start(diff)));
         };
         if (!fields.isEmpty()) {
             plan.add(
@@ -95,6 +97,19 @@ final class QueuePlanner {
                             ? Change.create(KIND, id, fields, requests)
                             : Change.update(KIND, id, fields, requests).withLoss(RecordLoss.ofQueue(diff)));
         }
+    }
+
+    /** Where the queue begins in a topic that is new to it. The broker has accepted the configs. */
+    private static OffsetSpec start(ConfigDiff diff) {
+        String reset = diff.after().get("share.auto.offset.reset");
+        return switch (reset) {
+            case "earliest" -> OffsetSpec.earliest();
+            case "latest" -> OffsetSpec.latest();
+            default -> {
+                Duration age = Duration.parse(reset.substring("by_duration:".length()));
+                yield OffsetSpec.forTimestamp(Math.max(0, System.currentTimeMillis() - age.toMillis()));
+            }
+        };
     }
 
     private void requireFreeName(String id) {

@@ -104,6 +104,28 @@ final class ApplyTest extends CliTestBase {
     }
 
     @Test
+    void aQueueBeginsWhereItsConfigSays() {
+        create("past", 1);
+        long yesterday = System.currentTimeMillis() - 86_400_000;
+        ok(run(
+                "{\"value\":\"old\",\"timestamp\":" + yesterday + "}\n{\"value\":\"new\"}\n",
+                Terminals.NONE,
+                "produce",
+                "past",
+                "--json"));
+
+        ok(apply("""
+                queues:
+                  a: {topics: past}
+                  b: {topics: [past, empty], configs: {share.auto.offset.reset: 'by_duration:PT1H'}}
+                  c: {topics: past, configs: {share.auto.offset.reset: latest}}
+                """));
+
+        assertThat(ok(run("queues", "list", "--json")).out())
+                .containsSubsequence("\"ready\":2", "\"ready\":1", "\"ready\":0");
+    }
+
+    @Test
     void whatDeletesRecordsNeedsConfirmation() {
         ok(apply("topics: {kept: {configs: {retention.ms: -1}}}"));
         String before = export();
