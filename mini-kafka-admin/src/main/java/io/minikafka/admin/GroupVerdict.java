@@ -23,6 +23,8 @@ public final class GroupVerdict {
         STALLED,
         /** The lag grows. */
         FALLING_BEHIND,
+        /** A partition has a consumer and records, but no commit. The consumer may be stuck at its first record. */
+        NOT_COMMITTING,
         /** The lag shrinks. */
         CATCHING_UP,
         /** The broker cannot tell, or has a verdict that this client does not know. */
@@ -63,7 +65,7 @@ public final class GroupVerdict {
             return told.offset < 0 ? OptionalLong.empty() : OptionalLong.of(told.offset);
         }
 
-        /** For a stall, since when the group's current coordinator has seen that record wait. */
+        /** For a stall or a missing commit, since when the group's current coordinator has seen that record wait. */
         public Optional<Instant> since() {
             return told.sinceMs < 0 ? Optional.empty() : Optional.of(Instant.ofEpochMilli(told.sinceMs));
         }

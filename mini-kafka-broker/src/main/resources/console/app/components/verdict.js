@@ -13,8 +13,8 @@ const NAMES = new Map([['expiring', 'about to lose records'], ['evicted', 'repea
 
 /** Most urgent first. */
 const KINDS = new Map([
-    ['expiring', 'bad'], ['evicted', 'bad'], ['stalled', 'bad'], ['falling_behind', 'warn'], ['catching_up', 'set'], ['unknown', 'plain'],
-    ['keeping_up', 'good'], ['idle', 'plain'],
+    ['expiring', 'bad'], ['evicted', 'bad'], ['stalled', 'bad'], ['falling_behind', 'warn'], ['not_committing', 'warn'],
+    ['catching_up', 'set'], ['unknown', 'plain'], ['keeping_up', 'good'], ['idle', 'plain'],
 ]);
 
 /** @param {string} code */

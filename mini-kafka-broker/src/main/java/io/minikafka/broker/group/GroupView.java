@@ -196,7 +196,8 @@ public final class GroupView {
         Set<String> wholeTopics = new TreeSet<>(subscribed);
         if (partitions.isEmpty()) { // its consumers may be evicted before their first commit
             evictions().forEach((partition, all) -> {
-                if (all.size() >= GroupActivity.REPEATED_EVICTIONS) {
+                if (all.size() >= GroupActivity.REPEATED_EVICTIONS
+                        || all.stream().anyMatch(GroupActivity.Eviction::hangs)) {
                     wholeTopics.add(partition.topic());
                 }
             });

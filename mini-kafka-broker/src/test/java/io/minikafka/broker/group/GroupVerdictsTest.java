@@ -26,6 +26,7 @@ final class GroupVerdictsTest {
     private final List<Rebalance> rebalances = new ArrayList<>();
     private LongFunction<Optional<UnreadRecord>> unread =
             offset -> Optional.of(new UnreadRecord(offset, Optional.empty(), 0));
+    private Optional<String> owner = Optional.empty();
     private boolean hasMembers = true;
     private boolean repeatsCommits;
     private long second;
@@ -113,6 +114,37 @@ final class GroupVerdictsTest {
         assertThat(until(1600, t -> 0, t -> 0)).endsWith("keeping_up");
     }
 
+    @Test
+    void aMissingFirstCommitNeedsAttentionButIsNoStall() {
+        owner = Optional.of("a");
+        assertThat(until(600, t -> -1, t -> 0)).containsExactly("keeping_up");
+        assertThat(until(1200, t -> -1, t -> 9000)).containsExactly("unknown", "not_committing");
+        assertThat(last.problems.get(0).offset).isZero();
+        assertThat(last.problems.get(0).sinceMs).isEqualTo(START_MS + 605_000);
+
+        repeatsCommits = true;
+        assertThat(until(1300, t -> 8000, t -> 9000)).containsExactly("unknown", "stalled");
+    }
+
+    @Test
+    void aConsumerThatHangsIsStalledUntilAnotherHasTakenOver() {
+        hasMembers = false;
+        drop(Cause.Kind.SESSION_EXPIRED, "killed");
+        assertThat(until(100, t -> 7, t -> 9)).containsExactly("idle");
+        drop(Cause.Kind.POLL_INTERVAL_EXCEEDED, "hung");
+        assertThat(until(200, t -> 7, t -> 7)).containsExactly("idle");
+        assertThat(until(300, t -> 7, t -> 9)).containsExactly("stalled");
+
+        rebalances.add(new Rebalance(
+                START_MS + second * 1000,
+                1,
+                Cause.requested(),
+                List.of(new Rebalance.Move(ORDERS, Optional.empty(), Optional.of("next"))),
+                Map.of()));
+        drop(Cause.Kind.LEFT, "next");
+        assertThat(until(400, t -> 7, t -> 9)).containsExactly("idle");
+    }
+
     private void drop(Cause.Kind kind, String member) {
         rebalances.add(new Rebalance(
                 START_MS + second * 1000,
@@ -130,8 +162,7 @@ final class GroupVerdictsTest {
             long offset = committed.applyAsLong(second);
             long end = written.applyAsLong(second);
             long first = Math.max(0, offset);
-            PartitionLag lag = new PartitionLag(
-                            ORDERS, Optional.empty(), offset, end, end, end - first, Optional.of(0L))
+            PartitionLag lag = new PartitionLag(ORDERS, owner, offset, end, end, end - first, Optional.of(0L))
                     .withUnread(unread.apply(first));
             GroupActivity group = new GroupActivity(
                     "billing",

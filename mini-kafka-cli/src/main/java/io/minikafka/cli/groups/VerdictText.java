@@ -29,7 +29,7 @@ public final class VerdictText {
     /** Empty unless the group needs attention. */
     public static Optional<String> advice(DescribeGroups.Verdict verdict) {
         String record = verdict.problems.stream()
-                .filter(problem -> problem.code.equals("stalled"))
+                .filter(problem -> problem.code.equals("stalled") || problem.code.equals("not_committing"))
                 .findFirst()
                 .map(stall -> ". To see the record, run: mini-kafka consume " + ShellWord.of(stall.partition.topic())
                         + " -p " + stall.partition.partition() + " --from " + stall.offset + " -n 1")

@@ -144,22 +144,7 @@ final class GroupVerdictTest {
     void kafkasConsumerThatPollsTooLateIsRepeatedlyEvicted(String protocol) throws Exception {
         try (Broker broker = startWithTopic("")) {
             produce(broker, 0, "{value:'slow'}");
-            Map<String, Object> config = Map.of(
-                    "bootstrap.servers",
-                    TestBroker.addressOf(broker),
-                    "group.id",
-                    "billing",
-                    "group.protocol",
-                    protocol,
-                    "max.poll.interval.ms",
-                    200,
-                    "enable.auto.commit",
-                    false,
-                    "auto.offset.reset",
-                    "earliest",
-                    "fetch.max.wait.ms",
-                    10);
-            try (var consumer = new KafkaConsumer<>(config, new StringDeserializer(), new StringDeserializer())) {
+            try (var consumer = consumer(broker, protocol, 200)) {
                 consumer.subscribe(List.of("orders"));
                 for (int i = 0; i < 4; i++) {
                     await().atMost(WAIT)
@@ -177,6 +162,63 @@ final class GroupVerdictTest {
                         .isEqualTo("evicted");
             }
         }
+    }
+
+    @Test
+    void aConsumerThatIsStuckAtItsFirstRecordIsNamed() throws Exception {
+        try (Broker broker = startWithTopic("");
+                var consumer = consumer(broker, "classic", 300_000)) {
+            receiveOne(broker, consumer);
+            for (int i = 0; i < 4; i++) {
+                verdict(broker);
+                clock.moveWallClock(Duration.ofSeconds(20));
+            }
+
+            assertThat(ask(broker, "groups describe billing"))
+                    .contains("verdict: not committing: orders-0", "consume orders -p 0 --from 0 -n 1");
+            assertThat(ask(broker, "doctor")).contains("billing is not committing: orders-0");
+        }
+    }
+
+    @Test
+    void aConsumerThatHangsBeyondItsPollTimeoutIsStalled() throws Exception {
+        try (Broker broker = startWithTopic("");
+                var consumer = consumer(broker, "classic", 200)) {
+            receiveOne(broker, consumer);
+            await().atMost(WAIT).until(() -> group(broker).get("members").isEmpty());
+            clock.moveWallClock(Duration.ofMinutes(2));
+
+            assertThat(ask(broker, "groups describe billing"))
+                    .contains("verdict: stalled: orders-0 has no commit", "consume orders -p 0 --from 0 -n 1");
+        }
+    }
+
+    private static KafkaConsumer<String, String> consumer(Broker broker, String protocol, int maxPollMs) {
+        Map<String, Object> config = Map.of(
+                "bootstrap.servers",
+                TestBroker.addressOf(broker),
+                "group.id",
+                "billing",
+                "group.protocol",
+                protocol,
+                "max.poll.interval.ms",
+                maxPollMs,
+                "enable.auto.commit",
+                false,
+                "auto.offset.reset",
+                "earliest",
+                "fetch.max.wait.ms",
+                10);
+        return new KafkaConsumer<>(config, new StringDeserializer(), new StringDeserializer());
+    }
+
+    private static void receiveOne(Broker broker, KafkaConsumer<String, String> consumer) {
+        produce(broker, 0, "{value:'poison'}");
+        consumer.subscribe(List.of("orders"));
+        await().atMost(WAIT)
+                .pollInSameThread()
+                .pollInterval(Duration.ofMillis(1))
+                .until(() -> !consumer.poll(Duration.ofMillis(20)).isEmpty());
     }
 
     private Broker start() throws IOException {

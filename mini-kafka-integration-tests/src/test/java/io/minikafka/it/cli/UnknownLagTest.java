@@ -50,7 +50,7 @@ final class UnknownLagTest extends CliTestBase {
 
             eventually(() -> assertThat(ask(cluster, "groups describe counter"))
                     .containsPattern("0_1 +2 ")
-                    .doesNotContain("unknown"));
+                    .doesNotContainPattern("(?<!verdict: )unknown|no leader"));
             eventually(() -> assertThat(ask(cluster, "queues list --json"))
                     .contains("\"ready\":2")
                     .doesNotContain("lagUnknown"));

@@ -25,8 +25,12 @@ public record GroupActivity(
 
     private static final long RECENT_COMMIT_MS = 60_000;
 
-    /** The owner of a partition has dropped out of the group. */
-    public record Eviction(long timeMs, String detail) {}
+    /**
+     * The owner of a partition has dropped out of the group.
+     *
+     * @param hangs whether it stopped polling a while ago, and the partition has had no owner since
+     */
+    public record Eviction(long timeMs, String detail, boolean hangs) {}
 
     /** Consumers that assign partitions themselves are no members, and show only by their commits. */
     boolean hasConsumer(PartitionLag partition) {

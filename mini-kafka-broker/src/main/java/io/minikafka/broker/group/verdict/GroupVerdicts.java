@@ -59,7 +59,8 @@ public final class GroupVerdicts {
     }
 
     private Optional<PartitionProgress> follow(GroupActivity group, PartitionLag partition) {
-        if (partition.isLagUnknown() || partition.committedOffset < 0 || !group.hasConsumer(partition)) {
+        boolean isUnused = partition.committedOffset < 0 && partition.owner.isEmpty();
+        if (partition.isLagUnknown() || isUnused || !group.hasConsumer(partition)) {
             return Optional.empty();
         }
         Key key = new Key(group.groupId(), partition.partition);
@@ -102,6 +103,8 @@ public final class GroupVerdicts {
                 finding.partition().partition,
                 finding.code().wireName(),
                 finding.partition().unread.map(unread -> unread.offset).orElse(-1L),
-                finding.code() == VerdictCode.STALLED ? nowMs - finding.weight() : -1);
+                finding.code() == VerdictCode.STALLED || finding.code() == VerdictCode.NOT_COMMITTING
+                        ? nowMs - finding.weight()
+                        : -1);
     }
 }

@@ -43,7 +43,8 @@ final class PartitionProgress {
         if (timeMs < latest.timeMs() && !isOutdated(timeMs)) {
             return; // it has waited longer for a leader than a later sample
         }
-        if (isOutdated(timeMs) || sample.committedOffset < committed) {
+        boolean isFirstCommit = committed < 0 && sample.committedOffset >= 0; // nobody knows where the consumer began
+        if (isOutdated(timeMs) || isFirstCommit || sample.committedOffset < committed) {
             begin(sample, timeMs);
             return;
         }

@@ -12,7 +12,7 @@ final class PartitionVerdict {
     private static final long MIN_CALM_MS = 60_000;
 
     /**
-     * @param weight the heaviest finding of a code speaks for the group; for STALLED the time so far, for CATCHING_UP the time left
+     * @param weight the heaviest finding of a code speaks for the group; for STALLED and NOT_COMMITTING the time so far, for CATCHING_UP the time left
      * @param detail lazy, because a group shows only one
      */
     record Finding(PartitionLag partition, VerdictCode code, long weight, Supplier<String> detail) {}
@@ -43,7 +43,8 @@ final class PartitionVerdict {
             return finding(VerdictCode.UNKNOWN, Long.MAX_VALUE, () -> "no leader reports the end of " + lag.partition);
         }
         if (!group.hasConsumer(lag)) {
-            return finding(VerdictCode.IDLE, 0, () -> "the group has no members, and nobody commits offsets");
+            return hung().orElseGet(() ->
+                    finding(VerdictCode.IDLE, 0, () -> "the group has no members, and nobody commits offsets"));
         }
         if (!PartitionProgress.hasUnread(lag)) {
             return lag.lag > lag.stableLag
@@ -51,7 +52,7 @@ final class PartitionVerdict {
                     : finding(VerdictCode.KEEPING_UP, 0, () -> "all records are read");
         }
         if (lag.committedOffset < 0) {
-            return finding(VerdictCode.UNKNOWN, 1, () -> "the group has never committed an offset in " + lag.partition);
+            return withoutCommit();
         }
         return progress.map(known -> known.isOverdue() ? overdue(known) : moving(known))
                 .orElseGet(() -> finding(
@@ -59,6 +60,39 @@ final class PartitionVerdict {
                         0,
                         () -> "the coordinator already follows its limit of " + GroupVerdicts.MAX_PARTITIONS
                                 + " partitions"));
+    }
+
+    /** A consumer that hangs in a record leaves at its poll timeout, which is no reason to call its group idle. */
+    private Optional<Finding> hung() {
+        if (lag.unread.isEmpty() || !PartitionProgress.hasUnread(lag)) {
+            return Optional.empty();
+        }
+        return group.evictions().getOrDefault(lag.partition, List.of()).stream()
+                .filter(eviction -> eviction.hangs() && group.commitTimeMs(lag) < eviction.timeMs())
+                .findAny()
+                .map(eviction -> group.timeMs() - eviction.timeMs())
+                .map(awayMs -> finding(
+                        VerdictCode.STALLED,
+                        awayMs,
+                        () -> lag.partition
+                                + (lag.committedOffset < 0
+                                        ? " has no commit"
+                                        : " is at offset " + lag.unread.get().offset)
+                                + "; its consumer exceeded max.poll.interval.ms " + time(awayMs)
+                                + " ago, and has not returned"));
+    }
+
+    /** This is no stall, because a consumer that began at the end of a quiet partition looks the same. */
+    private Finding withoutCommit() {
+        return progress.filter(known -> known.isOverdue() && lag.unread.isPresent())
+                .map(known -> group.timeMs() - known.waitingSinceMs())
+                .map(waitedMs -> finding(
+                        VerdictCode.NOT_COMMITTING,
+                        waitedMs,
+                        () -> lag.partition + " has had a consumer and records for " + time(waitedMs)
+                                + ", but no commit; its first record is at offset " + lag.unread.get().offset))
+                .orElseGet(() -> finding(
+                        VerdictCode.UNKNOWN, 1, () -> "the group has never committed an offset in " + lag.partition));
     }
 
     private Finding overdue(PartitionProgress known) {

@@ -11,6 +11,9 @@ enum VerdictCode {
     STALLED(
             "look at that record and at the consumer's log; to skip it, stop the consumers and reset the group's offset"),
     FALLING_BEHIND("add consumers, up to one per partition, or make the processing faster"),
+    NOT_COMMITTING(
+            "the consumer may be stuck at its first record, so look at its log; this is harmless if it commits rarely or never,"
+                    + " or began at the end and has received nothing"),
     CATCHING_UP,
     UNKNOWN,
     KEEPING_UP,
