@@ -211,7 +211,9 @@ final class ConsoleQueuesTest extends ConsoleTestBase {
     @Test
     @EnabledIfSystemProperty(named = "minikafka.writeDocs", matches = "true")
     void itsPictureIsThatOfThePapers() throws IOException {
-        open("queues");
+        browser.screen(Browser.WIDTH, 1080); // down to the dead letters
+        open("queues/mailers");
+        browser.awaitText("#rates .legend", "added 0");
         new Pictures(browser, this::visit).take("queue", "queues/mailers", "#dead-letters tbody tr");
     }
 }
