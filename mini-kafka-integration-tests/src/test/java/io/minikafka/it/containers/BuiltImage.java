@@ -4,11 +4,11 @@ import static java.util.concurrent.TimeUnit.MINUTES;
 import static java.util.stream.Collectors.toMap;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.File;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.minikafka.common.SoftwareVersion;
 import io.minikafka.doubles.RawClient;
 import io.minikafka.testing.Prerequisite;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

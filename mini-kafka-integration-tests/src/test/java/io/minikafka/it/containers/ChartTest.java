@@ -27,7 +27,8 @@ final class ChartTest {
     void theManifestIsGeneratedFromTheChart() throws IOException {
         assertThat(Path.of("../config/kubernetes.yaml"))
                 .as("run mini-kafka-distribution/helm/manifest.sh >config/kubernetes.yaml")
-                .hasContent(Engine.output(List.of(ControlPlane.CHART.resolveSibling("manifest.sh").toString())));
+                .hasContent(Engine.output(
+                        List.of(ControlPlane.CHART.resolveSibling("manifest.sh").toString())));
     }
 
     @Test
@@ -43,24 +44,27 @@ final class ChartTest {
                 """);
 
         assertThat(render("--values=" + values).output())
-                .contains("log.retention.ms=604800000\"", "auto.create.topics.enable=false", "k2.example", "port: 30094")
+                .contains(
+                        "log.retention.ms=604800000\"", "auto.create.topics.enable=false", "k2.example", "port: 30094")
                 .doesNotContain("nodePort", "{id}");
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', value = {
-        "replicas=0 | replicas",
-        "login.secret=a | login",
-        "tls.enabled=true | enabled",
-        "logins.secret=a | need tls.clusterKeySecret",
-        "logins.users={a} | needs logins.secret",
-        "bucket.region=a | need bucket.url",
-        "bucket.url=file:///var/tmp | s3://",
-        "external.host=a | external.allowAnonymous",
-        "external.type=LoadBalancer | needs {id}",
-        "tls.clusterKeySecret=a,settings.tls=off | settings has tls",
-        "tls.clusterKeySecret=a,logins.secret=a,serviceMonitor.enabled=true | tokenSecret"
-    })
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "replicas=0 | replicas",
+                "login.secret=a | login",
+                "tls.enabled=true | enabled",
+                "logins.secret=a | need tls.clusterKeySecret",
+                "logins.users={a} | needs logins.secret",
+                "bucket.region=a | need bucket.url",
+                "bucket.url=file:///var/tmp | s3://",
+                "external.host=a | external.allowAnonymous",
+                "external.type=LoadBalancer | needs {id}",
+                "tls.clusterKeySecret=a,settings.tls=off | settings has tls",
+                "tls.clusterKeySecret=a,logins.secret=a,serviceMonitor.enabled=true | tokenSecret"
+            })
     void itRefusesValuesThatWouldNotDoWhatTheySay(String values, String reason) throws Exception {
         Engine.Ran ran = render("--set=" + values);
 

@@ -61,7 +61,9 @@ final class ContainersTest {
                         .status())
                 .isZero();
         assertThat(broker.stop()).isEqualTo(STOPPED_BY_SIGTERM);
-        assertThat(broker.log()).contains("mini-kafka ready: broker 1 at 0.0.0.0:9092", "data in /data,").doesNotContain("Others");
+        assertThat(broker.log())
+                .contains("mini-kafka ready: broker 1 at 0.0.0.0:9092", "data in /data,")
+                .doesNotContain("Others");
         assertThat(engine.directoriesIn("mine")).contains("orders-0");
     }
 
@@ -92,7 +94,9 @@ final class ContainersTest {
             Container java = start(options, Map.of("/sys/fs/cgroup", "limits"), "--version");
 
             assertThat(java.process().waitFor()).isZero();
-            assertThat(java.log().contains("MaxDirectMemorySize=" + (1 << 28))).as(java.log()).isEqualTo(heap.isEmpty());
+            assertThat(java.log().contains("MaxDirectMemorySize=" + (1 << 28)))
+                    .as(java.log())
+                    .isEqualTo(heap.isEmpty());
         }
     }
 
@@ -106,12 +110,18 @@ final class ContainersTest {
         broker.awaitHealthy(IMAGE.healthCheck());
 
         succeeds(broker, "for d in /var/lib/kafka/data /bitnami/kafka/data /kafka; do mkdir $d/new || exit; done");
-        succeeds(broker, "mini-kafka login -y --data-dir /data && kafka-topics --bootstrap-server 127.0.0.1:9092 --create --topic orders");
+        succeeds(
+                broker,
+                "mini-kafka login -y --data-dir /data && kafka-topics --bootstrap-server 127.0.0.1:9092 --create --topic orders");
         for (String codec : List.of("zstd", "snappy", "lz4")) {
-            succeeds(broker, "echo " + codec.repeat(50) + " | mini-kafka produce orders --set compression.type=" + codec);
+            succeeds(
+                    broker,
+                    "echo " + codec.repeat(50) + " | mini-kafka produce orders --set compression.type=" + codec);
         }
 
-        assertThat(succeeds(broker, "mini-kafka consume orders")).contains("zstdzstd", "snappysnappy", "lz4lz4").doesNotContain("WARNING");
+        assertThat(succeeds(broker, "mini-kafka consume orders"))
+                .contains("zstdzstd", "snappysnappy", "lz4lz4")
+                .doesNotContain("WARNING");
         assertThat(broker.log()).doesNotContain("WARNING");
     }
 
@@ -479,7 +489,8 @@ final class ContainersTest {
     private static void assertServesHttpUnderItsOwnNamesOnly(Container pod) throws IOException, InterruptedException {
         String get = "curl -fsS http://localhost:9092/subjects -H Host:";
         for (String name : List.of("kafka", "kafka-brokers", "kafka-0.kafka-brokers")) {
-            for (String domain : List.of("", ".shop", ".shop.svc", ".shop.svc.cluster.local", ".shop.svc.cluster.local.")) {
+            for (String domain :
+                    List.of("", ".shop", ".shop.svc", ".shop.svc.cluster.local", ".shop.svc.cluster.local.")) {
                 succeeds(pod, get + name + domain + ":9092");
             }
         }

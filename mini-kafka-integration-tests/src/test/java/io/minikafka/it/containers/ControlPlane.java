@@ -20,7 +20,8 @@ import java.util.Map;
 
 /** Kubernetes' real API server and controllers, on the loopback address of an {@link Engine}'s host, where all ports are free. */
 final class ControlPlane implements AutoCloseable {
-    static final Path CHART = Path.of("../mini-kafka-distribution/helm/mini-kafka").toAbsolutePath();
+    static final Path CHART =
+            Path.of("../mini-kafka-distribution/helm/mini-kafka").toAbsolutePath();
 
     private static final String SERVER = "https://127.0.0.1:16443";
     private static final String CONFIG = """
@@ -44,7 +45,8 @@ final class ControlPlane implements AutoCloseable {
 
     static void requirePrograms(String... names) throws IOException, InterruptedException {
         for (String name : names) {
-            boolean isFound = Engine.run(List.of("sh", "-c", "command -v " + name)).status() == 0;
+            boolean isFound =
+                    Engine.run(List.of("sh", "-c", "command -v " + name)).status() == 0;
             Prerequisite.require(isFound, name + " is not on the PATH; .ci/run container installs it");
         }
     }
@@ -54,15 +56,21 @@ final class ControlPlane implements AutoCloseable {
         TestCertificate.root().server(-1, 1, "127.0.0.1").writeTo(folder.resolve("server.pem"));
         Files.writeString(folder.resolve("tokens.csv"), "test-token,test,test,system:masters\n");
         Files.writeString(folder.resolve("kubeconfig"), CONFIG);
-        launch("etcd --data-dir etcd --listen-client-urls http://127.0.0.1:12379 --advertise-client-urls http://127.0.0.1:12379"
-                + " --listen-peer-urls http://127.0.0.1:12380");
-        Running server = launch("kube-apiserver --etcd-servers=http://127.0.0.1:12379 --bind-address=127.0.0.1 --secure-port=16443"
-                + " --advertise-address=127.0.0.1 --endpoint-reconciler-type=none --token-auth-file=tokens.csv"
-                + " --tls-cert-file=server.pem --tls-private-key-file=server.pem --service-account-issuer=test"
-                + " --service-account-key-file=server.pem --service-account-signing-key-file=server.pem");
-        await().atMost(Container.DEADLINE).pollInterval(Duration.ofMillis(500))
-                .until(() -> !server.process().isAlive() || Engine.run(curl("/readyz")).status() == 0);
-        assertThat(server.process().isAlive()).as(Files.readString(server.log())).isTrue();
+        launch(
+                "etcd --data-dir etcd --listen-client-urls http://127.0.0.1:12379 --advertise-client-urls http://127.0.0.1:12379"
+                        + " --listen-peer-urls http://127.0.0.1:12380");
+        Running server = launch(
+                "kube-apiserver --etcd-servers=http://127.0.0.1:12379 --bind-address=127.0.0.1 --secure-port=16443"
+                        + " --advertise-address=127.0.0.1 --endpoint-reconciler-type=none --token-auth-file=tokens.csv"
+                        + " --tls-cert-file=server.pem --tls-private-key-file=server.pem --service-account-issuer=test"
+                        + " --service-account-key-file=server.pem --service-account-signing-key-file=server.pem");
+        await().atMost(Container.DEADLINE)
+                .pollInterval(Duration.ofMillis(500))
+                .until(() -> !server.process().isAlive()
+                        || Engine.run(curl("/readyz")).status() == 0);
+        assertThat(server.process().isAlive())
+                .as(Files.readString(server.log()))
+                .isTrue();
         launch("kube-controller-manager --kubeconfig kubeconfig --leader-elect=false --secure-port=0"
                 + " --controllers=statefulset,serviceaccount,job,disruption");
         succeeds("kubectl create namespace " + PodSpec.NAMESPACE);
@@ -80,8 +88,10 @@ final class ControlPlane implements AutoCloseable {
         Path log = folder.resolve("command-" + processes.size() + ".log");
         ProcessBuilder builder = Engine.withTools(engine.onHost(List.of("sh", "-c", "exec " + command)));
         builder.environment().keySet().retainAll(List.of("PATH"));
-        builder.environment().putAll(Map.of("HOME", folder.toString(), "KUBECONFIG", "kubeconfig", "CHART", CHART.toString()));
-        Process process = builder.directory(folder.toFile()).redirectOutput(log.toFile()).start();
+        builder.environment()
+                .putAll(Map.of("HOME", folder.toString(), "KUBECONFIG", "kubeconfig", "CHART", CHART.toString()));
+        Process process =
+                builder.directory(folder.toFile()).redirectOutput(log.toFile()).start();
         processes.add(process);
         return new Running(process, log);
     }
@@ -99,9 +109,12 @@ final class ControlPlane implements AutoCloseable {
 
     Map<String, Map<String, byte[]>> secrets() throws IOException {
         Map<String, Map<String, byte[]>> secrets = new HashMap<>();
-        for (JsonNode secret : get("api/v1", "secrets?fieldSelector=type=Opaque").get("items")) {
+        for (JsonNode secret :
+                get("api/v1", "secrets?fieldSelector=type=Opaque").get("items")) {
             Map<String, byte[]> content = new HashMap<>();
-            secret.get("data").forEachEntry((key, value) -> content.put(key, Base64.getDecoder().decode(value.asText())));
+            secret.get("data")
+                    .forEachEntry(
+                            (key, value) -> content.put(key, Base64.getDecoder().decode(value.asText())));
             secrets.put(secret.at("/metadata/name").asText(), content);
         }
         return secrets;
@@ -112,7 +125,8 @@ final class ControlPlane implements AutoCloseable {
         String patch = """
                 {"metadata":{"resourceVersion":%s},"status":{"phase":"%s","conditions":[{"type":"Ready","status":"%s"}]}}
                 """.formatted(pod.at("/metadata/resourceVersion"), phase, ready);
-        List<String> command = curl(path("api/v1", "pods/" + pod.at("/metadata/name").asText() + "/status"));
+        List<String> command =
+                curl(path("api/v1", "pods/" + pod.at("/metadata/name").asText() + "/status"));
         command.addAll(List.of("-X", "PATCH", "-H", "Content-Type: application/merge-patch+json", "-d", patch));
         Engine.run(command);
     }
@@ -122,7 +136,8 @@ final class ControlPlane implements AutoCloseable {
     }
 
     private List<String> curl(String path) {
-        return engine.onHost(List.of("curl", "-fsSk", "--noproxy", "*", "-H", "Authorization: Bearer test-token", SERVER + path));
+        return engine.onHost(
+                List.of("curl", "-fsSk", "--noproxy", "*", "-H", "Authorization: Bearer test-token", SERVER + path));
     }
 
     @Override

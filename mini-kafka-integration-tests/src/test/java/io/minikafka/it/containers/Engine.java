@@ -198,15 +198,12 @@ final class Engine implements AutoCloseable {
     /** The command that changes to the container's root, user and variables. */
     private List<String> entry(ContainerSpec spec, String user) throws IOException {
         Map<String, String> variables = new TreeMap<>(image.environment());
-        variables.putIfAbsent("HOME", user.startsWith(image.user() + ":") ? image.account().home() : "/");
+        variables.putIfAbsent(
+                "HOME", user.startsWith(image.user() + ":") ? image.account().home() : "/");
         variables.put("MINI_KAFKA_OPTS", "-XX:TieredStopAtLevel=1 -Xmx128m"); // spares the machine of the test
         variables.putAll(spec.environment());
-        List<String> command = new ArrayList<>(List.of(
-                "chroot",
-                "--userspec=" + user,
-                image.root().toString(),
-                "/usr/bin/env",
-                "-i"));
+        List<String> command = new ArrayList<>(
+                List.of("chroot", "--userspec=" + user, image.root().toString(), "/usr/bin/env", "-i"));
         variables.forEach((name, value) -> command.add(name + "=" + value));
         return command;
     }

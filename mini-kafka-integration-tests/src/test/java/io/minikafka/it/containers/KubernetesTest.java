@@ -74,7 +74,11 @@ final class KubernetesTest {
         changeTo(5, UPGRADE + 5);
         logIn();
         assertThat(inPod("mini-kafka cluster describe")).contains("voters: 0, 1, 2\n");
-        pods.runUntil(() -> kubernetes.get("apis/policy/v1", "poddisruptionbudgets/kafka").at("/status/disruptionsAllowed").asInt() == 1);
+        pods.runUntil(() -> kubernetes
+                        .get("apis/policy/v1", "poddisruptionbudgets/kafka")
+                        .at("/status/disruptionsAllowed")
+                        .asInt()
+                == 1);
         inPod("mini-kafka topics create single -r 1 && mini-kafka cluster move single-0 --to 4");
         pods.runUntil(() -> !inPod("mini-kafka cluster describe").contains("being moved"));
         inPod("echo second | mini-kafka produce single");
@@ -90,12 +94,14 @@ final class KubernetesTest {
         logIn();
         assertThat(inPod("mini-kafka consume orders single")).contains("first", "second");
         assertThat(pods.logs()).contains("this broker was removed from its cluster");
-        assertThat(kubernetes.get("api/v1", "persistentvolumeclaims").get("items")).hasSize(5);
+        assertThat(kubernetes.get("api/v1", "persistentvolumeclaims").get("items"))
+                .hasSize(5);
     }
 
     private void prepareSecuredValues() throws IOException {
         createClusterKey();
-        kubernetes.succeeds("kubectl create secret generic logins --from-literal='admin=a \\long $ password' --from-literal=app=its-password");
+        kubernetes.succeeds(
+                "kubectl create secret generic logins --from-literal='admin=a \\long $ password' --from-literal=app=its-password");
         apply(RESOURCES.resolve("service-monitors.yaml"));
         kubernetes.succeeds("kubectl wait --for condition=established crd --all --timeout 3m");
         Files.writeString(folder.resolve("values.yaml"), """
@@ -109,7 +115,9 @@ final class KubernetesTest {
     }
 
     private void assertClientsAndPrometheusReachIt() throws IOException {
-        JsonNode scrape = kubernetes.get("apis/monitoring.coreos.com/v1", "servicemonitors/kafka").at("/spec/endpoints/0");
+        JsonNode scrape = kubernetes
+                .get("apis/monitoring.coreos.com/v1", "servicemonitors/kafka")
+                .at("/spec/endpoints/0");
         String server = scrape.at("/tlsConfig/serverName").asText();
         for (String name : List.of("kafka", "kafka-0.example", server)) {
             engine.addName(name, pods.container("kafka-0").address());
@@ -118,11 +126,20 @@ final class KubernetesTest {
                 -H 'Content-Type: application/json' -d '{"jsonrpc":"2.0","id":1,"method":"metadata","params":{}}' \
                 """;
 
-        assertThat(inPod(metadata + "-u app:its-password https://kafka:9092/rpc")).contains("kafka-0.kafka-brokers.shop.svc").doesNotContain("orders");
-        assertThat(inPod(metadata + "-u app:its-password https://kafka-0.example:9094/rpc")).contains("\"kafka-0.example\"", "30092");
+        assertThat(inPod(metadata + "-u app:its-password https://kafka:9092/rpc"))
+                .contains("kafka-0.kafka-brokers.shop.svc")
+                .doesNotContain("orders");
+        assertThat(inPod(metadata + "-u app:its-password https://kafka-0.example:9094/rpc"))
+                .contains("\"kafka-0.example\"", "30092");
         assertThat(inPod("! " + metadata + "https://kafka-0.example:9094/rpc")).contains("401");
-        assertThat(kubernetes.get("api/v1", "services/kafka-0-external").at("/spec/ports/0/nodePort").asInt()).isEqualTo(30092);
-        assertThat(inPod(CURL + "-u \"admin:$(cat /etc/mini-kafka/logins/admin)\" " + scrape.get("scheme").asText() + "://" + server + ":9092" + scrape.get("path").asText()))
+        assertThat(kubernetes
+                        .get("api/v1", "services/kafka-0-external")
+                        .at("/spec/ports/0/nodePort")
+                        .asInt())
+                .isEqualTo(30092);
+        assertThat(inPod(CURL + "-u \"admin:$(cat /etc/mini-kafka/logins/admin)\" "
+                        + scrape.get("scheme").asText() + "://" + server + ":9092"
+                        + scrape.get("path").asText()))
                 .contains("minikafka_");
     }
 
@@ -132,7 +149,8 @@ final class KubernetesTest {
         TestCertificate authority = TestCertificate.root();
         authority.writeTo(folder.resolve("ca.crt"));
         authority.server(-1, 90, "*.kafka-brokers.shop.svc").writeTo(folder.resolve("tls.crt"));
-        kubernetes.succeeds("kubectl create secret generic own --from-file ca.crt --from-file tls.crt --from-file tls.key=tls.crt");
+        kubernetes.succeeds(
+                "kubectl create secret generic own --from-file ca.crt --from-file tls.crt --from-file tls.key=tls.crt");
         Files.writeString(folder.resolve("values.yaml"), "tls: {clusterKeySecret: key, certificateSecret: own}");
 
         changeTo(1, UPGRADE + 1);
@@ -161,24 +179,28 @@ final class KubernetesTest {
     @Test
     void aBrokerSavesToTheBucketOfTheValues() throws Exception {
         try (SeaweedFs store = SeaweedFs.start(Files.createDirectory(folder.resolve("store")))) {
-            kubernetes.succeeds("kubectl create secret generic s3 --from-literal AWS_ACCESS_KEY_ID=" + SeaweedFs.ACCESS_KEY
-                    + " --from-literal AWS_SECRET_ACCESS_KEY=" + SeaweedFs.SECRET_KEY);
-            Files.writeString(folder.resolve("values.yaml"), "bucket: {url: 's3://%s/kafka', region: %s, endpoint: '%s', credentialsSecret: s3}"
-                    .formatted(SeaweedFs.BUCKET, SeaweedFs.REGION, store.endpoint()));
+            kubernetes.succeeds("kubectl create secret generic s3 --from-literal AWS_ACCESS_KEY_ID="
+                    + SeaweedFs.ACCESS_KEY + " --from-literal AWS_SECRET_ACCESS_KEY=" + SeaweedFs.SECRET_KEY);
+            Files.writeString(
+                    folder.resolve("values.yaml"),
+                    "bucket: {url: 's3://%s/kafka', region: %s, endpoint: '%s', credentialsSecret: s3}"
+                            .formatted(SeaweedFs.BUCKET, SeaweedFs.REGION, store.endpoint()));
             kubernetes.succeeds(UPGRADE + 1);
             PodSpec pod = new PodSpec(statefulSet().at("/spec/template/spec"));
             Map<String, String> environment = pod.environment("kafka-0", kubernetes.secrets());
             List<String> command = jar("broker", "--ignore-environment", "--broker-id", "0", "--port", "0");
             command.addAll(pod.arguments(environment));
             Path log = folder.resolve("broker.log");
-            ProcessBuilder builder = Engine.withTools(command).directory(folder.toFile()).redirectOutput(log.toFile());
+            ProcessBuilder builder =
+                    Engine.withTools(command).directory(folder.toFile()).redirectOutput(log.toFile());
             builder.environment().clear();
             builder.environment().putAll(environment);
             builder.environment().put("AWS_EC2_METADATA_DISABLED", "true");
             Process broker = builder.start();
             try {
                 Matcher ready = Pattern.compile("ready: broker 0 at (\\S+),").matcher("");
-                await().atMost(Container.DEADLINE).until(() -> ready.reset(Files.readString(log)).find() || !broker.isAlive());
+                await().atMost(Container.DEADLINE)
+                        .until(() -> ready.reset(Files.readString(log)).find() || !broker.isAlive());
                 assertThat(broker.isAlive()).as(Files.readString(log)).isTrue();
 
                 Engine.output(jar("cli", "bucket", "save", "-b", ready.group(1), "--timeout", "180"));
@@ -189,14 +211,18 @@ final class KubernetesTest {
     }
 
     private static List<String> jar(String name, String... arguments) {
-        List<String> command = new ArrayList<>(List.of(IMAGE.root() + "/opt/java/openjdk/bin/java", "-XX:TieredStopAtLevel=1",
-                "-jar", IMAGE.root() + "/opt/mini-kafka/lib/mini-kafka-" + name + ".jar"));
+        List<String> command = new ArrayList<>(List.of(
+                IMAGE.root() + "/opt/java/openjdk/bin/java",
+                "-XX:TieredStopAtLevel=1",
+                "-jar",
+                IMAGE.root() + "/opt/mini-kafka/lib/mini-kafka-" + name + ".jar"));
         command.addAll(List.of(arguments));
         return command;
     }
 
     private void createClusterKey() throws IOException {
-        Engine.output(jar("broker", "new-cluster-key", folder.resolve("cluster.p12").toString()));
+        Engine.output(
+                jar("broker", "new-cluster-key", folder.resolve("cluster.p12").toString()));
         kubernetes.succeeds("kubectl create secret generic key --from-file cluster.p12 --from-file cluster.pem");
     }
 
@@ -228,7 +254,8 @@ final class KubernetesTest {
         pods.runUntil(() -> {
             JsonNode set = statefulSet();
             return set.at("/status/observedGeneration").equals(set.at("/metadata/generation"))
-                    && Stream.of("replicas", "readyReplicas", "updatedReplicas").allMatch(count -> set.at("/status/" + count).asInt() == replicas);
+                    && Stream.of("replicas", "readyReplicas", "updatedReplicas")
+                            .allMatch(count -> set.at("/status/" + count).asInt() == replicas);
         });
     }
 

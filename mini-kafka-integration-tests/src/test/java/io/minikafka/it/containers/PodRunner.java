@@ -53,16 +53,21 @@ final class PodRunner {
     }
 
     void runUntil(Callable<Boolean> condition) {
-        await().atMost(Container.DEADLINE.multipliedBy(2)).pollInSameThread().pollInterval(Duration.ofSeconds(1)).untilAsserted(() -> {
-            boolean isMet = condition.call();
-            synchronize();
-            assertThat(isMet).as(logs()).isTrue();
-        });
+        await().atMost(Container.DEADLINE.multipliedBy(2))
+                .pollInSameThread()
+                .pollInterval(Duration.ofSeconds(1))
+                .untilAsserted(() -> {
+                    boolean isMet = condition.call();
+                    synchronize();
+                    assertThat(isMet).as(logs()).isTrue();
+                });
     }
 
     private void synchronize() throws IOException, InterruptedException {
         JsonNode wanted = kubernetes.get("api/v1", "pods").get("items");
-        List<String> uids = wanted.valueStream().map(pod -> pod.at("/metadata/uid").asText()).toList();
+        List<String> uids = wanted.valueStream()
+                .map(pod -> pod.at("/metadata/uid").asText())
+                .toList();
         for (String name : List.copyOf(pods.keySet())) {
             if (!uids.contains(pods.get(name).uid())) {
                 container(name).stop();
@@ -93,7 +98,8 @@ final class PodRunner {
         } else if (process.exitValue() == 0) {
             restart(name);
         }
-        if (!pod.at("/status/phase").asText().equals(phase) || !pod.at("/status/conditions/0/status").asText().equals(ready)) {
+        if (!pod.at("/status/phase").asText().equals(phase)
+                || !pod.at("/status/conditions/0/status").asText().equals(ready)) {
             kubernetes.report(pod, phase, ready);
         }
     }
@@ -103,19 +109,27 @@ final class PodRunner {
         String group = pod.spec().at("/securityContext/fsGroup").asText();
         Map<String, String> mounts = new HashMap<>();
         for (JsonNode mount : pod.container().get("volumeMounts")) {
-            JsonNode source = PodSpec.find(pod.spec().get("volumes"), "/name", mount.get("name").asText());
-            String volume = source.at("/persistentVolumeClaim/claimName").asText(mount.get("name").asText() + uid);
+            JsonNode source = PodSpec.find(
+                    pod.spec().get("volumes"), "/name", mount.get("name").asText());
+            String volume = source.at("/persistentVolumeClaim/claimName")
+                    .asText(mount.get("name").asText() + uid);
             if (source.has("secret")) {
-                for (var file : secrets.get(source.at("/secret/secretName").asText()).entrySet()) {
+                for (var file :
+                        secrets.get(source.at("/secret/secretName").asText()).entrySet()) {
                     Path written = Files.write(engine.volume(volume).resolve(file.getKey()), file.getValue());
-                    Files.setAttribute(written, "unix:mode", source.at("/secret/defaultMode").asInt());
+                    Files.setAttribute(
+                            written,
+                            "unix:mode",
+                            source.at("/secret/defaultMode").asInt());
                 }
             }
             engine.shareVolume(volume, group);
             mounts.put(mount.get("mountPath").asText(), volume);
         }
         Map<String, String> environment = pod.environment(name, secrets);
-        String host = pod.spec().has("subdomain") ? name + "." + pod.spec().get("subdomain").asText() + "." + PodSpec.NAMESPACE + ".svc" : name;
+        String host = pod.spec().has("subdomain")
+                ? name + "." + pod.spec().get("subdomain").asText() + "." + PodSpec.NAMESPACE + ".svc"
+                : name;
         String user = pod.spec().at("/securityContext/runAsUser").asText() + ":" + group;
         start(name, uid, new ContainerSpec(host, environment, mounts, pod.arguments(environment)), user);
     }

@@ -27,7 +27,8 @@ record PodSpec(JsonNode spec) {
                 "metadata.labels['apps.kubernetes.io/pod-index']", pod.substring(pod.lastIndexOf('-') + 1));
         Map<String, String> environment = new HashMap<>();
         for (JsonNode source : container().path("envFrom")) {
-            secrets.get(source.at("/secretRef/name").asText()).forEach((key, value) -> environment.put(key, new String(value, UTF_8)));
+            secrets.get(source.at("/secretRef/name").asText())
+                    .forEach((key, value) -> environment.put(key, new String(value, UTF_8)));
         }
         for (JsonNode variable : container().get("env")) {
             String name = variable.get("name").asText();
@@ -35,10 +36,13 @@ record PodSpec(JsonNode spec) {
             if (variable.has("value")) {
                 environment.put(name, expand(variable.get("value").asText(), environment));
             } else if (secret.isObject()) {
-                byte[] value = secrets.get(secret.get("name").asText()).get(secret.get("key").asText());
+                byte[] value = secrets.get(secret.get("name").asText())
+                        .get(secret.get("key").asText());
                 environment.put(name, new String(value, UTF_8));
             } else {
-                environment.put(name, fields.get(variable.at("/valueFrom/fieldRef/fieldPath").asText()));
+                environment.put(
+                        name,
+                        fields.get(variable.at("/valueFrom/fieldRef/fieldPath").asText()));
             }
         }
         return environment;
@@ -46,24 +50,31 @@ record PodSpec(JsonNode spec) {
 
     /** The image's entry point runs a command that it gets as its arguments. */
     List<String> arguments(Map<String, String> environment) {
-        return Stream.concat(container().path("command").valueStream(), container().path("args").valueStream())
+        return Stream.concat(
+                        container().path("command").valueStream(),
+                        container().path("args").valueStream())
                 .map(word -> expand(word.asText(), environment))
                 .toList();
     }
 
     private static String expand(String text, Map<String, String> environment) {
-        return REFERENCE.matcher(text).replaceAll(found -> Matcher.quoteReplacement(
-                found.group(1) == null ? "$" : environment.getOrDefault(found.group(1), found.group())));
+        return REFERENCE
+                .matcher(text)
+                .replaceAll(found -> Matcher.quoteReplacement(
+                        found.group(1) == null ? "$" : environment.getOrDefault(found.group(1), found.group())));
     }
 
     int port(String name) {
-        return find(container().get("ports"), "/name", name).get("containerPort").asInt();
+        return find(container().get("ports"), "/name", name)
+                .get("containerPort")
+                .asInt();
     }
 
     /** The command that does what the kubelet does. */
     List<String> probe(String kind, Container pod) {
         JsonNode get = container().at("/" + kind + "/httpGet");
-        String url = get.get("scheme").asText() + "://" + pod.address() + ":" + port(get.get("port").asText()) + get.get("path").asText();
+        String url = get.get("scheme").asText() + "://" + pod.address() + ":"
+                + port(get.get("port").asText()) + get.get("path").asText();
         return List.of("curl", "--fail-with-body", "-sSk", "-m", "30", "--noproxy", "*", url);
     }
 

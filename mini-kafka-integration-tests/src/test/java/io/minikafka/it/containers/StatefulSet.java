@@ -22,7 +22,9 @@ record StatefulSet(JsonNode set, JsonNode headlessService) {
                 .forEach(object -> objects.add(RawClient.JSON.valueToTree(object)));
         JsonNode set = PodSpec.find(objects, "/kind", "StatefulSet");
         return new StatefulSet(
-                set, PodSpec.find(objects, "/metadata/name", set.at("/spec/serviceName").asText()));
+                set,
+                PodSpec.find(
+                        objects, "/metadata/name", set.at("/spec/serviceName").asText()));
     }
 
     int replicas() {
@@ -34,7 +36,10 @@ record StatefulSet(JsonNode set, JsonNode headlessService) {
     }
 
     ContainerSpec pod(int index) {
-        assertThat(template().container().at("/securityContext/readOnlyRootFilesystem").asBoolean())
+        assertThat(template()
+                        .container()
+                        .at("/securityContext/readOnlyRootFilesystem")
+                        .asBoolean())
                 .isTrue();
         String name = set.at("/metadata/name").asText() + "-" + index;
         Map<String, String> environment = new HashMap<>(Map.of( // manifests that enable service links get these
@@ -44,7 +49,8 @@ record StatefulSet(JsonNode set, JsonNode headlessService) {
                 "KAFKA_PORT_9092_TCP_PORT", "9092"));
         environment.putAll(template().environment(name, Map.of()));
         Map<String, String> mounts = new HashMap<>();
-        template().container()
+        template()
+                .container()
                 .get("volumeMounts")
                 .forEach(mount -> mounts.put(
                         mount.get("mountPath").asText(), mount.get("name").asText() + "-" + name));
