@@ -34,6 +34,10 @@ final class Shell {
         }
     }
 
+    boolean has(String program) throws IOException, InterruptedException {
+        return !run("sh", "-c", "command -v \"$0\" || true", program).isEmpty();
+    }
+
     Process start(Path output, String... command) throws IOException {
         ProcessBuilder builder = new ProcessBuilder(command)
                 .directory(folder.toFile())

@@ -1,0 +1,64 @@
+package io.minikafka.it.install;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.minikafka.testing.Prerequisite;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The workflows, and what {@code scripts/release.sh} refuses before it builds. */
+@Tag("install")
+final class ReleaseToolsTest {
+    private static final Path SCRIPT = Path.of("../scripts/release.sh").toAbsolutePath();
+
+    @TempDir
+    private Path folder;
+
+    @Test
+    void actionlintAcceptsTheWorkflows() throws Exception {
+        Shell shell = new Shell(Path.of(".."), folder);
+        Prerequisite.require(shell.has("actionlint"), "actionlint is not on the PATH");
+
+        assertThat(shell.run("sh", "-c", "actionlint .github/workflows/*")).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "1.2", "v1.2.0", "1.02.0", "1.2.0-", "1.2.0 rc"})
+    void theVersionHasToSuitMavenDebianAndHelm(String version) throws Exception {
+        assertThat(refusal(SCRIPT, version)).contains("the version is '" + version + "'; it must look like 1.2.0");
+    }
+
+    @Test
+    void aDirectoryWithFilesIsLeftAlone() throws Exception {
+        Path file = Files.createFile(
+                Files.createDirectory(folder.resolve("release")).resolve("mine"));
+
+        assertThat(refusal(SCRIPT, "1.2.0")).contains("release is not an empty directory");
+        assertThat(file).exists();
+    }
+
+    @Test
+    void changesHaveToBeCommitted() throws Exception {
+        Shell shell = new Shell(folder, folder);
+        Prerequisite.require(shell.has("helm"), "helm is not on the PATH");
+        Path copy = Files.copy(
+                SCRIPT, Files.createDirectory(folder.resolve("scripts")).resolve("release.sh"));
+        shell.run("sh", "-ec", """
+                git init -q
+                git -c user.name=test -c user.email=test commit -q --no-gpg-sign --allow-empty -m first
+                git add scripts
+                """);
+
+        assertThat(refusal(copy, "1.2.0")).contains("has changes that the release would lack");
+    }
+
+    private String refusal(Path script, String version) throws Exception {
+        return new Shell(folder, folder)
+                .run("sh", "-c", "bash \"$0\" \"$1\" release; [ $? = 2 ]", script.toString(), version);
+    }
+}
