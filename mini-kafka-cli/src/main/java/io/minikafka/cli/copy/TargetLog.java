@@ -2,6 +2,7 @@ package io.minikafka.cli.copy;
 
 import io.minikafka.cli.connection.CommonOptions;
 import io.minikafka.cli.connection.Session;
+import io.minikafka.cli.failure.CliException;
 import io.minikafka.common.IsolationLevel;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.api.Fetch;
@@ -11,6 +12,7 @@ import io.minikafka.common.client.ClientConfig;
 import io.minikafka.common.client.ClientThread;
 import io.minikafka.common.client.ClusterClient;
 import io.minikafka.common.config.ClientSettings;
+import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import io.minikafka.common.record.RecordBatch;
 import io.minikafka.common.record.RecordBatches;
@@ -50,7 +52,18 @@ final class TargetLog implements AutoCloseable {
     }
 
     long newProducerId() {
-        return session.retrying(() -> session.get(cluster.callAny(new InitProducerId.Request()))).producerId;
+        try {
+            return session.retrying(() -> session.get(cluster.callAny(new InitProducerId.Request()))).producerId;
+        } catch (CliException e) {
+            // The request names no topic, so its refusal does not say which ACL is missing.
+            if (e.getCause() instanceof BrokerException cause
+                    && cause.code() == ErrorCode.CLUSTER_AUTHORIZATION_FAILED) {
+                throw session.failure(BrokerException.ofElement(
+                        ErrorCode.TOPIC_AUTHORIZATION_FAILED,
+                        cause.getMessage().replace("to any topic", "topic " + job.target())));
+            }
+            throw e;
+        }
     }
 
     /** Returns the offset after the batch. The broker does not write a batch again that it already has. */

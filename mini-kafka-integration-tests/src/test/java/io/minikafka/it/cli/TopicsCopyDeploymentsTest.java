@@ -13,6 +13,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -39,7 +40,10 @@ final class TopicsCopyDeploymentsTest extends CliTestBase {
                     run(words(admin, "users add ann --read shop")).out());
 
             Ran copy = run(words(ann, "topics copy shop test"));
-            for (int grants = 0; grants < 7 && copy.status() != ExitCode.OK; grants++) {
+            List<String> refusals = new ArrayList<>();
+            while (copy.status() != ExitCode.OK) {
+                assertThat(refusals).doesNotContain(copy.err());
+                refusals.add(copy.err());
                 assertThat(copy.err())
                         .contains("no permission to", "acls add ann ")
                         .hasLineCount(1);
