@@ -46,7 +46,7 @@ record ClassicDowngrade(ClassicMembers members, boolean rebalances) {
         if (replaced.isEmpty()) {
             return Optional.empty();
         }
-        boolean continues = now.state() == GroupState.STABLE
+        boolean continues = now.isStable()
                 && request.support() == JoinGroup.ClientSupport.SKIP_ASSIGNMENT
                 && ConsumerProtocol.topics(ClassicUpgrade.protocol(request).metadata())
                         .equals(Optional.of(replaced.get().subscription().topics()));

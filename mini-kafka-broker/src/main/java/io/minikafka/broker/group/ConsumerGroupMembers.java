@@ -38,25 +38,19 @@ public final class ConsumerGroupMembers implements Members {
     /** The delay before a failed write is retried. */
     private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
 
-    /**
-     * Kafka's clients learn of new assignments by heartbeats only, so they send more of them while partitions move.
-     * Classic members move at the pace of their own heartbeats, so their groups keep the configured interval.
-     */
-    private static final int KAFKA_RECONCILING_INTERVAL_MS = 100;
-
     private final String groupId;
     private final GroupContext context;
     private final Supplier<GroupTopics> topics;
     private final GroupJournal journal;
     private final Sessions sessions;
+    private final AssignmentBatching batching;
+    private final Reconciliation reconciliation;
     private final HeartbeatRules rules;
     private final DeadlineTimer timer;
     private final ClassicClients classic;
     private final GroupMemory.Account memory;
     private final Runnable downgrade;
     private Membership membership;
-    private boolean hasClassicMembers;
-    private GroupState state;
     private boolean someMayHaveNewAssignment;
 
     /**
@@ -77,14 +71,17 @@ public final class ConsumerGroupMembers implements Members {
         this.topics = topics;
         this.journal = journal;
         this.sessions = new Sessions(context.clock());
-        this.rules = new HeartbeatRules(groupId, context, sessions);
+        this.batching = new AssignmentBatching(context.clock());
+        this.rules = new HeartbeatRules(groupId, context, sessions, batching);
         this.timer = new DeadlineTimer(context.clock());
         this.classic = new ClassicClients(context, () -> membership, sessions, this::heartbeat);
-        set(Membership.of(groupId, policy, journal.metadata().epoch(), members, topics.get(), Cause.loaded()));
+        this.membership =
+                Membership.of(groupId, policy, journal.metadata().epoch(), members, topics.get(), Cause.loaded());
+        this.reconciliation = new Reconciliation(context.clock(), membership);
         this.memory = context.memory().account(groupId);
         memory.set(bytesOf(membership));
         members.forEach(member -> sessions.resume(member.id()));
-        setTimer();
+        setTimer(membership.members());
     }
 
     public Membership membership() {
@@ -103,7 +100,7 @@ public final class ConsumerGroupMembers implements Members {
 
     @Override
     public GroupState state() {
-        return state;
+        return reconciliation.state();
     }
 
     @Override
@@ -135,16 +132,12 @@ public final class ConsumerGroupMembers implements Members {
 
     @Override
     public Map<TopicPartition, String> owners() {
-        return membership.owners();
+        return MemberTable.ownersAmong(membership.members());
     }
 
     @Override
     public SortedSet<String> subscribedTopics() {
-        SortedSet<String> subscribed = new TreeSet<>();
-        membership
-                .members()
-                .forEach(member -> subscribed.addAll(member.subscription().topics()));
-        return subscribed;
+        return TargetAssignment.subscribedBy(membership.members());
     }
 
     @Override
@@ -180,7 +173,7 @@ public final class ConsumerGroupMembers implements Members {
                 heard(outcome.memberId(), heartbeat, from, before);
             }
             if (someMayHaveNewAssignment || before.isEmpty()) {
-                setTimer();
+                setTimer(membership.member(outcome.memberId()).stream().toList());
             }
         }
         return answer(heartbeat, outcome.memberId(), before);
@@ -193,8 +186,10 @@ public final class ConsumerGroupMembers implements Members {
             return;
         }
         before.filter(member -> member.epoch() == heartbeat.memberEpoch()).ifPresent(sessions::seenUnder);
-        someMayHaveNewAssignment |=
-                before.map(member -> member.epoch() != heartbeat.memberEpoch()).orElse(false);
+        if (before.isPresent() && before.get().epoch() != heartbeat.memberEpoch()) {
+            someMayHaveNewAssignment = true;
+            reconciliation.notifyAgain(memberId);
+        }
     }
 
     private ConsumerGroupHeartbeat.Result answer(MemberHeartbeat heartbeat, String memberId, Optional<Member> before) {
@@ -203,26 +198,26 @@ public final class ConsumerGroupMembers implements Members {
                 .map(MemberSubscription::sessionTimeoutMs)
                 .or(heartbeat.subscription()::sessionTimeoutMs)
                 .orElse(context.config().consumerSessionTimeoutMs(groupId));
+        int usualMs = context.config().heartbeatIntervalMs(groupId, sessionTimeoutMs);
         int epoch = heartbeat.memberEpoch() < 0
                 ? heartbeat.memberEpoch()
                 : member.map(Member::epoch).orElseThrow();
         return new ConsumerGroupHeartbeat.Result(
                 memberId,
                 epoch,
-                intervalMs(heartbeat, sessionTimeoutMs),
+                heartbeat.client() == MemberHeartbeat.Client.KAFKA ? intervalMs(memberId, usualMs) : usualMs,
                 heartbeat.knowsAssignmentOf(before, member, epoch)
                         ? Optional.empty()
                         : Optional.of(
                                 member.map(Member::assigned).map(List::copyOf).orElseGet(List::of)));
     }
 
-    private int intervalMs(MemberHeartbeat heartbeat, int sessionTimeoutMs) {
-        int most = context.config().heartbeatIntervalMs(groupId, sessionTimeoutMs);
-        return heartbeat.client() == MemberHeartbeat.Client.KAFKA
-                        && state == GroupState.RECONCILING
-                        && !hasClassicMembers
-                ? Math.min(most, KAFKA_RECONCILING_INTERVAL_MS)
-                : most;
+    /**
+     * Kafka's clients learn of new assignments by heartbeats only, so they send more of them while partitions move.
+     * Classic members move at the pace of their own heartbeats, so their groups keep the usual interval.
+     */
+    public int intervalMs(String memberId, int usualMs) {
+        return membership.table().hasClassicMembers() ? usualMs : reconciliation.intervalMs(memberId, usualMs);
     }
 
     @Override
@@ -272,7 +267,7 @@ public final class ConsumerGroupMembers implements Members {
         if (joining.isPresent()) {
             return ClassicDowngrade.before(joining.get(), membership);
         }
-        return hasClassicMembers ? ClassicDowngrade.of(membership) : Optional.empty();
+        return membership.table().hasClassicMembers() ? ClassicDowngrade.of(membership) : Optional.empty();
     }
 
     @Override
@@ -327,7 +322,7 @@ public final class ConsumerGroupMembers implements Members {
             if (!subscription.regex().text().isEmpty()) {
                 TopicRegex regex =
                         TopicRegex.of(subscription.regex().text(), topics.get(), sessions.access(member.id()));
-                now = now.with(member.with(member.identity(), subscription.with(regex)));
+                now = now.with(member.with(member.identity(), subscription.with(subscription.names(), regex)));
             }
         }
         SortedMap<String, GroupTopic> before = membership.target().topics();
@@ -350,9 +345,12 @@ public final class ConsumerGroupMembers implements Members {
     public void notifyMembers() {
         if (someMayHaveNewAssignment) {
             someMayHaveNewAssignment = false;
-            for (Member member : membership.members()) {
-                if (membership.hasNewAssignment(member)) {
-                    sessions.notify(groupId, member.id());
+            for (String memberId : reconciliation.takeToNotify()) {
+                if (membership
+                        .member(memberId)
+                        .filter(member -> !sessions.usesKafkaProtocol(memberId) && membership.hasNewAssignment(member))
+                        .isPresent()) {
+                    sessions.notify(groupId, memberId);
                 }
             }
             classic.notifyMembers();
@@ -376,17 +374,20 @@ public final class ConsumerGroupMembers implements Members {
         memory.check(bytes, ErrorCode.GROUP_MAX_SIZE_REACHED);
         journal.write(metadata(next), next.policy().records(groupId, before, next));
         memory.set(bytes);
-        set(next);
+        MemberTable.Changes changes = next.table().changesSince(before.table());
+        membership = next;
+        reconciliation.advance(next, changes);
         someMayHaveNewAssignment = true;
-        sessions.retain(next.memberIds());
+        changes.left().forEach(sessions::end);
+        setTimer(List.of());
         if (!news.isEmpty()) {
             journal.log().happened(news);
         }
         // A member that revokes or takes a partition does so because of what changed the target.
         Cause reason = cause.kind() == Cause.Kind.REVOKED ? next.target().cause() : cause;
         journal.rebalanced(
-                before.owners(),
-                next.owners(),
+                MemberTable.ownersAmong(changes.before()),
+                MemberTable.ownersAmong(changes.after()),
                 next.epoch(),
                 reason,
                 id -> next.member(id)
@@ -395,16 +396,8 @@ public final class ConsumerGroupMembers implements Members {
                         .orElse(id));
     }
 
-    private void set(Membership next) {
-        membership = next;
-        state = next.state();
-        hasClassicMembers = next.members().stream()
-                .anyMatch(member -> !member.subscription().protocols().isEmpty());
-    }
-
     private static long bytesOf(Membership membership) {
-        return membership.policy().bytes()
-                + membership.members().stream().mapToLong(GroupMemory::bytesOf).sum();
+        return membership.policy().bytes() + membership.table().bytes();
     }
 
     private GroupMetadata metadata(Membership next) {
@@ -417,8 +410,14 @@ public final class ConsumerGroupMembers implements Members {
         return new GroupMetadata(next.epoch(), emptySinceMs, Optional.empty());
     }
 
-    private void setTimer() {
-        sessions.nextDeadlineNanos(membership.members()).ifPresentOrElse(this::setTimer, timer::cancel);
+    /** Brings the timer forward to the deadlines of these members, and to a postponed target assignment. */
+    private void setTimer(Collection<Member> members) {
+        sessions.nextDeadlineNanos(members).ifPresent(this::setTimer);
+        if (membership.postponedCause().isPresent()) {
+            setTimer(batching.dueNanos());
+        } else if (size() == 0) {
+            timer.cancel();
+        }
     }
 
     private void setTimer(long atNanos) {
@@ -436,7 +435,10 @@ public final class ConsumerGroupMembers implements Members {
             remove(ids(silent), Cause.Kind.SESSION_EXPIRED, details(silent, this::missedSession));
             List<Member> slow = sessions.notRevokedInTime(membership.members());
             remove(ids(slow), Cause.Kind.REBALANCE_TIMEOUT, details(slow, ConsumerGroupMembers::missedRebalance));
-            setTimer();
+            membership
+                    .postponedCause()
+                    .ifPresent(cause -> become(batching.retargeted(membership, topics.get(), cause), cause, ""));
+            setTimer(membership.members());
         } catch (BrokerException e) {
             journal.log().couldNotWrite("the end of a membership", e);
             setTimer(context.clock().nanos() + RETRY_NANOS);
@@ -455,7 +457,7 @@ public final class ConsumerGroupMembers implements Members {
     private void remove(List<String> ids, Cause.Kind kind, String detail) {
         if (!ids.isEmpty()) {
             Cause cause = new Cause(kind, ids.size() == 1 ? Optional.of(ids.get(0)) : Optional.empty(), detail);
-            become(rules.without(ids, membership).retargeted(topics.get(), cause), cause, "member " + detail);
+            become(batching.retargeted(rules.without(ids, membership), topics.get(), cause), cause, "member " + detail);
         }
     }
 

@@ -11,7 +11,6 @@ import io.minikafka.common.error.ErrorCode;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.SortedSet;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -150,12 +149,10 @@ public final class GroupMemory {
         return usedBytes > limitBytes;
     }
 
+    /** Without its topic names, which {@link Subscriptions} counts. */
     static long bytesOf(Member member) {
-        MemberSubscription subscription = member.subscription();
         return bytesOf(member.identity())
-                + bytesOf(subscription.names())
-                + bytesOf(subscription.regex().topics())
-                + bytesOf(subscription.protocols())
+                + bytesOf(member.subscription().protocols())
                 + member.details().bytes()
                 + (long) PARTITION_BYTES * member.owned().size();
     }
@@ -188,13 +185,5 @@ public final class GroupMemory {
                 + identity.memberId().length()
                 + identity.clientId().length()
                 + identity.instanceId().map(String::length).orElse(0);
-    }
-
-    public static long bytesOf(SortedSet<String> names) {
-        long bytes = 0;
-        for (String name : names) {
-            bytes += STRING_BYTES + name.length();
-        }
-        return bytes;
     }
 }

@@ -185,16 +185,9 @@ public final class GroupRecords {
     /** The records of this type that turn the members of {@code before} into those of {@code after}. */
     public static List<StateRecord> difference(String type, String groupId, Membership before, Membership after) {
         List<StateRecord> records = new ArrayList<>();
-        for (Member member : before.members()) {
-            if (after.member(member.id()).isEmpty()) {
-                records.add(noMember(type, groupId, member.id()));
-            }
-        }
-        for (Member member : after.members()) {
-            if (!before.member(member.id()).equals(Optional.of(member))) {
-                records.add(member(type, groupId, member));
-            }
-        }
+        MemberTable.Changes changes = after.table().changesSince(before.table());
+        changes.left().forEach(memberId -> records.add(noMember(type, groupId, memberId)));
+        changes.after().forEach(member -> records.add(member(type, groupId, member)));
         return records;
     }
 

@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What a heartbeat does to a consumer group (KIP-848). Changes nothing: computes the next state.
+ * What a heartbeat does to a consumer group (KIP-848). Computes the next state, and leaves the group as it is.
  *
  * <p>A heartbeat has the epoch of the member's last answer, or the one before if that answer was lost. Only the first kind
  * changes an assignment, so a member is never more than one answer behind.
@@ -34,11 +34,13 @@ final class HeartbeatRules {
     private final String groupId;
     private final GroupContext context;
     private final Sessions sessions;
+    private final AssignmentBatching batching;
 
-    HeartbeatRules(String groupId, GroupContext context, Sessions sessions) {
+    HeartbeatRules(String groupId, GroupContext context, Sessions sessions, AssignmentBatching batching) {
         this.groupId = groupId;
         this.context = context;
         this.sessions = sessions;
+        this.batching = batching;
     }
 
     /**
@@ -114,7 +116,7 @@ final class HeartbeatRules {
                     "group " + groupId + " has " + now.members().size() + " members; allowed: " + maxSize);
         }
         Cause cause = Cause.of(Cause.Kind.JOINED, joining.id(), joining.name() + " joined");
-        Membership next = now.with(joining).retargeted(topics, cause).answered(joining, nowNanos());
+        Membership next = batching.retargeted(now.with(joining), topics, cause).answered(joining, nowNanos());
         return new Outcome(joining.id(), next, cause, described(joining) + " joined");
     }
 
@@ -258,14 +260,14 @@ final class HeartbeatRules {
         return kept;
     }
 
-    private static Membership with(Member updated, Member before, Membership now, GroupTopics topics) {
+    private Membership with(Member updated, Member before, Membership now, GroupTopics topics) {
         if (updated.equals(before)) {
             return now;
         }
         Membership next = now.with(updated);
         return updated.subscription().assignsAs(before.subscription())
                 ? next
-                : next.retargeted(topics, subscriptionChanged(updated, before.subscription()));
+                : batching.retargeted(next, topics, subscriptionChanged(updated, before.subscription()));
     }
 
     private static Cause subscriptionChanged(Member member, MemberSubscription before) {
@@ -299,7 +301,7 @@ final class HeartbeatRules {
                 member.name()
                         + (reason.pollIntervalExceeded() ? " exceeded its max poll interval and left" : " left")
                         + (text.isEmpty() ? "" : ": " + text));
-        Membership next = without(List.of(member.id()), now).retargeted(topics, cause);
+        Membership next = batching.retargeted(without(List.of(member.id()), now), topics, cause);
         return new Outcome(member.id(), next, cause, "member " + cause);
     }
 

@@ -31,6 +31,7 @@ final class LoadedGroup {
     private final Map<GroupKind<?>, GroupKind.Replay<?>> replays = new LinkedHashMap<>();
     private Optional<ClassicMembers> classic = Optional.empty();
     private Optional<GroupMetadata> metadata = Optional.empty();
+    private Subscriptions subscriptions = Subscriptions.NONE;
     private String memberRecordType = GroupRecords.MEMBER;
     private boolean tooLarge;
 
@@ -75,11 +76,16 @@ final class LoadedGroup {
             dropped.add(memberId);
             return;
         }
-        Member before = member.isPresent() ? members.put(memberId, member.get()) : members.remove(memberId);
+        Optional<Member> before = Optional.ofNullable(members.remove(memberId));
+        long bytesBefore =
+                subscriptions.bytes() + before.map(GroupMemory::bytesOf).orElse(0L);
+        subscriptions = subscriptions.replacing(before, member);
+        member.ifPresent(now -> members.put(memberId, subscriptions.shared(now)));
         dropped.remove(memberId);
         memberMemory.set(memberMemory.bytes()
-                + member.map(GroupMemory::bytesOf).orElse(0L)
-                - (before == null ? 0 : GroupMemory.bytesOf(before)));
+                - bytesBefore
+                + subscriptions.bytes()
+                + member.map(GroupMemory::bytesOf).orElse(0L));
     }
 
     void putClassic(Optional<ClassicMembers> newMembers) {
@@ -120,6 +126,7 @@ final class LoadedGroup {
         tooLarge = true;
         dropped.addAll(members.keySet());
         members.clear();
+        subscriptions = Subscriptions.NONE;
         classic = Optional.empty();
         memberMemory.set(0);
     }

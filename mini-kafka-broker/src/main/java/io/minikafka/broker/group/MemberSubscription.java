@@ -1,6 +1,7 @@
 package io.minikafka.broker.group;
 
 import io.minikafka.broker.group.classic.Protocol;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
@@ -20,14 +21,24 @@ record MemberSubscription(
         int rebalanceTimeoutMs,
         int sessionTimeoutMs,
         List<Protocol> protocols) {
+    static final MemberSubscription NONE =
+            new MemberSubscription(Collections.emptySortedSet(), TopicRegex.NONE, Optional.empty(), 0, 0, List.of());
+
     /** By name and by regular expression. */
     SortedSet<String> topics() {
         if (regex.topics().isEmpty()) {
             return names;
         }
+        if (names.isEmpty()) {
+            return regex.topics();
+        }
         SortedSet<String> topics = new TreeSet<>(names);
         topics.addAll(regex.topics());
         return topics;
+    }
+
+    boolean includes(String topic) {
+        return names.contains(topic) || regex.topics().contains(topic);
     }
 
     /** Whether both lead to the same assignment. */
@@ -35,7 +46,7 @@ record MemberSubscription(
         return assignor.equals(other.assignor) && topics().equals(other.topics());
     }
 
-    MemberSubscription with(TopicRegex newRegex) {
-        return new MemberSubscription(names, newRegex, assignor, rebalanceTimeoutMs, sessionTimeoutMs, protocols);
+    MemberSubscription with(SortedSet<String> newNames, TopicRegex newRegex) {
+        return new MemberSubscription(newNames, newRegex, assignor, rebalanceTimeoutMs, sessionTimeoutMs, protocols);
     }
 }

@@ -5,7 +5,6 @@ import io.minikafka.common.api.OffsetCommit;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,24 +23,24 @@ public final class Membership {
     private final String groupId;
     private final AssignmentPolicy policy;
     private final int epoch;
-    private final SortedMap<String, Member> members;
-    private final Map<TopicPartition, String> owners;
+    private final MemberTable members;
     private final TargetAssignment target;
+    private final Optional<Cause> postponed;
     private final Map<String, Boolean> newAssignments = new HashMap<>(); // by member id, once they were asked for
 
     private Membership(
             String groupId,
             AssignmentPolicy policy,
             int epoch,
-            SortedMap<String, Member> members,
-            Map<TopicPartition, String> owners,
-            TargetAssignment target) {
+            MemberTable members,
+            TargetAssignment target,
+            Optional<Cause> postponed) {
         this.groupId = groupId;
         this.policy = policy;
         this.epoch = epoch;
         this.members = members;
-        this.owners = owners;
         this.target = target;
+        this.postponed = postponed;
     }
 
     /** A group of these members. They keep what they own, as far as the topics still exist. */
@@ -52,8 +51,8 @@ public final class Membership {
             Collection<Member> members,
             GroupTopics topics,
             Cause cause) {
-        Membership membership =
-                new Membership(groupId, policy, epoch, new TreeMap<>(), Map.of(), TargetAssignment.none(cause));
+        Membership membership = new Membership(
+                groupId, policy, epoch, MemberTable.EMPTY, TargetAssignment.none(cause), Optional.empty());
         for (Member member : members) {
             membership = membership.with(member);
         }
@@ -66,25 +65,21 @@ public final class Membership {
     }
 
     public Collection<Member> members() {
-        return Collections.unmodifiableCollection(members.values());
+        return members.all();
     }
 
     public Optional<Member> member(String memberId) {
-        return Optional.ofNullable(members.get(memberId));
+        return members.get(memberId);
     }
 
-    Set<String> memberIds() {
-        return Collections.unmodifiableSet(members.keySet());
+    MemberTable table() {
+        return members;
     }
 
     Optional<Member> memberOfInstance(String instanceId) {
-        return members.values().stream()
+        return members().stream()
                 .filter(member -> member.identity().instanceId().equals(Optional.of(instanceId)))
                 .findFirst();
-    }
-
-    Map<TopicPartition, String> owners() {
-        return Collections.unmodifiableMap(owners);
     }
 
     public TargetAssignment target() {
@@ -97,78 +92,71 @@ public final class Membership {
 
     /** {@link #retargeted} has to follow. */
     Membership under(AssignmentPolicy newPolicy) {
-        return new Membership(groupId, newPolicy, epoch, members, owners, target);
+        return new Membership(groupId, newPolicy, epoch, members, target, postponed);
     }
 
     /** Adds a member, or replaces its previous state. */
     Membership with(Member member) {
-        SortedMap<String, Member> newMembers = new TreeMap<>(members);
-        Member before = newMembers.put(member.id(), member);
-        if (before != null && before.owned().keySet().equals(member.owned().keySet())) {
-            return new Membership(groupId, policy, epoch, newMembers, owners, target);
-        }
-        Map<TopicPartition, String> newOwners = new HashMap<>(owners);
-        if (before != null) {
-            newOwners.keySet().removeAll(before.owned().keySet());
-        }
-        for (TopicPartition partition : member.owned().keySet()) {
-            String other = newOwners.put(partition, member.id());
-            if (other != null) {
-                throw new IllegalStateException(
-                        "group " + groupId + ": " + partition + " would belong to " + other + " and " + member.id());
-            }
-        }
-        return new Membership(groupId, policy, epoch, newMembers, newOwners, target);
+        return new Membership(
+                groupId, policy, epoch, members.with(groupId, member.id(), Optional.of(member)), target, postponed);
     }
 
     /** Removes these members. Their partitions have no owner then. */
     Membership without(Collection<String> memberIds) {
-        SortedMap<String, Member> newMembers = new TreeMap<>(members);
-        Map<TopicPartition, String> newOwners = new HashMap<>(owners);
+        MemberTable rest = members;
         for (String memberId : memberIds) {
-            Member gone = newMembers.remove(memberId);
-            if (gone != null) {
-                newOwners.keySet().removeAll(gone.owned().keySet());
-            }
+            rest = rest.with(groupId, memberId, Optional.empty());
         }
-        return new Membership(groupId, policy, epoch, newMembers, newOwners, target);
+        return new Membership(groupId, policy, epoch, rest, target, postponed);
     }
 
     /** Replaces a static member by its next process, which inherits its part of the target assignment. */
     Membership succeeded(Member predecessor, Member successor, Cause cause) {
         Membership next = without(List.of(predecessor.id())).with(successor);
         TargetAssignment newTarget = target.inherited(predecessor.id(), successor.id(), cause);
-        return new Membership(groupId, policy, epoch, next.members, next.owners, newTarget);
+        return new Membership(groupId, policy, epoch, next.members, newTarget, postponed);
     }
 
     /** Computes the target assignment for the current members and topics. */
     Membership retargeted(GroupTopics topics, Cause cause) {
-        TargetAssignment next = policy.target(target, members.values(), topics, cause);
-        return next.sameAs(target) ? this : new Membership(groupId, policy, epoch, members, owners, next);
+        TargetAssignment next = policy.target(target, members(), topics, cause);
+        return new Membership(groupId, policy, epoch, members, next.sameAs(target) ? target : next, Optional.empty());
+    }
+
+    /** Keeps the target assignment for now, although members or subscriptions have changed. */
+    Membership postponing(Cause cause) {
+        return new Membership(groupId, policy, epoch, members, target, Optional.of(cause));
+    }
+
+    /** The latest change that still waits for {@link #retargeted}. */
+    Optional<Cause> postponedCause() {
+        return postponed;
     }
 
     /** Has all members revoke their partitions. When that is done, {@link #retargeted} assigns them again. */
     Membership paused(Cause cause) {
-        return members.isEmpty()
+        return members().isEmpty()
                 ? this
-                : new Membership(groupId, policy, epoch, members, owners, TargetAssignment.none(cause));
+                : new Membership(groupId, policy, epoch, members, TargetAssignment.none(cause), Optional.empty());
     }
 
     /** Whether the members have revoked everything because of {@link #paused}. */
     boolean isPaused() {
-        return owners.isEmpty() && target.byMember().isEmpty() && !members.isEmpty();
+        return !members.hasOwners() && target.byMember().isEmpty() && !members().isEmpty();
     }
 
     /**
      * The partitions that the member may own now, with the ids of their topics: its part of the target assignment without
      * those that another member still owns. If a topic was deleted and created again, the member has to revoke the old
-     * partitions first.
+     * partitions first. A target that is out of date assigns no topic that the member has unsubscribed from.
      */
     SortedMap<TopicPartition, String> assignable(Member member) {
         SortedMap<TopicPartition, String> assignable = new TreeMap<>();
         for (TopicPartition partition : target.of(member.id())) {
-            String owner = owners.get(partition);
-            if (owner == null || (owner.equals(member.id()) && isOfCurrentTopic(member, partition))) {
+            Optional<String> owner = members.ownerOf(partition);
+            boolean isFree =
+                    owner.isEmpty() || (owner.get().equals(member.id()) && isOfCurrentTopic(member, partition));
+            if (isFree && (postponed.isEmpty() || member.subscription().includes(partition.topic()))) {
                 assignable.put(partition, target.topics().get(partition.topic()).id());
             }
         }
@@ -211,7 +199,7 @@ public final class Membership {
     }
 
     Membership inNextEpoch() {
-        return new Membership(groupId, policy, epoch + 1, members, owners, target);
+        return new Membership(groupId, policy, epoch + 1, members, target, postponed);
     }
 
     /**
@@ -223,10 +211,10 @@ public final class Membership {
      */
     Optional<String> checkCommit(OffsetCommit.Request request, OffsetCommit.Partition element) {
         if (request.memberId.isEmpty() || isNoMember(request.memberEpoch)) {
-            if (members.size() > 0) {
+            if (members().size() > 0) {
                 throw BrokerException.ofElement(
                         ErrorCode.UNKNOWN_MEMBER_ID,
-                        "group " + groupId + " has " + members.size() + " members; only they can commit");
+                        "group " + groupId + " has " + members().size() + " members; only they can commit");
             }
             return Optional.empty();
         }
@@ -265,12 +253,14 @@ public final class Membership {
 
     /** Clients that assign partitions to themselves send a negative epoch, and may send a member id that they made up. */
     private boolean isNoMember(int senderEpoch) {
-        return senderEpoch < 0 && members.isEmpty();
+        return senderEpoch < 0 && members().isEmpty();
     }
 
     /** @throws BrokerException FENCED_INSTANCE_ID if the instance is another member now */
     void checkInstance(String memberId, Optional<String> instanceId) {
-        Optional<Member> ofInstance = instanceId.flatMap(this::memberOfInstance);
+        Optional<Member> ofInstance = instanceId.flatMap(id -> member(memberId)
+                .filter(sender -> sender.identity().instanceId().equals(instanceId))
+                .or(() -> memberOfInstance(id)));
         if (ofInstance.isPresent() && !ofInstance.get().id().equals(memberId)) {
             throw new BrokerException(
                     ErrorCode.FENCED_INSTANCE_ID,
@@ -288,9 +278,13 @@ public final class Membership {
     /** Whether both are equal, except for the cause of the target assignment. */
     boolean isSameAs(Membership other) {
         return epoch == other.epoch
-                && policy.equals(other.policy)
-                && members.equals(other.members)
-                && target.sameAs(other.target);
+                && postponed.isPresent() == other.postponed.isPresent()
+                && hasTargetOf(other)
+                && members.changesSince(other.members).isEmpty();
+    }
+
+    boolean hasTargetOf(Membership other) {
+        return policy.equals(other.policy) && target.sameAs(other.target);
     }
 
     /** Whether the next answer to one of the members will differ from its last one. Most heartbeats ask for this. */
@@ -301,11 +295,13 @@ public final class Membership {
         });
     }
 
-    GroupState state() {
-        if (members.isEmpty()) {
-            return GroupState.EMPTY;
-        }
-        boolean isStable = members.values().stream().allMatch(member -> policy.hasReachedTarget(this, member));
-        return isStable ? GroupState.STABLE : GroupState.RECONCILING;
+    /** False also for a member whose first target is postponed. */
+    boolean hasReachedTarget(Member member) {
+        return (postponed.isEmpty() || target.byMember().containsKey(member.id()))
+                && policy.hasReachedTarget(this, member);
+    }
+
+    boolean isStable() {
+        return postponed.isEmpty() && members().stream().allMatch(this::hasReachedTarget);
     }
 }

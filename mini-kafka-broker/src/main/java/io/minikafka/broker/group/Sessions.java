@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -74,8 +73,8 @@ final class Sessions {
         return sessions.get(member.id()).seenUnderEpoch == member.epoch();
     }
 
-    void retain(Set<String> memberIds) {
-        sessions.keySet().retainAll(memberIds);
+    void end(String memberId) {
+        sessions.remove(memberId);
     }
 
     /** A static member has stopped for a restart: the next process may take its place at once. */

@@ -10,8 +10,10 @@ import io.minikafka.common.TopicPartition;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -92,10 +94,22 @@ public record TargetAssignment(
 
     static SortedMap<String, GroupTopic> topics(Collection<Member> members, GroupTopics topics) {
         SortedMap<String, GroupTopic> existing = new TreeMap<>();
-        SortedSet<String> wanted = new TreeSet<>();
-        members.forEach(member -> wanted.addAll(member.subscription().topics()));
-        wanted.forEach(name -> topics.topic(name).ifPresent(topic -> existing.put(name, topic)));
+        subscribedBy(members).forEach(name -> topics.topic(name).ifPresent(topic -> existing.put(name, topic)));
         return existing;
+    }
+
+    /** Reads each set of the {@link Subscriptions} once. */
+    static SortedSet<String> subscribedBy(Collection<Member> members) {
+        Set<SortedSet<String>> distinct = Collections.newSetFromMap(new IdentityHashMap<>());
+        for (Member member : members) {
+            distinct.add(member.subscription().names());
+            distinct.add(member.subscription().regex().topics());
+        }
+        SortedSet<String> subscribed = new TreeSet<>();
+        for (Set<String> names : distinct) {
+            subscribed.addAll(names);
+        }
+        return subscribed;
     }
 
     /** For each partition the strongest claim: to own it, to wait for it, or to be about to revoke it. */

@@ -39,6 +39,7 @@ public final class Benchmarks {
             "latency-e2e",
             "start",
             "memory",
+            "large-group",
             "streams-start",
             "test-kit",
             "security",
@@ -85,6 +86,7 @@ public final class Benchmarks {
         all.add(new MemoryBenchmark());
         all.add(new SmallestHeapBenchmark());
         all.add(new GroupBenchmark());
+        all.add(new LargeGroupBenchmark());
         all.add(new StreamsStartBenchmark());
         all.add(new GrowthBenchmark());
         all.add(new ClusterBenchmark());

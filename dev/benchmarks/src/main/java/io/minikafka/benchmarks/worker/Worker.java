@@ -34,6 +34,7 @@ public final class Worker {
             Map.entry("rate", RateTask::run),
             Map.entry("follow", FollowTask::run),
             Map.entry("member", MemberTask::run),
+            Map.entry("largeGroup", (clients, parameters) -> LargeGroupTask.run(parameters)),
             Map.entry("listen", (clients, parameters) -> ListenerTask.run(parameters)),
             Map.entry("streamsStart", (clients, parameters) -> StreamsStartTask.run(parameters)),
             Map.entry("keyed", (clients, parameters) -> EverydayTasks.keyed(parameters)),

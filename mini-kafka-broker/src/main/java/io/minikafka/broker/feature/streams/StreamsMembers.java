@@ -19,6 +19,7 @@ import io.minikafka.broker.group.Member;
 import io.minikafka.broker.group.MemberConnection;
 import io.minikafka.broker.group.MembersOfKind;
 import io.minikafka.broker.group.Membership;
+import io.minikafka.broker.group.ShortInterval;
 import io.minikafka.broker.group.classic.LeavingMember;
 import io.minikafka.broker.topic.config.StreamsSettings;
 import io.minikafka.common.TopicPartition;
@@ -41,9 +42,6 @@ import java.util.function.Supplier;
  * for. The first member of an empty group gets a new instance. On the coordinator's owner only.
  */
 public final class StreamsMembers implements MembersOfKind {
-    /** Members learn of new tasks only by their heartbeats. */
-    private static final int MOVING_INTERVAL_MS = 100;
-
     private static final int DEFAULT_INTERVAL_MS = 1_000;
     private static final long REPORT_NANOS = TimeUnit.SECONDS.toNanos(2);
 
@@ -144,7 +142,7 @@ public final class StreamsMembers implements MembersOfKind {
                 .map(policy()::assigned);
         return new StreamsHeartbeat.Result(
                 epoch,
-                intervalMs(settings, sessionMs),
+                intervalMs(heartbeat.member().memberId(), settings, sessionMs),
                 epoch > 0 ? status(policy().plan()) : List.of(),
                 tasks,
                 endpoints());
@@ -230,19 +228,21 @@ public final class StreamsMembers implements MembersOfKind {
     }
 
     /** The client gives up on a missing source topic after two intervals, and logs a warning for each response with a status. */
-    private int intervalMs(StreamsSettings settings, int sessionMs) {
+    private int intervalMs(String memberId, StreamsSettings settings, int sessionMs) {
         int configuredMs = Math.max(1, Math.min(settings.heartbeatIntervalMs(), sessionMs / 3));
         TopologyPlan plan = policy().plan();
         if (plan.has(Status.Code.MISSING_SOURCE_TOPICS) || creation.refusal().isPresent()) {
             return configuredMs;
         }
-        int usualMs = settings.isIntervalSet() ? configuredMs : Math.min(configuredMs, DEFAULT_INTERVAL_MS);
-        if (plan.has(Status.Code.MISSING_INTERNAL_TOPICS) || reconciler.state() == GroupState.RECONCILING) {
-            return Math.min(usualMs, MOVING_INTERVAL_MS);
+        int usualMs =
+                settings.isIntervalSet() ? configuredMs : ShortInterval.of(DEFAULT_INTERVAL_MS, size(), configuredMs);
+        int shortMs = ShortInterval.of(ShortInterval.MOVING_MS, size(), usualMs);
+        if (plan.has(Status.Code.MISSING_INTERNAL_TOPICS)) {
+            return shortMs;
         }
         return policy().isDelayed()
-                ? (int) Math.min(usualMs, Math.max(MOVING_INTERVAL_MS, delayLeftMs(settings)))
-                : usualMs;
+                ? (int) Math.min(usualMs, Math.max(shortMs, delayLeftMs(settings)))
+                : reconciler.intervalMs(memberId, usualMs);
     }
 
     /** An empty group still shows what would stop its application, which has often ended for that very reason. */

@@ -16,7 +16,7 @@ public final class GroupConfigKeys {
     static final Parser<Integer> NOT_NEGATIVE = GroupDefaults.NOT_NEGATIVE;
 
     private static final String BY_DURATION = "by_duration:";
-    private static final String AT_ONCE = "Without effect: the coordinator assigns partitions at once";
+    private static final String AT_ONCE = "Without effect: the coordinator decides when to assign partitions";
 
     static final Key<String> OFFSET_RESET = new Key<>(
             "share.auto.offset.reset",

@@ -13,7 +13,9 @@ import io.minikafka.broker.group.GroupTopics;
 import io.minikafka.broker.group.GroupType;
 import io.minikafka.broker.group.MemberHeartbeat;
 import io.minikafka.broker.group.MembersOfKind;
+import io.minikafka.broker.group.ShortInterval;
 import io.minikafka.broker.group.StartOffsets;
+import io.minikafka.broker.group.Subscriptions;
 import io.minikafka.broker.group.classic.LeavingMember;
 import io.minikafka.broker.group.classic.MemberIdentity;
 import io.minikafka.common.TopicPartition;
@@ -45,6 +47,9 @@ final class ShareMembers implements MembersOfKind {
     /** The epoch of the first member, as in Apache Kafka. */
     private static final int FIRST_EPOCH = 2;
 
+    /** The size of an element in the list of a member's topics. */
+    private static final int ASSIGNED_TOPIC_BYTES = 36;
+
     private final String groupId;
     private final GroupContext context;
     private final Supplier<GroupTopics> topics;
@@ -53,6 +58,7 @@ final class ShareMembers implements MembersOfKind {
     private final GroupMemory.Account memory;
     private final DeadlineTimer timer;
     private final SortedMap<String, ShareMember> members = new TreeMap<>();
+    private Subscriptions subscriptions = Subscriptions.NONE;
     private int epoch;
     private boolean topicsChangedInThisEpoch;
 
@@ -69,7 +75,7 @@ final class ShareMembers implements MembersOfKind {
             boolean awaitsEpoch,
             long heardNanos) {
         long bytes() {
-            return GroupMemory.bytesOf(identity) + 2 * GroupMemory.bytesOf(topics);
+            return GroupMemory.bytesOf(identity) + (long) ASSIGNED_TOPIC_BYTES * topics.size();
         }
     }
 
@@ -124,7 +130,7 @@ final class ShareMembers implements MembersOfKind {
                 id,
                 epoch,
                 member.assigned().size() < member.topics().size()
-                        ? Math.min(intervalMs, MISSING_TOPIC_INTERVAL_MS)
+                        ? ShortInterval.of(MISSING_TOPIC_INTERVAL_MS, members.size(), intervalMs)
                         : intervalMs,
                 knowsAssignment ? Optional.empty() : Optional.of(partitions(member)));
     }
@@ -148,7 +154,7 @@ final class ShareMembers implements MembersOfKind {
                             + " (group.share.max.size)");
         }
         SortedSet<String> names = heartbeat.topics().isPresent()
-                ? new TreeSet<>(heartbeat.topics().get())
+                ? subscriptions.shared(new TreeSet<>(heartbeat.topics().get()))
                 : before.topics();
         List<GroupTopic> assigned = names.stream()
                 .flatMap(name -> topics.get().topic(name).stream())
@@ -170,11 +176,18 @@ final class ShareMembers implements MembersOfKind {
                 assignedEpoch,
                 awaitsEpoch,
                 context.clock().nanos());
-        long bytes = memory.bytes() + member.bytes() - (before == null ? 0 : before.bytes());
+        Subscriptions next =
+                subscriptions.replacing(before == null ? Collections.emptySortedSet() : before.topics(), names);
+        long bytes = memory.bytes()
+                + next.bytes()
+                - subscriptions.bytes()
+                + member.bytes()
+                - (before == null ? 0 : before.bytes());
         memory.usedBy(heartbeat.member().host());
         memory.check(bytes, ErrorCode.GROUP_MAX_SIZE_REACHED);
 
         memory.set(bytes);
+        subscriptions = next;
         members.put(heartbeat.member().memberId(), member);
         if (assignedEpoch > epoch) {
             epoch = assignedEpoch;
@@ -231,7 +244,9 @@ final class ShareMembers implements MembersOfKind {
     private boolean remove(String memberId, String why) {
         ShareMember gone = members.remove(memberId);
         if (gone != null) {
-            memory.set(memory.bytes() - gone.bytes());
+            Subscriptions next = subscriptions.replacing(gone.topics(), Collections.emptySortedSet());
+            memory.set(memory.bytes() + next.bytes() - subscriptions.bytes() - gone.bytes());
+            subscriptions = next;
             epoch++;
             log.happened(memberId + " " + why);
         }
