@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 
 /**
@@ -37,6 +38,9 @@ final class Acknowledger<K, V> {
     private final Waits waits;
     private final AcknowledgementReports reports;
     private final Set<Sent<K, V>> inFlight = new HashSet<>();
+    private boolean mayDefer;
+    private boolean hasLastFailed;
+    private Optional<DeferredAccepts> deferred = Optional.empty();
     private int renewalsInFlight;
     private Optional<Integer> renewedLockMs = Optional.empty();
 
@@ -140,6 +144,26 @@ final class Acknowledger<K, V> {
         return all;
     }
 
+    /**
+     * As {@link #send}, but may keep one request for {@link #takeDeferred}. The next records then wait until it is stored. So nothing is
+     * kept after a failure: a worker goes on while its coordinator is away.
+     */
+    void sendOrDefer(HeldResponses<K, V> held) {
+        mayDefer = !hasLastFailed;
+        try {
+            send(held, LOST_IN_POLL);
+        } finally {
+            mayDefer = false;
+        }
+    }
+
+    /** The caller has to send it. */
+    Optional<DeferredAccepts> takeDeferred() {
+        Optional<DeferredAccepts> taken = deferred;
+        deferred = Optional.empty();
+        return taken;
+    }
+
     private List<Sent<K, V>> send(HeldRecords<K, V> held, ErrorCode ifLost) {
         List<Sent<K, V>> all = new ArrayList<>();
         Map<Sent<K, V>, Acknowledge.Partition> request = new LinkedHashMap<>();
@@ -200,7 +224,7 @@ final class Acknowledger<K, V> {
         List<Sent<K, V>> elements = List.copyOf(request.keySet());
         inFlight.addAll(elements);
         elements.forEach(sent -> renewalsInFlight += sent.renewed.size());
-        network.acknowledge(held.connection, new Acknowledge.Request(groupId, List.copyOf(request.values())), ifLost)
+        submit(held, new Acknowledge.Request(groupId, List.copyOf(request.values())), ifLost)
                 .whenComplete((result, thrown) -> mailbox.post(() -> {
                     for (int i = 0; i < elements.size(); i++) {
                         Sent<K, V> sent = elements.get(i);
@@ -213,6 +237,16 @@ final class Acknowledger<K, V> {
         network.metrics.sentAcknowledgements.record(
                 elements.stream().mapToDouble(Sent::count).sum());
         request.clear();
+    }
+
+    private CompletableFuture<Acknowledge.Result> submit(
+            HeldRecords<K, V> held, Acknowledge.Request request, ErrorCode ifLost) {
+        if (mayDefer && deferred.isEmpty() && held.receiveAcknowledges && DeferredAccepts.onlyFinishes(request)) {
+            deferred = Optional.of(new DeferredAccepts(
+                    held.connection, request, () -> network.acknowledge(held.connection, request, ifLost)));
+            return deferred.get().result;
+        }
+        return network.acknowledge(held.connection, request, ifLost);
     }
 
     /** A deleted topic has Kafka's code, whether or not a new topic has its name. */
@@ -231,6 +265,7 @@ final class Acknowledger<K, V> {
 
     private void complete(Sent<K, V> sent, Optional<BrokerException> failure) {
         sent.failure = failure;
+        hasLastFailed = failure.isPresent();
         inFlight.remove(sent);
         renewalsInFlight -= sent.renewed.size();
         if (failure.isPresent()) {

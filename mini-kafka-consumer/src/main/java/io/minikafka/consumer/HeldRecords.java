@@ -19,6 +19,7 @@ import java.util.function.Predicate;
 /** The records of one response, and what the application has decided about them. On the polling thread. */
 final class HeldRecords<K, V> {
     final Connection connection;
+    final boolean receiveAcknowledges; // whether the broker takes acknowledgements in a receive
     private final long lockEndNanos; // of the records that were not renewed
     private final Map<TopicPartition, Part<K, V>> parts = new LinkedHashMap<>();
 
@@ -35,6 +36,7 @@ final class HeldRecords<K, V> {
 
     private HeldRecords(ShareResponse response) {
         this.connection = response.connection;
+        this.receiveAcknowledges = response.reply.result().acknowledged.isPresent();
         this.lockEndNanos = response.arrivedNanos + TimeUnit.MILLISECONDS.toNanos(response.reply.result().lockMs);
     }
 

@@ -123,7 +123,7 @@ public final class MiniKafkaShareConsumer<K, V> implements ShareConsumer<K, V> {
                                             + " is not acknowledged; in explicit mode, all records must be before the next poll");
                         }));
             }
-            commit(Acknowledger.LOST_IN_POLL);
+            acceptImplicitly();
             return pollLoop.poll(timeout);
         });
     }
@@ -249,10 +249,14 @@ public final class MiniKafkaShareConsumer<K, V> implements ShareConsumer<K, V> {
     }
 
     private List<Acknowledger.Sent<K, V>> commit(ErrorCode ifLost) {
+        acceptImplicitly();
+        return acknowledger.send(pollLoop.held(), ifLost);
+    }
+
+    private void acceptImplicitly() {
         if (!config.explicit) {
             pollLoop.held().forEach(HeldRecords::acceptReturned);
         }
-        return acknowledger.send(pollLoop.held(), ifLost);
     }
 
     private void fail(ConsumerRecord<K, V> record, AcknowledgeType type, String reason) {

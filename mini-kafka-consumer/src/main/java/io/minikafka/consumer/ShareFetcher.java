@@ -63,7 +63,8 @@ final class ShareFetcher {
      * Sends one request. The result is empty if there are no records, and after a retriable failure and its backoff; the
      * caller owns any other. Call it again only after that.
      */
-    CompletableFuture<Optional<ShareResponse>> fetch(List<String> subscription, int maxRecords) {
+    CompletableFuture<Optional<ShareResponse>> fetch(
+            List<String> subscription, int maxRecords, Optional<DeferredAccepts> accepts) {
         assert loop.inEventLoop();
         if (!subscription.equals(subscribed)) {
             subscribed = subscription;
@@ -72,13 +73,13 @@ final class ShareFetcher {
         readMetadata();
         CompletableFuture<Optional<ShareResponse>> response;
         if (leaders.isEmpty() || refusal.isPresent()) {
-            response = refresh().thenCompose(cluster -> ask(maxRecords));
+            response = refresh().thenCompose(cluster -> ask(maxRecords, accepts));
         } else {
             long maxAgeMs = Math.min(METADATA_AGE_MS, config.client.metadataMaxAgeMs);
             if (System.nanoTime() - refreshNanos > TimeUnit.MILLISECONDS.toNanos(maxAgeMs)) {
                 refresh();
             }
-            response = ask(maxRecords);
+            response = ask(maxRecords, accepts);
         }
         return response.handle((result, thrown) ->
                         thrown == null ? CompletableFuture.completedFuture(result) : failed(BrokerException.of(thrown)))
@@ -113,7 +114,7 @@ final class ShareFetcher {
         });
     }
 
-    private CompletableFuture<Optional<ShareResponse>> ask(int maxRecords) {
+    private CompletableFuture<Optional<ShareResponse>> ask(int maxRecords, Optional<DeferredAccepts> accepts) {
         readMetadata();
         if (refusal.isPresent()) {
             return CompletableFuture.failedFuture(refusal.get().exception());
@@ -132,11 +133,25 @@ final class ShareFetcher {
                 config.batchOptimized ? Receive.Format.WHOLE_BATCHES : Receive.Format.BATCHES,
                 true);
         long sentNanos = System.nanoTime();
-        long earliestNanos = sentNanos + TimeUnit.MILLISECONDS.toNanos(Math.min(request.maxWaitMs, PAUSE_MS));
         return client.connection(lastBroker)
-                .thenCompose(connection -> connection
-                        .call(request, Unpooled.EMPTY_BUFFER, config.client.requestTimeout)
-                        .thenApply(reply -> answered(connection, reply, sentNanos)))
+                .thenCompose(connection ->
+                        call(connection, request, accepts.filter(some -> some.canBeCarriedOn(connection)), sentNanos));
+    }
+
+    private CompletableFuture<Optional<ShareResponse>> call(
+            Connection connection, Receive.Request plain, Optional<DeferredAccepts> carried, long sentNanos) {
+        Receive.Request request = carried.map(accepts -> accepts.addTo(plain)).orElse(plain);
+        long earliestNanos = sentNanos + TimeUnit.MILLISECONDS.toNanos(Math.min(request.maxWaitMs, PAUSE_MS));
+        return connection
+                .call(request, Unpooled.EMPTY_BUFFER, config.client.requestTimeout)
+                .whenComplete((reply, thrown) -> carried.ifPresent(accepts -> {
+                    if (thrown == null) {
+                        accepts.answered(reply.result());
+                    } else {
+                        accepts.failed(thrown);
+                    }
+                }))
+                .thenApply(reply -> answered(connection, reply, sentNanos))
                 .thenCompose(response -> response.isPresent()
                         ? CompletableFuture.completedFuture(response)
                         : nothingAfter(earliestNanos - System.nanoTime()));

@@ -57,9 +57,16 @@ final class ShareNetwork implements AutoCloseable {
                 metrics);
     }
 
-    /** Joins the group if necessary; then as {@link ShareFetcher#fetch}. */
-    CompletableFuture<Optional<ShareResponse>> fetch(List<String> topics, int maxRecords) {
-        return onLoop(() -> membership.join(topics).thenCompose(joined -> fetcher.fetch(topics, maxRecords)));
+    /** Joins the group if necessary; then as {@link ShareFetcher#fetch}. Sends the accepts alone if no request can carry them at once. */
+    CompletableFuture<Optional<ShareResponse>> fetch(
+            List<String> topics, int maxRecords, Optional<DeferredAccepts> accepts) {
+        return onLoop(() -> {
+            try {
+                return membership.join(topics).thenCompose(joined -> fetcher.fetch(topics, maxRecords, accepts));
+            } finally {
+                accepts.ifPresent(DeferredAccepts::sendUnlessCarried);
+            }
+        });
     }
 
     /** Sends the request once: the locks belong to this connection, and end with it. */

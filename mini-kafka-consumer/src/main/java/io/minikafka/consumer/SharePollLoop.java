@@ -68,13 +68,26 @@ final class SharePollLoop<K, V> {
         endsPoll = true;
     }
 
-    /** The caller has sent the decisions about all records of the last poll. */
+    /** Sends the decisions about all records of the last poll. With few records in a poll, it pays to save that request. */
     ConsumerRecords<K, V> poll(Duration timeout) {
-        return repeat(
-                () -> acknowledger.isRenewing()
-                        ? ConsumerRecords.empty()
-                        : takeOrFetch(held::takeNewAndRenewed, config.maxPollRecords),
-                timeout);
+        if (config.batchOptimized) {
+            acknowledger.send(held, Acknowledger.LOST_IN_POLL);
+        } else {
+            acknowledger.sendOrDefer(held);
+        }
+        try {
+            return repeat(
+                    () -> acknowledger.isRenewing()
+                            ? ConsumerRecords.empty()
+                            : takeOrFetch(held::takeNewAndRenewed, config.maxPollRecords),
+                    timeout);
+        } finally {
+            sendDeferred();
+        }
+    }
+
+    private void sendDeferred() {
+        acknowledger.takeDeferred().ifPresent(DeferredAccepts::sendUnlessCarried);
     }
 
     /** The caller has sent all decisions so far. */
@@ -140,6 +153,7 @@ final class SharePollLoop<K, V> {
                 if (!records.isEmpty() || left <= 0 || endsPoll) {
                     return records;
                 }
+                sendDeferred();
                 waits.forMessages(left);
             }
         } finally {
@@ -198,7 +212,7 @@ final class SharePollLoop<K, V> {
         }
         fetching = true;
         List<String> asked = topics;
-        network.fetch(asked, maxRecords).whenComplete((result, thrown) -> {
+        network.fetch(asked, maxRecords, acknowledger.takeDeferred()).whenComplete((result, thrown) -> {
             Runnable arrive = () -> {
                 fetching = false;
                 if (thrown == null) {

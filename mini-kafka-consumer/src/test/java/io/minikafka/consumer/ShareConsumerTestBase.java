@@ -9,6 +9,7 @@ import io.minikafka.common.api.PartitionOutcomes;
 import io.minikafka.common.api.Receive;
 import io.minikafka.common.api.ShareGroupHeartbeat;
 import io.minikafka.common.api.TopicIdPartition;
+import io.minikafka.common.error.ErrorCode;
 import io.minikafka.common.rpc.RpcError;
 import io.minikafka.common.serialization.Deserializer;
 import io.minikafka.common.serialization.StringDeserializer;
@@ -20,6 +21,7 @@ import io.netty.util.LeakPresenceDetector;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -45,6 +47,8 @@ abstract class ShareConsumerTestBase {
     final List<Runnable> withheld = new CopyOnWriteArrayList<>(); // the answers to acknowledgements while silent
     volatile Optional<RpcError> refusal = Optional.empty();
     volatile boolean silent;
+    volatile boolean receiveAcknowledges;
+    volatile boolean refusesReceive;
     volatile int lockMs = 600_000;
     MiniKafkaShareConsumer<String, String> worker;
 
@@ -96,9 +100,15 @@ abstract class ShareConsumerTestBase {
 
     private void receive(Receive.Request request, ScriptedCall call) {
         receives.add(request);
+        if (refusesReceive) {
+            throw new RpcError(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, "another topic is missing").exception();
+        }
+        Optional<List<PartitionOutcomes.Outcome>> outcomes = Optional.of(
+                        Collections.nCopies(request.acknowledge.size(), new PartitionOutcomes.Outcome(JOBS, refusal)))
+                .filter(all -> receiveAcknowledges);
         Receive.Range range = ready.poll();
         if (range == null) {
-            call.result(new Receive.Result(List.of(), List.of(), lockMs));
+            call.result(new Receive.Result(List.of(), List.of(), lockMs, outcomes));
             return;
         }
         ByteBuffer batch = DeliveryReaderTest.batch(range.first, (int) (range.last - range.first + 1), false);
@@ -107,7 +117,7 @@ abstract class ShareConsumerTestBase {
                 batch.remaining(),
                 List.of(range),
                 Optional.empty());
-        call.result(new Receive.Result(List.of(), List.of(part), lockMs), Unpooled.wrappedBuffer(batch));
+        call.result(new Receive.Result(List.of(), List.of(part), lockMs, outcomes), Unpooled.wrappedBuffer(batch));
     }
 
     private void acknowledge(Acknowledge.Request request, ScriptedCall call) {

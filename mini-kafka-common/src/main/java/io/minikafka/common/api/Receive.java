@@ -42,6 +42,9 @@ public final class Receive {
          */
         public final boolean untilDisconnect;
 
+        /** Ranges that the connection holds, to be acknowledged first. See {@link Result#acknowledged}. */
+        public final List<Acknowledge.Partition> acknowledge;
+
         public Request(
                 String group,
                 List<String> topics,
@@ -50,6 +53,18 @@ public final class Receive {
                 int maxBytes,
                 Format format,
                 boolean untilDisconnect) {
+            this(group, topics, maxRecords, maxWaitMs, maxBytes, format, untilDisconnect, List.of());
+        }
+
+        private Request(
+                String group,
+                List<String> topics,
+                int maxRecords,
+                int maxWaitMs,
+                int maxBytes,
+                Format format,
+                boolean untilDisconnect,
+                List<Acknowledge.Partition> acknowledge) {
             this.group = group;
             this.topics = Lists.distinct("params.topics", topics);
             this.maxRecords = maxRecords;
@@ -57,6 +72,12 @@ public final class Receive {
             this.maxBytes = maxBytes;
             this.format = format;
             this.untilDisconnect = untilDisconnect;
+            this.acknowledge = List.copyOf(acknowledge);
+        }
+
+        /** This request with acknowledgements, and with another wait. */
+        public Request acknowledging(List<Acknowledge.Partition> ranges, int newMaxWaitMs) {
+            return new Request(group, topics, maxRecords, newMaxWaitMs, maxBytes, format, untilDisconnect, ranges);
         }
 
         static Request read(JsonObject in) {
@@ -67,12 +88,16 @@ public final class Receive {
                     in.int32("maxWaitMs", 0, Integer.MAX_VALUE, DEFAULT_WAIT_MS),
                     in.int32("maxBytes", 0, Integer.MAX_VALUE, 50 << 20),
                     readFormat(in),
-                    in.bool("untilDisconnect", false));
+                    in.bool("untilDisconnect", false),
+                    in.listOrEmpty("acknowledge", Acknowledge.Partition::read));
             if (request.topics.isEmpty()) {
                 throw in.wrong("topics", "at least one topic");
             }
             if (request.format != Format.JSON && !request.untilDisconnect) {
                 throw in.wrong("format", "\"json\", unless untilDisconnect is true");
+            }
+            if (!request.acknowledge.isEmpty() && !request.untilDisconnect) {
+                throw in.wrong("acknowledge", "none, unless untilDisconnect is true");
             }
             return request;
         }
@@ -113,6 +138,9 @@ public final class Receive {
             out.writeStringField("format", format == Format.JSON ? "json" : "batches");
             out.writeBooleanField("wholeBatches", format == Format.WHOLE_BATCHES);
             out.writeBooleanField("untilDisconnect", untilDisconnect);
+            if (!acknowledge.isEmpty()) {
+                Lists.write(out, "acknowledge", acknowledge);
+            }
         }
     }
 
@@ -212,22 +240,39 @@ public final class Receive {
         /** How long the locks last. */
         public final int lockMs;
 
+        /** The outcomes of {@link Request#acknowledge}. Absent without {@code untilDisconnect}, and from a broker that ignores that field. */
+        public final Optional<List<PartitionOutcomes.Outcome>> acknowledged;
+
         public Result(List<Delivery> records, List<Partition> partitions, int lockMs) {
+            this(records, partitions, lockMs, Optional.empty());
+        }
+
+        /** A result that may have the outcomes of acknowledgements. */
+        public Result(
+                List<Delivery> records,
+                List<Partition> partitions,
+                int lockMs,
+                Optional<List<PartitionOutcomes.Outcome>> acknowledged) {
             this.records = List.copyOf(records);
             this.partitions = List.copyOf(partitions);
             this.lockMs = lockMs;
+            this.acknowledged = acknowledged.map(List::copyOf);
         }
 
         static Result read(JsonObject in) {
             return new Result(
                     in.list("records", Delivery::read),
                     in.listOrEmpty("partitions", Partition::read),
-                    in.int32("lockMs"));
+                    in.int32("lockMs"),
+                    in.has("acknowledged")
+                            ? Optional.of(in.list("acknowledged", PartitionOutcomes.Outcome::read))
+                            : Optional.empty());
         }
 
         @Override
         public Optional<ErrorCode> firstError() {
-            return Lists.firstError(partitions, element -> element.error);
+            return Lists.firstError(partitions, element -> element.error)
+                    .or(() -> Lists.firstError(acknowledged.orElse(List.of()), element -> element.error));
         }
 
         @Override
@@ -237,6 +282,9 @@ public final class Receive {
                 Lists.write(out, "partitions", partitions);
             }
             out.writeNumberField("lockMs", lockMs);
+            if (acknowledged.isPresent()) {
+                Lists.write(out, "acknowledged", acknowledged.get());
+            }
         }
     }
 }

@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** {@code receive} and {@code acknowledge} on one broker, over sockets and over HTTP. */
@@ -186,6 +187,28 @@ final class ReceiveTest extends HttpTestBase {
         JsonNode again = receive(10);
         assertThat(values(again)).containsExactly("b", "c", "d");
         assertThat(again.findValuesAsText("deliveryCount")).containsOnly("2");
+    }
+
+    @Test
+    void aWorkerGetsOnlyItsRecordOfABatchAndAcknowledgesItWithTheNextReceive() throws IOException {
+        startQueue("{}");
+        String[] values = IntStream.range(0, 140).mapToObj("%0100d"::formatted).toArray(String[]::new);
+        byte[] batch = TestBatches.of(Compression.NONE, values);
+        client.call("produce", "{partitions:[{topic:'jobs',partition:0,size:" + batch.length + "}]}", batch);
+
+        RawClient.Answer first = client.call("receive", "{" + HELD + "}");
+        String accept = ",acknowledge:[{topic:'jobs',partition:0,topicId:"
+                + first.result().at("/partitions/0/topicId") + ",ranges:[{first:0,last:0,type:'accept'}]}]}";
+        JsonNode ofAnother = connect().call("receive", "{" + HELD + accept).result();
+        RawClient.Answer next = client.call("receive", "{" + HELD + accept);
+
+        assertThat(first.result().get("acknowledged").toString()).isEqualTo("[]");
+        assertThat(ofAnother.at("/acknowledged/0/error/code").asInt()).isEqualTo(121);
+        assertThat(next.result().get("acknowledged").toString()).isEqualTo("[{\"topic\":\"jobs\",\"partition\":0}]");
+        assertThat(TestBatches.values(next.attachment()).values()).containsExactly(values[2]);
+        assertThat(next.result().toString().length() + next.attachment().length).isLessThan(500);
+        awaitLag(139);
+        assertThat(client.call("receive", "{" + JOBS + accept).toString()).contains("params.acknowledge");
     }
 
     @Test

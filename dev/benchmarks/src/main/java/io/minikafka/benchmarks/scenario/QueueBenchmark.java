@@ -53,7 +53,7 @@ final class QueueBenchmark implements Benchmark {
                 + ": 8 workers empty a queue of 100-byte records in 6 partitions, 500 a poll, with commitSync after each poll"
                 + (cluster
                         ? ""
-                        : "; then 32 workers with one record a poll; then the time from send to receipt, one record at a time");
+                        : "; then 32 workers with one record a poll, each of which gets its next record when the last is stored as accepted; then the time from send to receipt, one record at a time");
     }
 
     @Override

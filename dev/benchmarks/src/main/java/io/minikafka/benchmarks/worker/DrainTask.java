@@ -57,7 +57,7 @@ final class DrainTask {
             accepted.addAndGet(QueueTasks.awaitRecords(worker));
             joined.await(2, TimeUnit.MINUTES);
             while (accepted.get() < last && !time.isOver()) {
-                accepted.addAndGet(worker.work(100, value -> {}));
+                accepted.addAndGet(worker.workOn(100, value -> {}));
             }
             end();
             return null;

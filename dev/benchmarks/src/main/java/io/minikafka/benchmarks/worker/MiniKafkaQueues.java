@@ -23,11 +23,22 @@ final class MiniKafkaQueues extends KafkaQueues {
         return new Working() {
             @Override
             public int work(long waitMillis, Consumer<byte[]> values) {
-                ConsumerRecords<byte[], byte[]> polled = consumer.poll(Duration.ofMillis(waitMillis));
-                polled.forEach(record -> values.accept(record.value()));
-                if (!polled.isEmpty()) {
+                int count = poll(waitMillis, values);
+                if (count > 0) {
                     consumer.commitSync();
                 }
+                return count;
+            }
+
+            /** With record_limit and one broker, a poll waits until the last record's acceptance is stored, like RabbitMQ's prefetch. */
+            @Override
+            public int workOn(long waitMillis, Consumer<byte[]> values) {
+                return records == 1 ? poll(waitMillis, values) : work(waitMillis, values);
+            }
+
+            private int poll(long waitMillis, Consumer<byte[]> values) {
+                ConsumerRecords<byte[], byte[]> polled = consumer.poll(Duration.ofMillis(waitMillis));
+                polled.forEach(record -> values.accept(record.value()));
                 return polled.count();
             }
 

@@ -30,6 +30,11 @@ interface QueueClients {
         /** Passes on the values of the next records, accepts them, and returns how many there were. */
         int work(long waitMillis, Consumer<byte[]> values);
 
+        /** The same in a loop: the records may be accepted by the next call, which gets no others before the queue has stored that. */
+        default int workOn(long waitMillis, Consumer<byte[]> values) {
+            return work(waitMillis, values);
+        }
+
         @Override
         void close();
     }

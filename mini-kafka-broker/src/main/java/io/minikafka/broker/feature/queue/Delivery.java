@@ -30,7 +30,7 @@ public final class Delivery implements AutoCloseable {
     /**
      * The records of one partition.
      *
-     * @param region borrowed; whole batches, which may have other records too
+     * @param region borrowed; whole batches or an excerpt of one, which may have other records too
      * @param ranges the locked records, ascending. They have no markers and no aborted batches, but may have holes of a compacted
      *     batch. Only a member's part can have none
      * @param named what the response names, not empty: {@link MemberRanges} for a member, and else the same as {@code ranges}

@@ -32,6 +32,7 @@ final class LeaderGroups {
 
     final QueueContext context;
     final QueueThread thread;
+    final BatchExcerpts excerpts;
 
     /** One permit for each turn of reading ahead. */
     final FairSemaphore readers = new FairSemaphore(4);
@@ -52,6 +53,7 @@ final class LeaderGroups {
     LeaderGroups(QueueContext context, QueueThread thread) {
         this.context = context;
         this.thread = thread;
+        this.excerpts = new BatchExcerpts(context.maxBytes());
     }
 
     /** Returns the group with its current settings, and creates it if necessary. */
@@ -74,6 +76,7 @@ final class LeaderGroups {
     private void tick() {
         assert thread.inEventLoop();
         try {
+            excerpts.clear();
             long nowMs = thread.steadyMs();
             groups.values().removeIf(group -> !group.tick(nowMs));
         } finally {

@@ -165,7 +165,7 @@ final class LeaderQueue {
         }
         partition.role().requireWritable(false); // without a lease, workers may have finished these at a new leader
         advance(now);
-        RecordAcquirer acquirer = new RecordAcquirer(state, log, claim, maxBytes, batchSize);
+        RecordAcquirer acquirer = new RecordAcquirer(state, log, group.all.excerpts, claim, maxBytes, batchSize);
         Acquired acquired = acquirer.run(now, part -> delivery.add(this, part));
         if (acquirer.hasChanged()) {
             count(OWN_BYTES + state.heapBytes());

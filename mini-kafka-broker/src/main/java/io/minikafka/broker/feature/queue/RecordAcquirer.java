@@ -15,7 +15,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** Locks the records of one file region for a claim. It reads batch headers, and copies no records. On the thread of the queues. */
+/** Locks the records of one file region for a claim. It reads batch headers, and copies records only for {@link BatchExcerpts}. On the thread of the queues. */
 final class RecordAcquirer {
     static final Acquired NOTHING = new Acquired(List.of(), 0, false);
 
@@ -26,15 +26,18 @@ final class RecordAcquirer {
 
     private final QueuePartition state;
     private final LeaderLog log;
+    private final BatchExcerpts excerpts;
     private final Claim claim;
     private final int maxBytes;
     private final int batchSize;
     private boolean hasChanged;
     private boolean hasPart;
 
-    RecordAcquirer(QueuePartition state, LeaderLog log, Claim claim, int maxBytes, int batchSize) {
+    RecordAcquirer(
+            QueuePartition state, LeaderLog log, BatchExcerpts excerpts, Claim claim, int maxBytes, int batchSize) {
         this.state = state;
         this.log = log;
+        this.excerpts = excerpts;
         this.claim = claim;
         this.maxBytes = maxBytes;
         this.batchSize = batchSize;
@@ -77,8 +80,10 @@ final class RecordAcquirer {
                             batches.seen(), acquired.ranges(), markers(batches, firstNew, acquired), batchSize)
                     : acquired.ranges();
             if (!ranges.isEmpty()) {
-                LogRegion cut = batches.cut(
-                        ranges.get(0).first(), ranges.get(ranges.size() - 1).last());
+                LogRegion cut = cut(
+                        batches,
+                        ranges.get(0).first(),
+                        ranges.get(ranges.size() - 1).last());
                 owner.accept(new Delivery.Part(log.partition(), cut, acquired.ranges(), ranges));
                 hasPart = true;
             }
@@ -92,6 +97,19 @@ final class RecordAcquirer {
             state.advance(now); // the start of the log has just moved
             return NOTHING;
         }
+    }
+
+    /** Only the first part of a response can be an excerpt, which bounds the heap of the response. */
+    private LogRegion cut(RegionBatches batches, long first, long last) {
+        LogRegion region = batches.cut(first, last);
+        if (claim.wholeBatches() || !claim.emptyHanded()) {
+            return region;
+        }
+        RegionBatches.Header batch = batches.seen().stream()
+                .filter(seen -> seen.last() >= first)
+                .findFirst()
+                .orElseThrow();
+        return excerpts.cut(log, batch, region, first, last);
     }
 
     /** The markers that the claim has passed. They count as records here, so that the member can acknowledge all in one request. */

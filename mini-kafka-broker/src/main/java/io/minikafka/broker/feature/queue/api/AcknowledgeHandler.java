@@ -48,7 +48,7 @@ final class AcknowledgeHandler implements Handler<Acknowledge.Request, Acknowled
         exchange.replyWith(request.receipts.isEmpty() ? ranges(client, request) : receipts(client, request));
     }
 
-    private CompletableFuture<Acknowledge.Result> ranges(Client client, Acknowledge.Request request) {
+    CompletableFuture<Acknowledge.Result> ranges(Client client, Acknowledge.Request request) {
         Worker worker = ConnectionWorkers.of(client, queues, request.group);
         List<Element> elements = request.partitions.stream()
                 .map(asked -> new Element(

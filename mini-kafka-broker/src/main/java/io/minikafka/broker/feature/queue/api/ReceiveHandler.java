@@ -20,6 +20,8 @@ import io.minikafka.broker.security.Access;
 import io.minikafka.broker.topic.Partition;
 import io.minikafka.broker.topic.TopicRegistry;
 import io.minikafka.common.acl.AclOperation;
+import io.minikafka.common.api.Acknowledge;
+import io.minikafka.common.api.PartitionOutcomes;
 import io.minikafka.common.api.Receive;
 import io.minikafka.common.api.TopicIdPartition;
 import io.minikafka.common.error.BrokerException;
@@ -38,12 +40,14 @@ final class ReceiveHandler implements Handler<Receive.Request, Receive.Result> {
     private final Queues queues;
     private final JsonRecords json;
     private final Dispatcher dispatcher;
+    private final AcknowledgeHandler acknowledgements;
 
     ReceiveHandler(TopicRegistry topics, Queues queues, JsonRecords json, Dispatcher dispatcher) {
         this.topics = topics;
         this.queues = queues;
         this.json = json;
         this.dispatcher = dispatcher;
+        this.acknowledgements = new AcknowledgeHandler(topics, queues);
     }
 
     @Override
@@ -52,7 +56,7 @@ final class ReceiveHandler implements Handler<Receive.Request, Receive.Result> {
         Worker worker = request.untilDisconnect
                 ? ConnectionWorkers.of(client, queues, request.group)
                 : queues.worker(client.access(), request.group);
-        new Call(request, exchange, worker, partitions(client.access(), request.topics)).fetch();
+        new Call(request, exchange, worker, partitions(client.access(), request.topics)).begin();
     }
 
     /** @throws BrokerException if a topic is missing or forbidden, or if this broker leads no partition of any */
@@ -78,6 +82,7 @@ final class ReceiveHandler implements Handler<Receive.Request, Receive.Result> {
         private final Worker worker;
         private final List<Partition> partitions;
         private final long startNanos = System.nanoTime();
+        private List<PartitionOutcomes.Outcome> acknowledged = List.of();
 
         Call(Receive.Request request, Exchange<Receive.Result> exchange, Worker worker, List<Partition> partitions) {
             this.request = request;
@@ -91,7 +96,33 @@ final class ReceiveHandler implements Handler<Receive.Request, Receive.Result> {
             return TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos);
         }
 
-        void fetch() {
+        /** Acquires only after the acknowledgements are stored, so that a slow coordinator does not use up the time of new locks. */
+        void begin() {
+            if (request.acknowledge.isEmpty()) {
+                fetch();
+                return;
+            }
+            acknowledgements
+                    .ranges(client, new Acknowledge.Request(request.group, request.acknowledge))
+                    .thenAcceptAsync(
+                            stored -> {
+                                acknowledged = stored.partitions;
+                                fetch();
+                            },
+                            client::onLoop)
+                    .whenComplete((fetching, failure) -> {
+                        if (failure != null) {
+                            client.onLoop(() -> exchange.fail(BrokerException.of(failure)));
+                        }
+                    });
+        }
+
+        private Receive.Result result(List<Receive.Delivery> records, List<Receive.Partition> elements, int lockMs) {
+            return new Receive.Result(
+                    records, elements, lockMs, request.untilDisconnect ? Optional.of(acknowledged) : Optional.empty());
+        }
+
+        private void fetch() {
             boolean isJson = request.format == Receive.Format.JSON;
             FetchParams params = new FetchParams(
                     partitions,
@@ -140,7 +171,7 @@ final class ReceiveHandler implements Handler<Receive.Request, Receive.Result> {
                         idOf(part.partition()), part.region().sizeInBytes(), ranges, Optional.empty()));
             }
             delivery.failures().forEach((partition, failure) -> elements.add(failed(partition, failure)));
-            exchange.reply(new Receive.Result(List.of(), elements, delivery.lockMs()), delivery.send());
+            exchange.reply(result(List.of(), elements, delivery.lockMs()), delivery.send());
         }
 
         /** A script that polls has to notice an error that retries cannot fix. */
@@ -192,7 +223,7 @@ final class ReceiveHandler implements Handler<Receive.Request, Receive.Result> {
                 exchange.endHolds();
                 fetch();
             } else {
-                exchange.reply(new Receive.Result(records, failed, delivery.lockMs()));
+                exchange.reply(result(records, failed, delivery.lockMs()));
             }
         }
     }
