@@ -61,16 +61,22 @@ final class SortedArrayMap<K extends Comparable<K>, V> {
     /** Passes on the old and the new value of each key for which they differ. */
     @SuppressWarnings("ReferenceEquality") // a shared entry needs no comparison
     void forEachChangeSince(SortedArrayMap<K, V> before, BiConsumer<Optional<V>, Optional<V>> action) {
-        int i = 0;
-        int j = 0;
-        while (before != this && (i < before.entries.size() || j < entries.size())) {
-            Map.Entry<K, V> old = i < before.entries.size() ? before.entries.get(i) : null;
-            Map.Entry<K, V> now = j < entries.size() ? entries.get(j) : null;
-            int order = old == now ? 0 : compare(old, now);
-            if (order != 0 || (old != now && !old.equals(now))) {
-                action.accept(
-                        order <= 0 ? Optional.of(old.getValue()) : Optional.empty(),
-                        order >= 0 ? Optional.of(now.getValue()) : Optional.empty());
+        if (before == this) {
+            return;
+        }
+        Object[] olds = before.entries.toArray();
+        Object[] news = entries.toArray();
+        for (int i = 0, j = 0; i < olds.length || j < news.length; ) {
+            int order = 0;
+            if (i == olds.length || j == news.length || olds[i] != news[j]) {
+                Map.Entry<K, V> old = i < olds.length ? before.entries.get(i) : null;
+                Map.Entry<K, V> now = j < news.length ? entries.get(j) : null;
+                order = compare(old, now);
+                if (order != 0 || !old.equals(now)) {
+                    action.accept(
+                            order <= 0 ? Optional.of(old.getValue()) : Optional.empty(),
+                            order >= 0 ? Optional.of(now.getValue()) : Optional.empty());
+                }
             }
             i += order <= 0 ? 1 : 0;
             j += order >= 0 ? 1 : 0;

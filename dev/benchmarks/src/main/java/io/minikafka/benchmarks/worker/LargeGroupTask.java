@@ -18,8 +18,8 @@ import java.util.function.BooleanSupplier;
 final class LargeGroupTask {
     private static final int PATIENCE_SECONDS = 120;
 
-    /** Two default heartbeat intervals, and less than the session of the killed member. */
-    private static final int WAIT_SECONDS = 10;
+    /** Ends between two rounds of heartbeats, and before the session of the killed member. */
+    private static final int WAIT_SECONDS = 12;
 
     private final Parameters parameters;
     private final List<SimulatedMember> members = new ArrayList<>();

@@ -10,10 +10,14 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.stream.IntStream;
 
 /**
  * The working state of one {@link UniformAssignor} run. Members and topics are indexes in sorted order, so that the
@@ -33,6 +37,23 @@ final class UniformPlan {
     private final int[][] strength; // [topic][partition]
     private final int[][] owned; // [member][topic], how many
     private final int[] load; // [member]
+
+    /** By member, from its first move on: what it owns. A move would otherwise search all partitions. */
+    private final Map<Integer, NavigableSet<Offer>> offers = new HashMap<>();
+
+    /** By member: the partitions that it claims and has passed on. */
+    private final Map<Integer, Set<Offer>> passedOn = new HashMap<>();
+
+    /** A partition with the cost of a move. Within a topic, the cheapest comes first, and then the highest number. */
+    private record Offer(int topic, int cost, int partition) implements Comparable<Offer> {
+        @Override
+        public int compareTo(Offer other) {
+            if (topic != other.topic) {
+                return Integer.compare(topic, other.topic);
+            }
+            return cost != other.cost ? Integer.compare(cost, other.cost) : Integer.compare(other.partition, partition);
+        }
+    }
 
     UniformPlan(Input input) {
         members = input.members().stream()
@@ -125,9 +146,14 @@ final class UniformPlan {
      * create one.
      */
     void balance() {
+        int[] everyone = IntStream.range(0, members.size()).toArray();
         boolean[] done = new boolean[members.size()];
         for (int m = mostLoaded(done); m != NONE; m = mostLoaded(done)) {
-            List<Integer> chain = chainToLessLoaded(m);
+            int least = load[leastLoaded(everyone)];
+            if (load[m] < least + 2) {
+                return;
+            }
+            List<Integer> chain = chainToLessLoaded(m, least);
             done[m] = chain.isEmpty();
             for (int i = 0; i + 1 < chain.size(); i++) {
                 moveOne(chain.get(i), chain.get(i + 1));
@@ -149,10 +175,10 @@ final class UniformPlan {
      * Searches breadth first. A step leads to the subscribers of a topic of which the member owns partitions. Of the nearest
      * members with fewer partitions, the one with the fewest is taken.
      */
-    private List<Integer> chainToLessLoaded(int start) {
-        int least = Arrays.stream(load).min().orElse(0);
-        if (load[start] < least + 2) {
-            return List.of();
+    private List<Integer> chainToLessLoaded(int start, int least) {
+        int neighbour = leastLoaded(subscribers.get(offersOf(start).first().topic));
+        if (load[neighbour] == least) { // always, if the subscriptions are equal
+            return List.of(start, neighbour);
         }
         int[] from = filled(members.size());
         boolean[] topicSeen = new boolean[topics.size()];
@@ -203,34 +229,53 @@ final class UniformPlan {
 
     /** Moves the partition that costs least; if several do, one of the topic of which {@code from} has most. */
     private void moveOne(int from, int to) {
-        int bestTopic = NONE;
-        int bestPartition = NONE;
+        NavigableSet<Offer> own = offersOf(from);
+        Offer best = null;
         for (int t = 0; t < owner.length; t++) {
-            if (owned[from][t] == 0 || !subscribed[to][t]) {
-                continue;
+            if (owned[from][t] > 0 && subscribed[to][t]) {
+                best = better(from, own.ceiling(new Offer(t, NONE, 0)), best);
             }
-            for (int p = owner[t].length - 1; p >= 0; p--) {
-                if (owner[t][p] == from && (bestTopic == NONE || isBetter(from, to, t, p, bestTopic, bestPartition))) {
-                    bestTopic = t;
-                    bestPartition = p;
+        }
+        for (Offer back : passedOn.getOrDefault(to, Set.of())) {
+            best = owner[back.topic][back.partition] == from ? better(from, back, best) : best;
+        }
+        int t = best.topic;
+        int p = best.partition;
+        own.remove(offer(t, p));
+        if (claimant[t][p] == from) { // its return would cost less than nothing
+            passedOn.computeIfAbsent(from, m -> new HashSet<>()).add(new Offer(t, -strength[t][p], p));
+        }
+        assign(t, p, to);
+        if (offers.containsKey(to)) {
+            offers.get(to).add(offer(t, p));
+        }
+    }
+
+    /** @param best null for none */
+    private Offer better(int from, Offer one, Offer best) {
+        if (best == null || one.cost != best.cost) {
+            return best == null || one.cost < best.cost ? one : best;
+        }
+        int more = owned[from][one.topic] - owned[from][best.topic];
+        return more > 0 || (more == 0 && one.compareTo(best) < 0) ? one : best;
+    }
+
+    private NavigableSet<Offer> offersOf(int member) {
+        return offers.computeIfAbsent(member, m -> {
+            NavigableSet<Offer> own = new TreeSet<>();
+            for (int t = 0; t < owner.length; t++) {
+                for (int p = 0; owned[member][t] > 0 && p < owner[t].length; p++) {
+                    if (owner[t][p] == member) {
+                        own.add(offer(t, p));
+                    }
                 }
             }
-        }
-        assign(bestTopic, bestPartition, to);
+            return own;
+        });
     }
 
-    private boolean isBetter(int from, int to, int t, int p, int otherTopic, int otherPartition) {
-        int cost = cost(from, to, t, p);
-        int otherCost = cost(from, to, otherTopic, otherPartition);
-        return cost != otherCost ? cost < otherCost : owned[from][t] > owned[from][otherTopic];
-    }
-
-    /** Below zero if the move returns a partition to the member that claims it. */
-    private int cost(int from, int to, int t, int p) {
-        if (claimant[t][p] == to) {
-            return -strength[t][p];
-        }
-        return claimant[t][p] == from ? strength[t][p] : 0;
+    private Offer offer(int t, int p) {
+        return new Offer(t, claimant[t][p] == owner[t][p] ? strength[t][p] : 0, p);
     }
 
     Map<String, SortedSet<TopicPartition>> result() {
