@@ -94,7 +94,7 @@ final class LargeGroupTest extends StreamsTestBase {
         }
         assertThat(kafkaHeartbeat("a", waiting, ORDERS).heartbeatIntervalMs)
                 .as("274 members wait")
-                .isEqualTo(2_740);
+                .isEqualTo(3_000);
 
         harness.clock.advanceMs(3_000);
         assertThat(kafkaHeartbeat("a", waiting, ORDERS).heartbeatIntervalMs).isEqualTo(100);
@@ -133,7 +133,7 @@ final class LargeGroupTest extends StreamsTestBase {
                     .heartbeatIntervalMs;
         }
 
-        assertThat(intervalMs).isEqualTo(1_000);
+        assertThat(intervalMs).isEqualTo(5_000);
     }
 
     private static List<String> names(String prefix) {
@@ -144,12 +144,12 @@ final class LargeGroupTest extends StreamsTestBase {
     void aLargeStreamsGroupSharesAssignmentsAndSpreadsItsHeartbeats() {
         TestStreamThread[] threads =
                 IntStream.range(0, 80).mapToObj(i -> joined(i + "t")).toArray(TestStreamThread[]::new);
-        assertThat(threads[79].last.intervalMs()).isGreaterThan(400);
+        assertThat(threads[79].last.intervalMs()).isGreaterThan(2_000);
 
         harness.clock.advanceMs(500);
         settle(threads);
 
         assertThat(harness.owners()).hasSize(4);
-        assertThat(threads[0].last.intervalMs()).isEqualTo(1_000);
+        assertThat(threads[0].last.intervalMs()).isEqualTo(5_000);
     }
 }
