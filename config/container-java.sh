@@ -17,13 +17,3 @@ command_options() (
         esac
     done
 )
-
-# Prints the broker's shares of the container's memory, unless the options in the argument size it. The last quarter is left
-# for Java itself, sockets and commands.
-memory_options() (
-    echo -XX:MaxRAMPercentage=50
-    case $1 in *-Xmx* | *MaxHeapSize=* | *MaxRAM* | *MaxDirectMemorySize=*) return ;; esac
-    limit=$(cat /sys/fs/cgroup/memory.max 2>/dev/null || cat /sys/fs/cgroup/memory/memory.limit_in_bytes 2>/dev/null) || limit=max
-    # Version 1 of control groups gives "no limit" as a number with 19 digits.
-    [ "$limit" = max ] || [ ${#limit} -ge 19 ] || echo "-XX:MaxDirectMemorySize=$((limit / 4))"
-)

@@ -40,10 +40,11 @@ if echo "$options ${JAVA_TOOL_OPTIONS:-}" | grep -Eq -- '-XX:\+Use(G1|Parallel|Z
     options="-XX:-UseSerialGC $options"
 fi
 
-# The size of the heap follows that of the container.
 # shellcheck source=config/container-java.sh
 . /opt/mini-kafka/container-java.sh
-memory=$(memory_options "$options ${JAVA_TOOL_OPTIONS:-} ${JDK_JAVA_OPTIONS:-} ${_JAVA_OPTIONS:-}")
+# The heap gets half of the container. The broker's budget for network buffers is then a third, which leaves a sixth in reserve.
+# A lower MaxDirectMemorySize would lower the size of the largest batch.
+memory=-XX:MaxRAMPercentage=50
 defaults=$(grep -Ev '^(#|-Xm[sx])' /opt/mini-kafka/config/broker-jvm.options)
 # shellcheck source=config/broker-java.sh
 . /opt/mini-kafka/config/broker-java.sh

@@ -323,7 +323,7 @@
                                     <artifact>*:*</artifact>
                                     <excludes>
                                         <exclude>META-INF/*.properties</exclude>
-                                        <exclude>META-INF/maven/**</exclude>
+                                        <exclude>META-INF/maven/**/pom.xml</exclude> <!-- scanners read pom.properties -->
                                         <exclude>META-INF/native-image/**</exclude>
                                         <exclude>META-INF/proguard/**</exclude>
                                         <exclude>META-INF/versions/**</exclude>

@@ -37,7 +37,7 @@ make_image() {
     install_java "$root/opt/java/openjdk"
     buildah config --env JAVA_HOME=/opt/java/openjdk --env LANG=C.UTF-8 \
         --env PATH=/opt/java/openjdk/bin:/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin base
-    buildah commit --format docker base "docker-archive:$work/image.tar:eclipse-temurin:25-jre-noble"
+    buildah commit --format docker base "docker-archive:$work/image.tar:eclipse-temurin:17-jre"
     # The image gets its name only when it is complete, and never changes afterwards.
     sync "$work/image.tar"
     mv "$work/image.tar" "$image"

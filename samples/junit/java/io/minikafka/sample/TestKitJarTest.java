@@ -1,6 +1,7 @@
 package io.minikafka.sample;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.minikafka.test.MiniKafka;
@@ -31,6 +32,11 @@ class TestKitJarTest {
                     .toList();
             assertEquals(List.of(), foreign);
         }
+    }
+
+    @Test
+    void itNamesItsLibrariesForVulnerabilityScanners() {
+        assertNotNull(MiniKafka.class.getResource("/META-INF/maven/io.netty/netty-buffer/pom.properties"));
     }
 
     /** The dependencies of this module are the kit, JUnit and Kafka's clients. */

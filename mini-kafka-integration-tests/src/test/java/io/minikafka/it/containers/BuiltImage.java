@@ -44,18 +44,28 @@ final class BuiltImage implements BeforeAllCallback, AfterAllCallback {
             mount -o remount,bind,ro /tmp
             """;
 
+    private final int javaVersion;
     private Path directory; // null if the tests are skipped
     private JsonNode config;
 
     /** The group id and the home directory of a user. */
     record Account(String group, String home) {}
 
+    /** With the Java of the Dockerfile's default base. */
+    BuiltImage() {
+        this(17);
+    }
+
+    BuiltImage(int javaVersion) {
+        this.javaVersion = javaVersion;
+    }
+
     @Override
     public void beforeAll(ExtensionContext context) throws IOException, InterruptedException {
         missing().ifPresent(BuiltImage::skipOrFail);
         directory = Files.createTempDirectory("mini-kafka-image-");
         Path base = directory.resolve("base.tar");
-        runScript(List.of(), "base-image.sh", javaHome(), base);
+        runScript(List.of(), "base-image.sh", javaHome(javaVersion), base);
         runScript(List.of("--net"), "build-image.sh", base, ARCHIVE, directory);
         config = RawClient.JSON
                 .readTree(directory.resolve("image.json").toFile())
@@ -69,15 +79,19 @@ final class BuiltImage implements BeforeAllCallback, AfterAllCallback {
         }
     }
 
-    /** A Java of the version that the Dockerfile names, or else that of the tests. */
-    static Path javaHome() throws IOException {
+    /** A Java of this version, or else that of the tests. */
+    static Path javaHome(int version) throws IOException {
+        Path own = Path.of(System.getProperty("java.home"));
         File[] installed = new File("/usr/lib/jvm").listFiles(home -> new File(home, "bin/jlink").exists());
-        for (File home : installed == null ? new File[0] : installed) {
-            if (Files.readString(home.toPath().resolve("release")).contains("JAVA_VERSION=\"25")) {
+        if (installed == null || Runtime.version().feature() == version) {
+            return own;
+        }
+        for (File home : installed) {
+            if (Files.readString(home.toPath().resolve("release")).contains("JAVA_VERSION=\"" + version)) {
                 return home.toPath();
             }
         }
-        return Path.of(System.getProperty("java.home"));
+        return own;
     }
 
     Path root() {

@@ -87,17 +87,14 @@ final class ContainersTest {
     }
 
     @Test
-    void directMemoryLeavesAQuarterOfTheContainerFreeUnlessTheUserSizesJava() throws Exception {
-        Files.writeString(engine.volume("limits").resolve("memory.max"), (1 << 30) + "\n");
-        for (String heap : List.of("", "-Xmx100m")) {
-            Map<String, String> options = Map.of("MINI_KAFKA_OPTS", "-XX:+PrintCommandLineFlags " + heap);
-            Container java = start(options, Map.of("/sys/fs/cgroup", "limits"), "--version");
+    void theMemoryIsEnoughForBatchesOfNearlyAnEighthOfTheContainer() throws Exception {
+        Files.writeString(engine.volume("limits").resolve("memory.max"), (256 << 20) + "\n");
+        Map<String, String> mounts = Map.of("/data", "mine", "/sys/fs/cgroup", "limits");
 
-            assertThat(java.process().waitFor()).isZero();
-            assertThat(java.log().contains("MaxDirectMemorySize=" + (1 << 28)))
-                    .as(java.log())
-                    .isEqualTo(heap.isEmpty());
-        }
+        Container broker = run(Map.of(), mounts, "--set", "message.max.bytes=" + (30 << 20));
+
+        assertThat(broker.stop()).isEqualTo(STOPPED_BY_SIGTERM);
+        assertThat(broker.log()).doesNotContain("memory is enough for");
     }
 
     @Test

@@ -38,6 +38,7 @@ final class DockerfileTest {
     void theTrainingLeavesNoTemporaryFilesInTheImage() {
         assertThat(IMAGE.root().resolve("tmp").toFile().list())
                 .containsExactlyInAnyOrder("kafka-logs", "kraft-combined-logs");
+        assertThat(IMAGE.root().resolve("var/tmp")).isEmptyDirectory();
     }
 
     private static String shell(Container container, String command) throws IOException {
