@@ -195,6 +195,25 @@ final class NativeClientsTest {
     }
 
     @Test
+    void aFaultHitsTheAcceptsThatAPollWithARecordLimitSends() {
+        TestQueue queue = kafka.queue("mailers").configure("share.auto.offset.reset", "earliest");
+        kafka.send("orders", "ann", "tea");
+        once("ShareAcknowledge").fail(KafkaError.NOT_LEADER_OR_FOLLOWER);
+        try (var worker = new MiniKafkaShareConsumer<String, String>(
+                queue.properties("client.id", "me", "share.acquire.mode", "record_limit"))) {
+            worker.setAcknowledgementCommitCallback((offsets, failure) -> events.add(String.valueOf(failure)));
+            worker.subscribe(List.of("orders"));
+            next(worker);
+
+            while (events.isEmpty()) {
+                worker.poll(POLL);
+            }
+
+            assertThat(events).singleElement().asString().contains("this test wants");
+        }
+    }
+
+    @Test
     void faultsHitAnAdminByKafkasNames() {
         once("DescribeClientQuotas").fail(KafkaError.CLUSTER_AUTHORIZATION_FAILED);
         try (var admin = new MiniKafkaAdmin(kafka.properties("client.id", "me"))) {
