@@ -42,13 +42,16 @@ export function historyOf() {
 function merged(steps) {
     /** @type {Map<string, Rebalance['partitions'][number]>} */
     const moves = new Map();
+    // A step may have an epoch of its own, but no rebalance moves a partition that has reached its new owner.
+    const continues = (/** @type {Rebalance} */ { partitions }) =>
+        partitions.length > 0 && partitions.every((move) => !moves.get(`${move.topic}-${move.partition}`)?.toName);
     return steps.flatMap((step, i) => {
         for (const move of step.partitions) {
             const key = `${move.topic}-${move.partition}`;
             moves.set(key, { ...move, fromName: (moves.get(key) ?? move).fromName });
         }
         const next = steps.at(i + 1);
-        if (next?.epoch === step.epoch && next.detail === step.detail) return [];
+        if (next?.detail === step.detail && (next.epoch === step.epoch || continues(next))) return [];
         const partitions = [...moves.values()];
         moves.clear();
         return [{ ...step, partitions }];

@@ -19,7 +19,7 @@ final class RebalanceSteps {
             DescribeGroups.Rebalance step = steps.get(i);
             step.partitions.forEach(move -> moves.put(move.partition, move));
             if (i + 1 == steps.size()
-                    || steps.get(i + 1).epoch != step.epoch
+                    || (steps.get(i + 1).epoch != step.epoch && !continues(steps.get(i + 1), moves))
                     || !steps.get(i + 1).detail.equals(step.detail)) {
                 whole.add(new DescribeGroups.Rebalance(
                         step.timeMs, step.epoch, step.cause, step.memberId, step.detail, List.copyOf(moves.values())));
@@ -27,5 +27,13 @@ final class RebalanceSteps {
             }
         }
         return whole;
+    }
+
+    /** A step may have an epoch of its own, but no rebalance moves a partition that has reached its new owner. */
+    private static boolean continues(DescribeGroups.Rebalance next, Map<TopicPartition, DescribeGroups.Move> moves) {
+        return !next.partitions.isEmpty()
+                && next.partitions.stream()
+                        .map(move -> moves.get(move.partition))
+                        .allMatch(earlier -> earlier == null || earlier.to.isEmpty());
     }
 }

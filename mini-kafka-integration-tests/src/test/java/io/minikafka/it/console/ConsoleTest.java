@@ -292,7 +292,8 @@ final class ConsoleTest extends ConsoleTestBase {
 
         browser.await().until(d -> browser.all("[data-member=two] .tile").size() == 1);
         browser.await().until(d -> browser.all("[data-member=one] .tile").size() == 1);
-        browser.awaitText(".history", "two joined");
+        browser.awaitText(".history", "one → two");
+        assertThat(browser.find(".history").getText()).containsOnlyOnce("two joined");
         browser.assertNoComplaints();
     }
 
