@@ -1,9 +1,9 @@
 // @ts-check
 /**
- * CSV as RFC 4180 has it, for spreadsheets: numbers are numbers, and text is never evaluated or converted.
+ * CSV as RFC 4180 has it. The cells follow the rule of the command line's CsvOutput.
  *
  * @typedef {import('./view.js').Field} Field
- * @typedef {{title: string, separator: string, decimal: string}} Dialect
+ * @typedef {{title: string, separator: string, decimal: string, isForSpreadsheet: boolean}} Dialect
  */
 
 /** Excel takes 32,767 characters in a cell, and puts the rest into other cells. */
@@ -12,15 +12,18 @@ export const CSV_TYPE = 'text/csv;charset=utf-8';
 
 /** @type {Record<string, Dialect>} */
 export const DIALECTS = {
-    comma: { title: 'CSV with commas', separator: ',', decimal: '.' },
-    semicolon: { title: 'CSV with semicolons and decimal commas', separator: ';', decimal: ',' },
-    semicolonPoint: { title: 'CSV with semicolons and decimal points', separator: ';', decimal: '.' },
+    comma: { title: 'Spreadsheet CSV with commas', separator: ',', decimal: '.', isForSpreadsheet: true },
+    semicolon: { title: 'Spreadsheet CSV with semicolons and decimal commas', separator: ';', decimal: ',', isForSpreadsheet: true },
+    semicolonPoint: { title: 'Spreadsheet CSV with semicolons and decimal points', separator: ';', decimal: '.', isForSpreadsheet: true },
+    plain: { title: 'Plain CSV, for databases and scripts', separator: ',', decimal: '.', isForSpreadsheet: false },
 };
 
-/** A whole number of more than 15 digits is most likely an id, and a spreadsheet would replace its last digits with zeros. */
-const NUMBER_OR_BOOLEAN = /^(-?(?!\d{16,}$)(0|[1-9]\d*)(\.\d+)?([eE][-+]?\d+)?|true|false)$/;
-/** Words, JSON, and whole numbers that a spreadsheet shows digit for digit. */
-const STAYS = /^([\p{L}{["]|(0|-?[1-9]\d{0,10})$|$)/u;
+const NUMBER_OR_BOOLEAN = /^(-?(0|[1-9]\d*)(\.\d+)?([eE][-+]?\d+)?|true|false)$/;
+const FORMULA = /^(?!-\d+(\.\d+)?$)([\t\r\n]|[\p{Z}\p{C}]*[-=+@\uff0d\uff1d\uff0b\uff20])/u;
+/** Most likely an id, whose last digits a spreadsheet would replace with zeros. */
+const LONG_INTEGER = /^-?\d{16,}$/;
+/** Words, JSON, times in UTC, and whole numbers that a spreadsheet shows digit for digit. */
+const STAYS = /^([\p{L}{["]|(0|-?[1-9]\d{0,10}|\d{4}-\d\d-\d\dT[\d:.]+Z)?$)/u;
 const BOOLEAN_OR_DATE = /^((true|false)\s*$|(jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec)[a-z]{0,6}\W*\d)/i;
 
 /**
@@ -30,7 +33,7 @@ const BOOLEAN_OR_DATE = /^((true|false)\s*$|(jan|feb|mar|apr|may|jun|jul|aug|sep
  * @param {Dialect} dialect
  */
 export function csvHead(titles, dialect) {
-    return `\ufeff${csvRow(titles.map(textCell), dialect)}`;
+    return (dialect.isForSpreadsheet ? '\ufeff' : '') + csvRow(titles.map((title) => textCell(title, dialect)), dialect);
 }
 
 /**
@@ -45,16 +48,21 @@ export function csvRow(cells, { separator }) {
  * @param {Field | undefined} field
  * @param {Dialect} dialect
  */
-export function fieldCell(field, { decimal }) {
-    if (!field?.isJson) return textCell(field?.text);
-    if (field.text === 'null') return '';
-    const isBare = field.text.length <= CELL_CHARS && NUMBER_OR_BOOLEAN.test(field.text);
-    return isBare ? field.text.replace('.', decimal) : textCell(field.text);
+export function fieldCell(field, dialect) {
+    if (!field?.isJson) return textCell(field?.text, dialect);
+    const { text } = field;
+    if (text === 'null') return '';
+    const isTooLong = dialect.isForSpreadsheet && (text.length > CELL_CHARS || LONG_INTEGER.test(text));
+    return !isTooLong && NUMBER_OR_BOOLEAN.test(text) ? text.replace('.', dialect.decimal) : textCell(text, dialect);
 }
 
-/** @param {string | undefined} text nothing gives an empty cell, and an empty text gives `""` */
-export function textCell(text) {
+/**
+ * @param {string | undefined} text nothing gives an empty cell, and an empty text gives `""`
+ * @param {Dialect} dialect
+ */
+export function textCell(text, { isForSpreadsheet }) {
     if (text === undefined) return '';
-    const mark = STAYS.test(text) && !BOOLEAN_OR_DATE.test(text) ? '' : "'";
-    return `"${mark}${(text.length > CELL_CHARS ? `${text.slice(0, CELL_CHARS)}…` : text).replaceAll('"', '""')}"`;
+    const isMarked = isForSpreadsheet ? !STAYS.test(text) || BOOLEAN_OR_DATE.test(text) : FORMULA.test(text);
+    const kept = isForSpreadsheet && text.length > CELL_CHARS ? `${text.slice(0, CELL_CHARS)}…` : text;
+    return `"${isMarked ? "'" : ''}${kept.replaceAll('"', '""')}"`;
 }

@@ -57,8 +57,8 @@ function shownJson(part) {
 function csv(dialect) {
     return {
         title: dialect.title,
-        hint: 'With the chosen forms and columns. Numbers stay numbers. An apostrophe stands before text that a spreadsheet would calculate '
-            + `or convert. A cell ends after ${CELL_CHARS.toLocaleString('en-US')} characters.`,
+        hint: 'With the chosen forms and columns. Numbers stay numbers. An apostrophe stands before text that a spreadsheet would calculate'
+            + (dialect.isForSpreadsheet ? ` or convert. A cell ends after ${CELL_CHARS.toLocaleString('en-US')} characters.` : '.'),
         ending: 'csv',
         type: CSV_TYPE,
         head: ({ columns }) => csvHead(
@@ -66,10 +66,10 @@ function csv(dialect) {
         line: (record, view) => csvRow([
             record.partition,
             record.offset,
-            record.timestamp < 0 ? '' : new Date(record.timestamp).toJSON() ?? textCell(String(record.timestamp)),
+            record.timestamp < 0 ? '' : new Date(record.timestamp).toJSON() ?? textCell(String(record.timestamp), dialect),
             ...[wholeField(record, 'key', view), ...fieldsOf(record, view.columns), wholeField(record, 'value', view)]
                 .map((field) => fieldCell(field, dialect)),
-            textCell(record.headers?.map(({ key, value }) => `${key}: ${value === null ? null : reading(value).text}`).join('\n') || undefined),
+            textCell(record.headers?.map(({ key, value }) => `${key}: ${value === null ? null : reading(value).text}`).join('\n') || undefined, dialect),
             record.transaction ?? '',
         ], dialect),
     };

@@ -15,6 +15,9 @@ import { membersOf, tokensOf } from '../../json.js';
 const MOST_COLUMNS = 12;
 const SAMPLED_RECORDS = 20;
 const MOST_SUGGESTIONS = 100;
+const MOST_NUMBER_CHARS = 40;
+/** An exponent needs a fraction, since 12e45 is more likely an id in hex. */
+const NUMBER = /^-?(0|[1-9]\d*)(\.\d+([eE][+-]?\d+)?)?$/;
 const PARTS = /** @type {const} */ (['key', 'value', 'headers']);
 const STEP = /\s*(?:\.?([^\s.,[\]"']+)|\[(\d+)\]|\[("(?:[^"\\]|\\.)*")\]|\['([^']*)'\])/y;
 
@@ -58,7 +61,7 @@ export function partOf(record, part, view) {
 }
 
 /**
- * A whole key or value. A value that is a JSON number is a number, unless the reader has chosen text. A key is more likely an id.
+ * A whole key or value. Text that is a number counts as one, as in `consume`, unless the reader has chosen text.
  *
  * @param {StreamRecord} record
  * @param {'key' | 'value'} part
@@ -68,7 +71,7 @@ export function partOf(record, part, view) {
 export function wholeField(record, part, view) {
     const read = partOf(record, part, view);
     if (read === null) return undefined;
-    const isNumber = read.form === 'text' && part === 'value' && view.value === '' && /^-?\d/.test(read.text) && tokensOf(read.text) !== null;
+    const isNumber = read.form === 'text' && view[part] === '' && read.text.length <= MOST_NUMBER_CHARS && NUMBER.test(read.text);
     return { text: read.text, isJson: isNumber || ['schema', 'json', 'number', 'float'].includes(read.form) };
 }
 

@@ -74,8 +74,11 @@ final class PrintOptions {
             description = "The decimal mark of --csv: '.' or ','. Default: '.'.")
     private String decimal;
 
-    @Option(names = "--bom", description = "Begins --csv with a byte-order mark, by which Excel recognizes UTF-8.")
-    private boolean bom;
+    @Option(
+            names = "--spreadsheet",
+            description =
+                    "Adapts --csv to Excel and the like: a byte-order mark, an apostrophe before cells that they would convert, such as 01067, and at most 32,000 characters in a cell.")
+    private boolean spreadsheet;
 
     @Option(names = "--count", description = "Prints only the number of records.")
     private boolean count;
@@ -103,8 +106,8 @@ final class PrintOptions {
     }
 
     private void check(boolean json) {
-        if (!csv && (!columns.isEmpty() || decimal != null || bom)) {
-            throw CliException.usage("--columns, --decimal and --bom need --csv", "");
+        if (!csv && (!columns.isEmpty() || decimal != null || spreadsheet)) {
+            throw CliException.usage("--columns, --decimal and --spreadsheet need --csv", "");
         }
         if (csv && (json || template != null)) {
             throw CliException.usage(
@@ -141,7 +144,7 @@ final class PrintOptions {
                 out,
                 separator == null ? ',' : Separator.ofCells("--separator", separator),
                 decimal == null ? DecimalMark.POINT : DecimalMark.of(decimal),
-                bom);
+                spreadsheet);
     }
 
     private List<RecordPart> chosenColumns() {

@@ -138,7 +138,7 @@ final class ImportExportTest extends CliTestBase {
         ok(pipe("{`=a`:-32.5,`b`:` =1+\\`1`}\n{`b`:`01067`}\n{`=a`:true,`b`:`@x`}\n{`c`:1}", "produce sheet --create"));
 
         assertThat(out("consume sheet --csv -n 3")).isEqualTo("`'=a`,`b`\n-32.5,`' =1+``1`\n,`01067`\ntrue,`'@x`\n");
-        assertThat(out("consume sheet --csv -n 1 --bom --separator ; --decimal , --columns offset,value.=a"))
+        assertThat(out("consume sheet --csv -n 1 --spreadsheet --separator ; --decimal , --columns offset,value.=a"))
                 .isEqualTo("\uFEFF`offset`;`'=a`\n0;-32,5\n");
         assertFails(command("consume sheet --csv"), 1, "consume: the value at sheet-0:3 has the field c");
     }

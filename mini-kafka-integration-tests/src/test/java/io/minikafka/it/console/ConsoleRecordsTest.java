@@ -160,7 +160,7 @@ final class ConsoleRecordsTest extends ConsoleTestBase {
                 "＝1",
                 "12345678901234567891",
                 "007",
-                "1e",
+                "1e5",
                 "1-2",
                 "MARCH1",
                 "true",
