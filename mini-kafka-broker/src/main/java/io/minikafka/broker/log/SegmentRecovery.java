@@ -157,7 +157,8 @@ final class SegmentRecovery {
     private void scan(SegmentAppender appender, int bytes) throws IOException {
         scannedBytes += bytes - appender.sizeInBytes();
         BatchScanner scanner = read(appender, bytes);
-        while (scanner.position() < bytes && repair(appender, bytes, scanner.damage())) {
+        while (scanner.position() < bytes
+                && (repair(appender, bytes, scanner.damage()) || keepSynced(appender, bytes, scanner.damage()))) {
             scanner = read(appender, bytes);
         }
         Optional<Found> next =
@@ -176,12 +177,56 @@ final class SegmentRecovery {
         BatchScanner scanner = new BatchScanner(
                 appender.segment().channel(), appender.sizeInBytes(), bytes, appender.nextOffset(), gapsUpTo);
         for (Optional<RecordBatch> batch = scanner.next(); batch.isPresent(); batch = scanner.next()) {
-            RecordBatch valid = batch.get();
-            epochs.appended(valid.partitionLeaderEpoch(), valid.baseOffset());
-            producers.recovered(valid, nowMs);
-            appender.added(valid.lastOffset(), valid.latestRecordTime(), scanner.position() - appender.sizeInBytes());
+            add(appender, batch.get(), scanner.position() - appender.sizeInBytes());
         }
         return scanner;
+    }
+
+    private void add(SegmentAppender appender, RecordBatch header, int batchBytes) {
+        epochs.appended(header.partitionLeaderEpoch(), header.baseOffset());
+        producers.recovered(header, nowMs);
+        appender.added(header.lastOffset(), header.latestRecordTime(), batchBytes);
+    }
+
+    /**
+     * Leaves a corrupt batch in its place if it had been synced, like one before the recovery point. That needs a header which fits its
+     * neighbours. It must not be a marker: without its content, aborted records could become visible.
+     */
+    private boolean keepSynced(SegmentAppender appender, int bytes, String damage) throws IOException {
+        long offset = appender.nextOffset();
+        BatchWalker walker =
+                new BatchWalker(appender.segment().channel(), appender.sizeInBytes(), bytes, RecordBatch.HEADER_BYTES);
+        if (offset < recoveryPoint || offset >= syncedOffset || !walker.advance()) {
+            return false;
+        }
+        RecordBatch header = walker.header();
+        int batchBytes = walker.sizeInBytes();
+        int epoch = header.partitionLeaderEpoch();
+        boolean fitsNext = walker.advance()
+                ? walker.baseOffset() == header.nextOffset() && epoch <= walker.leaderEpoch()
+                : header.nextOffset() == syncedOffset && epoch == epochs.latest();
+        boolean isKept = fitsNext
+                && header.baseOffset() == offset
+                && epoch >= epochs.latest()
+                && header.recordCount() == header.lastOffsetDelta() + 1
+                && !mayBeMarker(header);
+        if (isKept) {
+            LOG.warn(
+                    "{}: {} is damaged at position {}, offset {}: {}; it had been synced, so it stays with all later batches;"
+                            + " run mini-kafka topics check",
+                    partition,
+                    appender.segment().path(),
+                    appender.sizeInBytes(),
+                    offset,
+                    damage);
+            add(appender, header, batchBytes);
+        }
+        return isKept;
+    }
+
+    /** The damage may have cleared the control bit. */
+    private static boolean mayBeMarker(RecordBatch header) {
+        return header.isControl() || (header.hasProducerId() && header.baseSequence() == RecordBatch.NO_SEQUENCE);
     }
 
     private static BatchSearch search(SegmentAppender appender, int bytes) throws IOException {

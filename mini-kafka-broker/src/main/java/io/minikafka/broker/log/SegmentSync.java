@@ -36,6 +36,7 @@ final class SegmentSync {
     private final FileSystem files;
     private final InstantSource clock;
     private final DiskStats stats;
+    private final long syncedBeforeOpen; // damage before this offset is no failed write
     private final ReentrantLock syncLock = new ReentrantLock(); // guards the writing of the next five
     private volatile long syncedOffset;
     private volatile LogView syncedView; // null before the first fsync of batches
@@ -48,14 +49,15 @@ final class SegmentSync {
     private volatile boolean closed; // written by close
     private volatile Runnable listener = () -> {};
 
-    /** @param syncedOffset the offset up to which the log is on the disk */
-    SegmentSync(TopicPartition partition, Path folder, LogContext context, long syncedOffset, boolean folderMayBeNew) {
+    SegmentSync(
+            TopicPartition partition, Path folder, LogContext context, FlushProgress opened, boolean folderMayBeNew) {
         this.partition = partition;
         this.folder = folder;
         this.files = context.files();
         this.clock = context.clock();
         this.stats = context.stats();
-        this.syncedOffset = syncedOffset;
+        this.syncedOffset = opened.recoveryPoint();
+        this.syncedBeforeOpen = opened.syncedOffset();
         this.folderMayBeNew = folderMayBeNew;
     }
 
@@ -227,7 +229,9 @@ final class SegmentSync {
      * the file from its cache meanwhile, and the error with it. Then reading shows what the disk has.
      */
     private void requireWritten(Segment segment, int bytes) throws IOException {
-        int start = segment.batches().endBefore(syncedOffset, bytes).position();
+        int start = segment.batches()
+                .endBefore(Math.max(syncedOffset, syncedBeforeOpen), bytes)
+                .position();
         BatchScanner scanner = new BatchScanner(segment.channel(), start, bytes, segment.baseOffset(), Long.MAX_VALUE);
         while (scanner.position() < bytes) {
             if (scanner.next().isEmpty()) {

@@ -14,16 +14,18 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The file {@code synced-offsets}: the {@link FlushProgress} of the logs that are synced beyond their recovery point. It exists only
+ * The file {@code synced-offset-checkpoint}: the {@link FlushProgress} of the logs that are synced beyond their recovery point. It exists only
  * while there are such logs.
  *
  * <p>Older releases change the logs without updating it. So an entry counts only after a crash, and only if its recovery point is
- * still that of the log. Recovery skips no check because of an entry.
+ * still that of the log.
  *
  * <p>Threads: one at a time.
  */
 final class SyncedOffsets {
-    static final String FILE = "synced-offsets";
+    /** Backups copy files with this suffix before the logs. A later copy would report a loss. */
+    static final String FILE = "synced-offset-checkpoint";
+
     private static final Logger LOG = LoggerFactory.getLogger(SyncedOffsets.class);
 
     private final DataFolder folder;

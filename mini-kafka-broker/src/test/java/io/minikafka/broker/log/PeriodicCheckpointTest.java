@@ -10,6 +10,7 @@ import io.minikafka.broker.log.segment.SegmentFiles;
 import io.minikafka.broker.storage.DataFolder;
 import io.minikafka.broker.storage.FileSystem;
 import io.minikafka.common.TopicPartition;
+import io.minikafka.common.record.RecordBatch;
 import java.io.IOException;
 import java.lang.reflect.Proxy;
 import java.nio.file.Files;
@@ -24,6 +25,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A periodic checkpoint syncs the batches of all logs, and flushes the logs in turns. */
 final class PeriodicCheckpointTest {
@@ -140,6 +143,55 @@ final class PeriodicCheckpointTest {
         assertThat(restart().hasLostRecords()).isFalse();
     }
 
+    private void flipInOrders(int position) throws IOException {
+        Path segment = SegmentFiles.path(data.resolve("orders-0"), 0, ".log");
+        byte[] bytes = Files.readAllBytes(segment);
+        bytes[position] ^= RecordBatch.CONTROL_BIT;
+        Files.write(segment, bytes);
+    }
+
+    @Test
+    void corruptSyncedBatchesCostNoLaterOnes() throws IOException {
+        syncOrders();
+        flipInOrders(BATCH_BYTES - 2);
+        flipInOrders(2 * BATCH_BYTES - 2);
+
+        for (int start = 0; start < 2; start++) {
+            PartitionLog log = restart();
+
+            assertThat(log.hasLostRecords()).isFalse();
+            assertThat(Batches.values(Batches.read(log, 2, 1000))).containsExactly("a");
+            assertThat(log.epochs().endOf(1)).isEqualTo(new EpochEnd(1, 2));
+            assertThat(log.append(batch(7, (short) 0, 2, 1, "a"), 2).duplicate())
+                    .isTrue();
+            log.view().segment(0).closeUntilUsed(); // so that the sync reads the batches again
+            assertThat(logs.checkpoint()).isTrue();
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {RecordBatch.ATTRIBUTES_AT + 1, RecordBatch.LAST_OFFSET_DELTA_AT, RecordBatch.RECORD_COUNT_AT})
+    void aCorruptMarkerOrHeaderIsNotTrusted(int position) throws IOException {
+        syncOrders();
+        flipInOrders(BATCH_BYTES + position);
+
+        assertThat(restart().hasLostRecords()).isTrue();
+    }
+
+    @Test
+    void aCorruptBatchAfterTheSyncedOffsetIsCut() throws IOException {
+        syncOrders();
+        logs.openLog(ORDERS, SPEC).append(batch(1, "a"), 2);
+        flipInOrders(4 * BATCH_BYTES - 2);
+
+        assertThat(restart().logEndOffset()).isEqualTo(3);
+    }
+
+    @Test
+    void theFileHasTheSuffixThatBackupsCopyFirst() {
+        assertThat(SyncedOffsets.FILE).endsWith("-checkpoint");
+    }
+
     @Test
     void aTruncationIsNoLossAndHidesNone() throws IOException {
         syncOrders();
@@ -177,7 +229,7 @@ final class PeriodicCheckpointTest {
 
         try (CapturedLog said = new CapturedLog()) {
             assertThat(restart().logEndOffset()).isEqualTo(3);
-            assertThat(said.warnings()).singleElement().asString().contains("synced-offsets cannot be read");
+            assertThat(said.warnings()).singleElement().asString().contains("synced-offset-checkpoint cannot be read");
         }
         logs.closeCleanly();
         assertThat(data.resolve(SyncedOffsets.FILE)).doesNotExist();

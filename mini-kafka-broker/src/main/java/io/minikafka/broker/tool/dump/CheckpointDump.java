@@ -17,6 +17,7 @@ final class CheckpointDump {
     private static final String LOG_START = "log-start-offset-checkpoint";
 
     private static final String TOPIC_IDS = "topic-id-checkpoint";
+    private static final String SYNCED_OFFSETS = "synced-offset-checkpoint";
 
     /** Far more than a broker needs. */
     private static final int MAX_BYTES = 64 << 20;
@@ -24,6 +25,7 @@ final class CheckpointDump {
     private static final Pattern EPOCH = Pattern.compile("(\\d{1,9}) (\\d{1,18})");
     private static final Pattern START = Pattern.compile("\\d{1,18}");
     private static final Pattern OFFSET = Pattern.compile("(\\S+) (\\d{1,9}) (\\d{1,18})");
+    private static final Pattern SYNCED = Pattern.compile("(\\S+) (\\d{1,9}) \\d{1,18} (\\d{1,18})");
     private static final Pattern TOPIC_ID = Pattern.compile("(\\S+) (\\d{1,9}) ([\\w-]{22})");
 
     private final LogFile file;
@@ -68,7 +70,8 @@ final class CheckpointDump {
     private void line(long position, String line) {
         Matcher epoch = EPOCH.matcher(line);
         Matcher start = START.matcher(line);
-        Matcher offset = OFFSET.matcher(line);
+        boolean isSynced = file.name().equals(SYNCED_OFFSETS);
+        Matcher offset = (isSynced ? SYNCED : OFFSET).matcher(line);
         if (file.name().equals(LEADER_EPOCHS)) {
             if (epoch.matches()) {
                 epoch(position, Integer.parseInt(epoch.group(1)), Long.parseLong(epoch.group(2)));
@@ -82,7 +85,7 @@ final class CheckpointDump {
         } else if (offset.matches()) {
             offset(position, offset.group(1), Integer.parseInt(offset.group(2)), Long.parseLong(offset.group(3)));
         } else {
-            unexpected(position, line, "a topic and two numbers");
+            unexpected(position, line, isSynced ? "a topic and three numbers" : "a topic and two numbers");
         }
     }
 

@@ -213,6 +213,14 @@ final class IndexDamageTest {
     }
 
     @Test
+    void syncedOffsetsHaveThreeNumbers() throws IOException {
+        Path file = Files.writeString(data.resolve("synced-offset-checkpoint"), "0\n2\norders 0 3 7\norders 1 8\n");
+
+        assertThat(Dumped.run(file).problems())
+                .containsExactly("synced-offset-checkpoint 17 a topic and three numbers expected, not \"orders 1 8\"");
+    }
+
+    @Test
     void checkpointsThatAreNoTablesAreNamed() throws IOException {
         Path epochs = folder.resolve("leader-epoch-checkpoint");
         Path points = data.resolve("recovery-point-offset-checkpoint");
