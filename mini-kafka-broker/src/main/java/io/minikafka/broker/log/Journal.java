@@ -30,7 +30,7 @@ import org.slf4j.LoggerFactory;
  */
 final class Journal {
     private static final Logger LOG = LoggerFactory.getLogger(Journal.class);
-    private static final int FILE_BYTES = 128 << 20;
+    static final int FILE_BYTES = 128 << 20;
     private static final int MAX_FILES = 4;
 
     /** A file, and the offset at which the entries of each log in it end. */
@@ -40,6 +40,7 @@ final class Journal {
     private final Path folder;
     private final FileSystem files;
     private final LogContext context;
+    private final int fileBytes;
     private final FailureLog writes = new FailureLog();
     private final Queue<Contents> sealed = new ConcurrentLinkedQueue<>();
     private final ReentrantLock lock = new ReentrantLock();
@@ -50,11 +51,12 @@ final class Journal {
     private boolean isPaused; // from a failure until the next checkpoint
     private boolean isClosed;
 
-    Journal(DataFolder data, LogContext context) {
+    Journal(DataFolder data, LogContext context, int fileBytes) {
         this.data = data;
         this.folder = data.path().resolve(JournalFile.FOLDER);
         this.files = context.files();
         this.context = context;
+        this.fileBytes = fileBytes;
     }
 
     /** Returns whether the journal can be written now. It leaves scarce disk space to the logs. */
@@ -128,7 +130,7 @@ final class Journal {
             context.stats().journalSynced(System.nanoTime() - begun);
             writes.succeeded(() -> LOG.info("The journal in {} works again", folder));
         }
-        if (writer.sizeInBytes() >= FILE_BYTES) {
+        if (writer.sizeInBytes() >= fileBytes) {
             finishFile();
             releaseSoon();
         }

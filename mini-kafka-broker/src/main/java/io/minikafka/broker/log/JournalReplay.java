@@ -5,6 +5,7 @@ import io.minikafka.broker.log.journal.JournalFile;
 import io.minikafka.broker.log.journal.JournalMark;
 import io.minikafka.broker.log.journal.JournalReader;
 import io.minikafka.broker.log.segment.SegmentFiles;
+import io.minikafka.broker.log.segment.TailRewrite;
 import io.minikafka.broker.storage.DataFolder;
 import io.minikafka.broker.storage.FileSystem;
 import io.minikafka.broker.storage.PartitionFolders;
@@ -63,9 +64,7 @@ final class JournalReplay {
     /** @param partitions all that have a folder */
     Result run(Set<TopicPartition> partitions) throws IOException {
         for (TopicPartition partition : partitions) {
-            attempt(
-                    partition,
-                    () -> JournalMark.in(files, folderOf(partition)).forEach(mark -> marks.put(mark, partition)));
+            attempt(partition, () -> findMarks(partition));
         }
         Path folder = data.path().resolve(JournalFile.FOLDER);
         boolean isAnyKept = false;
@@ -89,6 +88,15 @@ final class JournalReplay {
             LOG.info("Replayed {} entries of the journal; the segments lacked {} bytes", entries, missingBytes);
         }
         return new Result(failures, losses);
+    }
+
+    private void findMarks(TopicPartition partition) throws IOException {
+        Path folder = folderOf(partition);
+        List<JournalMark> found = JournalMark.in(files, folder);
+        if (found.isEmpty() && !files.exists(folder)) { // its disk may come back, with a mark
+            throw new IOException(folder + " is a link to a directory that is missing");
+        }
+        found.forEach(mark -> marks.put(mark, partition));
     }
 
     private Path folderOf(TopicPartition partition) {
@@ -174,10 +182,21 @@ final class JournalReplay {
                     FileSystem.readFully(journal, batches, copy.from());
                     FileSystem.writeFully(segment, batches.flip(), copy.to());
                 }
-                segment.force(false);
+                force(segment, path);
                 missingBytes += segment.size() - bytesBefore;
             } catch (NoSuchFileException e) {
                 files.syncFolder(path.getParent()); // retention has deleted it, and it must not return without its end
+            }
+        }
+
+        /** A failure is reported only once, and also concerns the batches that the journal does not have. */
+        private void force(FileChannel segment, Path path) throws IOException {
+            try {
+                segment.force(false);
+            } catch (IOException e) {
+                IOException failure = FileSystem.syncFailed(path, e);
+                new TailRewrite(files, path.getParent()).ask(failure.getMessage());
+                throw failure;
             }
         }
 

@@ -71,7 +71,11 @@ public final class LogManager {
 
     /** Lets so many waiting logs, or more, share one fsync of the journal; 0 for never. Before the first log is opened. */
     public void useJournalFrom(int minLogs) {
-        syncs.useJournalFrom(minLogs);
+        useJournalFrom(minLogs, Journal.FILE_BYTES);
+    }
+
+    void useJournalFrom(int minLogs, int fileBytes) {
+        syncs.useJournalFrom(minLogs, fileBytes);
     }
 
     /** The partitions that have a folder, whether their log is open or not. */

@@ -22,7 +22,8 @@ final class SharedSyncs {
     private final DataFolder data;
     private final LogContext context;
     private final Map<TopicPartition, IOException> unreplayed = new ConcurrentHashMap<>();
-    private volatile int minLogs; // 0 without a journal; written before a log is opened
+    private volatile int minLogs; // 0 without a journal; written before a log is opened, like the next
+    private volatile int fileBytes;
     private final Object creating = new Object();
     private volatile Journal journal; // null before the first use, like commits
     private volatile GroupCommit commits;
@@ -71,7 +72,8 @@ final class SharedSyncs {
         }
     }
 
-    void useJournalFrom(int logs) {
+    void useJournalFrom(int logs, int bytesPerFile) {
+        fileBytes = bytesPerFile;
         minLogs = logs;
     }
 
@@ -90,7 +92,7 @@ final class SharedSyncs {
         if (commits == null) {
             synchronized (creating) {
                 if (commits == null) {
-                    journal = new Journal(data, context);
+                    journal = new Journal(data, context, fileBytes);
                     commits = new GroupCommit(journal, context.flush(), minLogs);
                 }
             }

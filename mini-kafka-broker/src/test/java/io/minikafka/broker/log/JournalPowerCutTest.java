@@ -27,6 +27,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 final class JournalPowerCutTest {
     private enum Event {
         CHECKPOINT,
+        FULL_FILE,
         TRUNCATION,
         COMPACTION,
         REPAIR,
@@ -66,6 +67,9 @@ final class JournalPowerCutTest {
     private boolean isInterrupted(Event event, long seed, int operations) {
         removed.clear();
         try (JournaledLogs filled = new JournaledLogs(seed * 1000 + operations, temporary.resolve("run/disk"))) {
+            if (event == Event.FULL_FILE) {
+                filled.fileBytes = 2500; // the fourth frame fills it
+            }
             logs = filled.filled();
             if (event == Event.REPLAY) {
                 logs.loseUnsyncedWrites();
@@ -108,6 +112,10 @@ final class JournalPowerCutTest {
     private void run(Event event) throws IOException {
         switch (event) {
             case CHECKPOINT -> logs.manager.periodicCheckpoint();
+            case FULL_FILE -> {
+                logs.write();
+                assertThat(logs.power.isCut() || logs.journalFiles().isEmpty()).isTrue();
+            }
             case TRUNCATION -> remove(2, 4, () -> logs.manager.cutTo(A, 2));
             case COMPACTION -> remove(0, 3, this::compact);
             case REPAIR -> remove(0, 3, this::repair);

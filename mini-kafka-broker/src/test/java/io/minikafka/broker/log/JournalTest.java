@@ -5,6 +5,7 @@ import static io.minikafka.broker.log.JournaledLogs.B;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.minikafka.broker.disk.FaultyDisk;
 import io.minikafka.broker.log.journal.JournalFile;
 import io.minikafka.broker.log.segment.FlushConfig;
 import io.minikafka.broker.storage.FileSystem;
@@ -19,6 +20,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -153,6 +156,69 @@ final class JournalTest {
         assertThat(logs.journalFiles()).hasSize(4);
         assertThat(logs.acknowledged.get(A)).hasSize(10);
         assertSurvivesAPowerCut();
+    }
+
+    @Test
+    void fullFilesThatWaitForTheStorageThreadAreAllReplayed() throws IOException {
+        logs.fileBytes = 1;
+        logs.storage = task -> {};
+
+        assertThat(logs.filled().journalFiles()).hasSize(3);
+
+        assertSurvivesAPowerCut();
+        assertThat(logs.manager.loss(A)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void theSegmentsAreSyncedIfSomebodyDeletesOrEmptiesTheJournal(boolean deletes) throws IOException {
+        Path file = logs.filled().journalFiles().get(0);
+        if (deletes) {
+            logs.power.delete(file);
+        } else {
+            logs.power.replace(file, new byte[0]);
+        }
+        logs.power.syncFolder(file.getParent());
+
+        logs.write();
+
+        assertThat(logs.acknowledged.get(A)).hasSize(5);
+        assertSurvivesAPowerCut();
+    }
+
+    @Test
+    void aFailedSyncOfTheReplayLeavesNoHoleBeforeLaterRecords() {
+        logs.filled().append(A, 20_000);
+        logs.close();
+        logs.power.breakSync(file -> file.endsWith(Path.of(A.toString(), SEGMENT)));
+        logs.open();
+        assertThat(logs.log(A).outOfService()).isPresent();
+        logs.close();
+        logs.power.breakSync(file -> false);
+
+        logs.open();
+        logs.write();
+
+        assertThat(logs.acknowledged.get(A)).containsKey(5L);
+        assertSurvivesAPowerCut();
+    }
+
+    @Test
+    @DisabledOnOs(OS.WINDOWS)
+    void aLinkedDirectoryKeepsItsEntriesUntilItsDiskIsBack(@TempDir Path other) throws IOException {
+        logs.filled().loseUnsyncedWrites();
+        logs.disk = new FaultyDisk();
+        Path link = logs.data().resolve(A.toString());
+        Files.move(link, other.resolve("unmounted"));
+        Files.createSymbolicLink(link, other.resolve("mounted"));
+        logs.open();
+        assertThat(logs.log(A).outOfService()).isPresent();
+        logs.close();
+
+        Files.move(other.resolve("unmounted"), other.resolve("mounted"));
+        logs.open();
+
+        logs.assertNothingLost();
     }
 
     @Test

@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
+import java.util.concurrent.Executor;
 
 /** Two logs that share a journal, on a disk whose power can fail. It remembers what was acknowledged, also across restarts. */
 public final class JournaledLogs implements AutoCloseable {
@@ -37,6 +38,8 @@ public final class JournaledLogs implements AutoCloseable {
     ManualFlushThreads threads;
     DataFolder folder;
     LogManager manager;
+    int fileBytes = Journal.FILE_BYTES;
+    Executor storage = Runnable::run;
     private int written;
 
     public JournaledLogs(long seed, Path root) {
@@ -73,8 +76,8 @@ public final class JournaledLogs implements AutoCloseable {
         threads = new ManualFlushThreads();
         folder = DataFolder.open(data(), 1, disk);
         manager = LogManager.open(
-                folder, new LogContext(disk, BrokerClock.system(), Runnable::run, Duration.ofDays(1), threads));
-        manager.useJournalFrom(2);
+                folder, new LogContext(disk, BrokerClock.system(), storage, Duration.ofDays(1), threads));
+        manager.useJournalFrom(2, fileBytes);
         specs.forEach((partition, spec) -> manager.openLogs(Map.of(partition, spec))); // in a fixed order
     }
 

@@ -12,11 +12,13 @@ import java.nio.file.StandardOpenOption;
  * it must be closed.
  */
 public final class JournalWriter implements Closeable {
+    private final FileSystem files;
     private final JournalFile file;
     private final FileChannel channel;
     private int sizeInBytes;
 
-    private JournalWriter(JournalFile file, FileChannel channel) {
+    private JournalWriter(FileSystem files, JournalFile file, FileChannel channel) {
+        this.files = files;
         this.file = file;
         this.channel = channel;
     }
@@ -24,7 +26,7 @@ public final class JournalWriter implements Closeable {
     /** The caller syncs the folder. */
     public static JournalWriter create(FileSystem files, JournalFile file) throws IOException {
         return new JournalWriter(
-                file, files.open(file.path(), StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE));
+                files, file, files.open(file.path(), StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE));
     }
 
     public int sizeInBytes() {
@@ -41,6 +43,10 @@ public final class JournalWriter implements Closeable {
     }
 
     private void write(ByteBuffer frame) throws IOException {
+        long found = files.size(file.path()); // by name, because writes to a deleted file succeed
+        if (found != sizeInBytes) {
+            throw new IOException(file.path() + " has " + found + " bytes, although " + sizeInBytes + " were written");
+        }
         Frame.writeHeader(frame, file.id(), sizeInBytes);
         FileSystem.writeFully(channel, frame, sizeInBytes);
         channel.force(false);
