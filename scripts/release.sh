@@ -51,8 +51,9 @@ collect_public_modules() {
     done
 }
 
-case $#:${1:-} in
-    *:-h | *:--help) echo "$usage" && exit ;;
+case $#:${1:-}:${2:-}: in
+    *:-h:* | *:--help:*) echo "$usage" && exit ;;
+    *:-*) refuse "the arguments are '$*'; the only option is --help" ;;
     [12]:*) ;;
     *) echo "$usage" >&2 && exit 2 ;;
 esac

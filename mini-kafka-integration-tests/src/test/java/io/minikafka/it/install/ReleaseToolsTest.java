@@ -34,6 +34,15 @@ final class ReleaseToolsTest {
     }
 
     @Test
+    void anOptionIsNotTakenForTheDirectory() throws Exception {
+        Shell shell = new Shell(folder, folder);
+
+        assertThat(shell.run("bash", SCRIPT.toString(), "1.2.0", "--help")).startsWith("Usage:");
+        assertThat(shell.run("sh", "-c", "bash \"$0\" 1.2.0 --dry-run; [ $? = 2 ]", SCRIPT.toString()))
+                .contains("the only option is --help");
+    }
+
+    @Test
     void aDirectoryWithFilesIsLeftAlone() throws Exception {
         Path file = Files.createFile(
                 Files.createDirectory(folder.resolve("release")).resolve("mine"));
