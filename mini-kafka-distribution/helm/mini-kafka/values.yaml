@@ -27,6 +27,9 @@ logins:
   secret: ""
   users: []
 
+# Lets an upgrade turn TLS or logins off.
+allowLessSecurity: false
+
 bucket:
   # Turns the continuous backup on: s3://BUCKET/PREFIX
   url: ""

@@ -25,6 +25,26 @@
   {{- if and .serviceMonitor.enabled .logins.secret (not .serviceMonitor.tokenSecret) }}
     {{- fail "with logins.secret, the ServiceMonitor needs serviceMonitor.tokenSecret" }}
   {{- end }}
+  {{- $names := keys (.settings | default dict) }}
+  {{- range .env }}
+    {{- $names = append $names (toString .name) }}
+  {{- end }}
+  {{- range $names }}
+    {{- if regexMatch "(?i)^((MINI_)?KAFKA_(CFG_)?)?(log[._]dirs?|data[._]dir)$" . }}
+      {{- fail (printf "the values set %s; leave it out, because data outside the chart's volume is lost with its pod" .) }}
+    {{- end }}
+  {{- end }}
+{{- end }}
+{{- include "mini-kafka.checkUpgrade" . }}
+{{- end }}
+
+{{/* An upgrade with --set and without -f resets all other values, which must not open the brokers. */}}
+{{- define "mini-kafka.checkUpgrade" -}}
+{{- $secrets := dict "cluster-key" .Values.tls.clusterKeySecret "logins" .Values.logins.secret }}
+{{- range lookup "apps/v1" "StatefulSet" .Release.Namespace .Release.Name | dig "spec" "template" "spec" "volumes" list }}
+  {{- if and .secret (hasKey $secrets .name) (not (get $secrets .name)) (not $.Values.allowLessSecurity) }}
+    {{- fail (printf "these values lack the Secret %s, so TLS or logins would be turned off; pass all your values with -f, or set allowLessSecurity=true" .secret.secretName) }}
+  {{- end }}
 {{- end }}
 {{- end }}
 

@@ -2,6 +2,7 @@ package io.minikafka.it.containers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.minikafka.testing.Prerequisite;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What the Helm chart renders and refuses without a cluster. */
+/** What the Helm chart renders and refuses before any pod runs. */
 @Tag("container")
 @Timeout(120)
 final class ChartTest {
@@ -54,6 +55,10 @@ final class ChartTest {
             delimiter = '|',
             value = {
                 "replicas=0 | replicas",
+                "tls=null | missing property",
+                "settings.log\\.dirs=/var/tmp | the values set log.dirs",
+                "settings.data\\.dir=/var/tmp | the values set data.dir",
+                "env[0].name=KAFKA_LOG_DIRS | the values set KAFKA_LOG_DIRS",
                 "login.secret=a | login",
                 "tls.enabled=true | enabled",
                 "logins.secret=a | need tls.clusterKeySecret",
@@ -70,6 +75,29 @@ final class ChartTest {
 
         assertThat(ran.status()).isEqualTo(1);
         assertThat(ran.output()).contains(reason);
+    }
+
+    @Test
+    @Timeout(600)
+    void anUpgradeThatForgetsValuesDoesNotOpenTheBrokers(@TempDir Path folder) throws Exception {
+        ControlPlane.requirePrograms("kubectl", "etcd", "kube-apiserver", "kube-controller-manager");
+        Engine.Ran trial = Engine.run(Namespaces.create("-n", "ip", "link", "add", "bridge0", "type", "bridge"));
+        Prerequisite.require(trial.status() == 0, "this test needs a network namespace: " + trial.output());
+        String upgrade = "helm upgrade --install kafka \"$CHART\" --no-hooks --set ";
+        try (Engine engine = new Engine(new BuiltImage(), folder); // no pod runs, so the image is not built
+                ControlPlane kubernetes = new ControlPlane(engine, folder)) {
+            kubernetes.start();
+            kubernetes.succeeds(upgrade + "tls.clusterKeySecret=key,logins.secret=passwords");
+
+            assertThat(kubernetes.launch(upgrade + "image=next").end().output()).contains("lack the Secret key");
+            assertThat(kubernetes
+                            .launch(upgrade + "tls.clusterKeySecret=key")
+                            .end()
+                            .output())
+                    .contains("lack the Secret passwords");
+            kubernetes.succeeds(upgrade + "image=next --reuse-values");
+            kubernetes.succeeds(upgrade + "allowLessSecurity=true");
+        }
     }
 
     private static Engine.Ran render(String option) throws IOException, InterruptedException {
