@@ -94,10 +94,9 @@ record CsvLayout(char delimiter, long firstLine, boolean hasTitle) {
         int usual = widths.length == 0 ? 0 : widths[widths.length / 2];
         int titles = 0;
         for (int i = 0; i + 1 < rows.size() && rows.get(i).width < usual; i++) {
-            if (rows.get(i).filled * 2 > usual && !rows.get(i + 1).followsBlank) {
-                break;
+            if (rows.get(i + 1).followsBlank || (titles == i && rows.get(i).filled * 2 <= usual)) {
+                titles = i + 1;
             }
-            titles++;
         }
         return titles;
     }

@@ -31,6 +31,7 @@ final class CsvInputTest {
                 "sep=;~zip;total;note~75011;1 219,06;a, é~01067;12,50;'b~''c'",
                 "Orders, January~zip\ttotal\tnote~75011\t1,219.06\ta, é~~01067\t12.50\t'b~''c'~",
                 "Orders,,,~Saved:,today,,~,,,~zip, total ,note,~'75011','1219.06','a, é',~,,,~01067, 12.50,'b~''c',~",
+                "Account;DE12~Period;January~~zip;total;note~75011;1.219,06;a, é~01067;12,50;'b~''c'",
                 "zip|total|note~75011|1219.06|a, é~zip|total|note~01067|12.50|'b~''c'~"
             })
     void aTableAsSpreadsheetsSaveItGivesTheResultOfACleanOne(String table) throws IOException {
