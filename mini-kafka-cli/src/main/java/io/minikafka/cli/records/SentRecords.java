@@ -83,8 +83,12 @@ final class SentRecords {
         }
     }
 
-    /** The broker's reason names the config of the topic that validates. */
-    private static String next(CliException told) {
+    /** Time in the buffer counts toward the timeout. The broker's reason names the config of the topic that validates. */
+    static String next(CliException told, long written) {
+        if (written > 0 && told.getMessage().contains("(delivery.timeout.ms); no error came before")) {
+            return "under a quota or on a slow network, --set buffer.memory=1MiB or a longer --timeout prevents this; "
+                    + told.next();
+        }
         if (told.getMessage().contains("confluent.key.schema.validation")) {
             return "--key-schema encodes keys in JSON with the schema of the topic";
         }
@@ -104,7 +108,8 @@ final class SentRecords {
                 return;
             }
             CliException told = Failures.of(exception, AclOperation.WRITE);
-            failure = new CliException(told.exitCode(), place + ": " + told.getMessage(), next(told), told);
+            failure = new CliException(
+                    told.exitCode(), place + ": " + told.getMessage(), next(told, written.get()), told);
         }
         Duration left = timeout.minusNanos(System.nanoTime() - sentNanos);
         producer.close(left.isNegative() ? Duration.ZERO : left);
