@@ -131,7 +131,10 @@ public final class Produce implements Callable<Integer> {
             }
             ByteArraySerializer bytes = new ByteArraySerializer();
             try (MiniKafkaProducer<byte[], byte[]> producer = new MiniKafkaProducer<>(producerSettings, bytes, bytes)) {
-                SentRecords records = new SentRecords(producer, Duration.ofMillis(common.timeoutMs()));
+                boolean usesWindow = producerSettings
+                        .entrySet()
+                        .containsAll(common.producerTimeouts().entrySet());
+                SentRecords records = new SentRecords(producer, Duration.ofMillis(common.timeoutMs()), usesWindow);
                 return new ProduceLoop(streams, new Prompt(streams, readsTypedLines), records, warnings, losses)
                         .run(plainJson.watching(input.records(reader)), input);
             }

@@ -12,8 +12,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.LongStream;
 
 /**
- * Sends lines as records without waiting for each one, counts those that were written, and keeps the first failure. The
- * buffer of the producer limits how many are in flight.
+ * Sends lines as records without waiting for each one, counts those that were written, and keeps the first failure. A
+ * {@link SendWindow} limits how many are in flight.
  *
  * <p>The first failure closes the producer. The records that are still buffered then have as much time as the failed one
  * had, counted from the same moment. So a command ends in time, however much is buffered.
@@ -21,27 +21,38 @@ import java.util.stream.LongStream;
  * <p>Threads: the producer's thread and the caller's report failures. The lock guards them.
  */
 final class SentRecords {
+    /** About what a record needs in a batch besides its contents. */
+    private static final int RECORD_OVERHEAD_BYTES = 8;
+
     private final MiniKafkaProducer<byte[], byte[]> producer;
     private final Duration timeout;
+    private final boolean usesWindow;
+    private final SendWindow window = new SendWindow();
     private final AtomicLong written = new AtomicLong();
     private final LongStream.Builder failedLines = LongStream.builder(); // guarded by this
     private volatile CliException failure; // written under the lock; null until a record fails
     private Place last; // null until a record is sent
 
-    /** @param timeout longest wait for the acknowledgement of a record */
-    SentRecords(MiniKafkaProducer<byte[], byte[]> producer, Duration timeout) {
+    /**
+     * @param timeout longest wait for the acknowledgement of a record
+     * @param usesWindow false if the producer has other timeouts, with which a wait for the window could exceed {@code timeout}
+     */
+    SentRecords(MiniKafkaProducer<byte[], byte[]> producer, Duration timeout, boolean usesWindow) {
         this.producer = producer;
         this.timeout = timeout;
+        this.usesWindow = usesWindow;
     }
 
     /** @param place named in the error if the record cannot be written */
     void send(ProducerRecord<byte[], byte[]> record, Place place) {
         last = place;
+        long bytes = sizeOf(record);
         long sentNanos = System.nanoTime();
         try {
             producer.send(record, (metadata, exception) -> {
                 if (exception == null) {
                     written.incrementAndGet();
+                    window.acknowledge(bytes);
                 } else {
                     failed(place, sentNanos, exception);
                 }
@@ -49,6 +60,21 @@ final class SentRecords {
         } catch (RuntimeException e) {
             failed(place, sentNanos, e);
         }
+        if (usesWindow && window.isFullWith(bytes, sentNanos)) {
+            flush();
+        }
+    }
+
+    private static long sizeOf(ProducerRecord<byte[], byte[]> record) {
+        long bytes = RECORD_OVERHEAD_BYTES + length(record.key()) + length(record.value());
+        for (var header : record.headers()) {
+            bytes += header.key().length() + length(header.value());
+        }
+        return bytes;
+    }
+
+    private static long length(byte[] bytes) {
+        return bytes == null ? 0 : bytes.length;
     }
 
     boolean hasFailed() {
@@ -86,8 +112,7 @@ final class SentRecords {
     /** Time in the buffer counts toward the timeout. The broker's reason names the config of the topic that validates. */
     static String next(CliException told, long written) {
         if (written > 0 && told.getMessage().contains("(delivery.timeout.ms); no error came before")) {
-            return "under a quota or on a slow network, --set buffer.memory=1MiB or a longer --timeout prevents this; "
-                    + told.next();
+            return "under a quota or on a slow network, a longer --timeout prevents this; " + told.next();
         }
         if (told.getMessage().contains("confluent.key.schema.validation")) {
             return "--key-schema encodes keys in JSON with the schema of the topic";

@@ -11,7 +11,7 @@ final class SentRecordsTest {
         CliException timeout = CliException.usage(
                 "not acknowledged within 15000 ms (delivery.timeout.ms); no error came before", "run doctor");
 
-        assertThat(SentRecords.next(timeout, 1)).contains("--set buffer.memory=1MiB", "--timeout", "run doctor");
+        assertThat(SentRecords.next(timeout, 1)).contains("a longer --timeout", "run doctor");
         assertThat(SentRecords.next(timeout, 0)).isEqualTo("run doctor");
     }
 }

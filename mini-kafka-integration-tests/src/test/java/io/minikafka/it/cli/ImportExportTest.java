@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -63,6 +64,18 @@ final class ImportExportTest extends CliTestBase {
                 "produce: line 3 has \"much\" in the column total; allowed by the schema: numbers; 1 record before");
         assertThat(out("consume " + topic + " --csv --columns value.zip,value.total,value.tags,value.at"))
                 .endsWith("\n`75011`,1.5,`[1,2]`,`" + time + "`\n");
+    }
+
+    @Test
+    @Tag("overload")
+    @Timeout(180)
+    void aLoadUnderAQuotaMayTakeLongerThanTheTimeout() throws IOException {
+        ok(command("quotas set --client-id slow producer_byte_rate=200000"));
+        String lines = file("lines.txt", ("x".repeat(99) + "\n").repeat(70_000));
+
+        ok(command("produce throttled --create --set client.id=slow -F " + lines));
+
+        assertThat(out("consume throttled --count")).isEqualTo("70000\n");
     }
 
     @Test
