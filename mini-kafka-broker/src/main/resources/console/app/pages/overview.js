@@ -77,6 +77,7 @@ export function overviewPage({ root, signal, title }) {
         ],
         key: (g) => g.groupId,
         empty: 'There are no groups yet.',
+        cards: true,
         most: 8,
     });
 

@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -18,6 +19,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** What the console shows of the backup. */
 @Tag("browser")
 final class ConsoleBucketTest extends ConsoleTestBase {
+    /** Its page would go on polling, and the next test would see the errors. */
+    @AfterEach
+    void leaveTheStoppedBroker() {
+        open("topics");
+    }
+
     @Test
     void theTileIsGreenUntilThereIsAFault(@TempDir Path own) throws IOException {
         try (Broker broker = start(own)) {

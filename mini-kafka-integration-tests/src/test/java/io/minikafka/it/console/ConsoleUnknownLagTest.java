@@ -34,7 +34,7 @@ final class ConsoleUnknownLagTest {
             browser.awaitText(".legend b", "–");
             browser.awaitText("#tasks [data-key='0_0'] [data-title=Lag]", "0");
             browser.awaitText("#tasks [data-key='0_1'] [data-title=Lag]", "unknown");
-            browser.awaitText(".tile[data-state=behind]", "lag unknown");
+            browser.awaitText("tr[data-key=words-1] [data-title=Lag]", "unknown");
             browser.open(console + "queues/workers");
             browser.awaitText("#ready", "unknown");
             browser.click("#purge-queue");
