@@ -12,6 +12,7 @@ import io.minikafka.broker.metadata.MetadataFormat;
 import io.minikafka.broker.metadata.QuorumLog;
 import io.minikafka.broker.metadata.SourceSecrets;
 import io.minikafka.broker.storage.DataFolder;
+import io.minikafka.broker.storage.RandomIds;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.api.AlterPartitions;
 import io.minikafka.common.api.BrokerHeartbeat;
@@ -269,7 +270,8 @@ public final class ClusterMode implements AutoCloseable {
                 folder.lostLastWrites(),
                 endpoints,
                 context.config().role(),
-                lastStart.read());
+                lastStart.read(),
+                RandomIds.next().toString());
         epoch = new Registration(context, link, peers, metadata::newest, waiting).register(registration).brokerEpoch;
         lastStart.write(epoch);
         folder.lostWritesAreKnown();

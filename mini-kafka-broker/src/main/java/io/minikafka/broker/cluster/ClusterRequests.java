@@ -168,17 +168,19 @@ public final class ClusterRequests {
         voter.registers(
                 request.brokerId, request.folderId, InetSocketAddress.createUnresolved(request.host, request.port));
         return voter.service()
-                .ask(new ControllerRequest.RegisterBroker(
-                        request.brokerId,
-                        request.folderId,
-                        request.host,
-                        request.port,
-                        request.rack,
-                        request.format,
-                        request.tailLost,
-                        request.endpoints,
-                        request.role,
-                        request.previousEpoch))
+                .register(
+                        request.startId,
+                        new ControllerRequest.RegisterBroker(
+                                request.brokerId,
+                                request.folderId,
+                                request.host,
+                                request.port,
+                                request.rack,
+                                request.format,
+                                request.tailLost,
+                                request.endpoints,
+                                request.role,
+                                request.previousEpoch))
                 .thenApply(decided -> new RegisterBroker.Result(decided.version()));
     }
 

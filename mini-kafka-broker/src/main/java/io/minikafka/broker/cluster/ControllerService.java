@@ -50,6 +50,7 @@ final class ControllerService {
     private final Map<Integer, Future<?>> probes = new HashMap<>(); // of brokers whose next heartbeat comes late
     private final Set<Integer> withLog = new HashSet<>();
     private final Set<Integer> withoutLog = new HashSet<>();
+    private final RegisteredStarts starts = new RegisteredStarts();
     private boolean changesVoters;
 
     /**
@@ -88,6 +89,10 @@ final class ControllerService {
 
     CompletableFuture<ControllerLoop.Decided> ask(ControllerRequest request) {
         return loop.ask(request);
+    }
+
+    CompletableFuture<ControllerLoop.Decided> register(String startId, ControllerRequest.RegisterBroker request) {
+        return starts.once(request.id(), startId, () -> loop.ask(request));
     }
 
     /** Completes when all active brokers know the decision, or nearly all. */

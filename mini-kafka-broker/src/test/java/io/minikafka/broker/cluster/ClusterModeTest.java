@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import io.minikafka.broker.cluster.controller.ElectionConfig;
 import io.minikafka.broker.metadata.BrokerImage.State;
 import io.minikafka.broker.metadata.MetadataCommand;
+import io.minikafka.broker.metadata.MetadataFormat;
 import io.minikafka.broker.metadata.MetadataImage;
 import io.minikafka.broker.metadata.TopicImage;
 import io.minikafka.broker.security.FirstUser;
@@ -15,6 +16,7 @@ import io.minikafka.broker.security.Users;
 import io.minikafka.broker.storage.FileSystem;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.api.NodeRole;
+import io.minikafka.common.api.RegisterBroker;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
@@ -115,6 +117,36 @@ final class ClusterModeTest {
         return at.mode
                 .metadata()
                 .submit(new MetadataCommand.CreateTopic(new TopicImage(topic, "id of " + topic, 2, -1, Map.of(), 0)));
+    }
+
+    @Test
+    void aLateCopyOfARegistrationGetsNoNewEpoch() throws IOException {
+        startThree();
+
+        long epoch = registerFourth("first");
+
+        assertThat(registerFourth("first")).isEqualTo(epoch);
+        assertThat(registerFourth("second")).isGreaterThan(epoch);
+        assertThat(registerFourth("")).isLessThan(registerFourth(""));
+    }
+
+    private long registerFourth(String startId) {
+        ClusterRequests controller =
+                members.get(quorum.controller().orElseThrow()).mode.requests();
+        RegisterBroker.Request request = new RegisterBroker.Request(
+                controller.describe().clusterId,
+                4,
+                "folder",
+                "127.0.0.1",
+                ports.get(3),
+                "",
+                MetadataFormat.NEWEST,
+                false,
+                List.of(),
+                NodeRole.COMBINED,
+                0,
+                startId);
+        return controller.register(request).join().brokerEpoch;
     }
 
     @Test
