@@ -122,10 +122,12 @@ final class RollingUpgradeTest {
                 new KafkaConsumer<>(settings, new StringDeserializer(), new StringDeserializer())) {
             consumer.subscribe(List.of("orders"));
             eventually().pollInSameThread().until(() -> {
-                consumer.poll(Duration.ofMillis(500)).forEach(record -> values.add(record.value()));
+                var records = consumer.poll(Duration.ofMillis(500));
+                records.forEach(record -> values.add(record.value()));
+                // Without offsets, it would skip a partition whose position awaits validation by a new leader.
+                consumer.commitSync(records.nextOffsets());
                 return values.size() >= PARTITIONS;
             });
-            consumer.commitSync();
         }
         return values;
     }
