@@ -55,15 +55,18 @@ final class GroupVerdictTest {
                 await().atMost(WAIT).until(() -> {
                     commit(first, 0, 1);
                     commit(first, 1, 1);
-                    return group(first).findValues("lagMs").stream().allMatch(lag -> lag.asLong() >= ageMs);
+                    var lags = group(first).findValues("lagMs"); // absent while a leader does not answer
+                    return lags.size() >= 2 && lags.stream().allMatch(lag -> lag.asLong() >= ageMs);
                 });
             }
-            commit(first, 0, 1);
-            commit(first, 1, 1);
 
             StringBuilder metrics = new StringBuilder();
             for (Broker broker : List.of(first, cluster.broker(2))) {
-                assertThat(verdict(broker).findValuesAsText("offset")).containsExactly("1", "1");
+                await().atMost(WAIT).untilAsserted(() -> {
+                    commit(first, 0, 1);
+                    commit(first, 1, 1);
+                    assertThat(verdict(broker).findValuesAsText("offset")).containsExactly("1", "1");
+                });
                 metrics.append(broker.metrics().scrape().get());
             }
             assertThat(metrics).containsOnlyOnce("minikafka_group_verdict{group=\"billing\",verdict=\"stalled\"} 1");
