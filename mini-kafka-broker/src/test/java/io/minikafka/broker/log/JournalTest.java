@@ -204,7 +204,7 @@ final class JournalTest {
     }
 
     @Test
-    @DisabledOnOs(OS.WINDOWS)
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "symbolic links need a privilege there")
     void aLinkedDirectoryKeepsItsEntriesUntilItsDiskIsBack(@TempDir Path other) throws IOException {
         logs.filled().loseUnsyncedWrites();
         logs.disk = new FaultyDisk();
