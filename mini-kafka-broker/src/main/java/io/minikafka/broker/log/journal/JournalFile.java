@@ -18,6 +18,7 @@ public record JournalFile(Path folder, long id) {
     public static final String FOLDER = "journal";
 
     private static final String SUFFIX = ".journal";
+    private static final String DAMAGED = ".damaged";
     private static final int DIGITS = 16;
     private static final Pattern NAME = Pattern.compile("[0-9a-f]{16}\\" + SUFFIX);
 
@@ -31,6 +32,19 @@ public record JournalFile(Path folder, long id) {
         return NAME.matcher(name).matches()
                 ? Optional.of(new JournalFile(file.resolveSibling(""), HexFormat.fromHexDigitsToLong(name, 0, DIGITS)))
                 : Optional.empty();
+    }
+
+    /** The file whose {@link #damagedPath} this is; empty for any other. */
+    public static Optional<JournalFile> ofDamaged(Path file) {
+        String name = file.getFileName().toString();
+        return name.endsWith(SUFFIX + DAMAGED)
+                ? of(file.resolveSibling(name.substring(0, name.length() - DAMAGED.length())))
+                : Optional.empty();
+    }
+
+    /** Where the replay keeps the file if it is damaged. */
+    public Path damagedPath() {
+        return folder.resolve(path().getFileName() + DAMAGED);
     }
 
     public Path path() {

@@ -4,6 +4,7 @@ import io.minikafka.broker.storage.FileSystem;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
+import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
 /**
@@ -33,8 +34,13 @@ public final class JournalReader {
     }
 
     public static void read(FileSystem files, JournalFile file, Visitor visitor) throws IOException {
+        read(files, file, file.path(), visitor);
+    }
+
+    /** The same for a file that has been renamed to {@code path}. */
+    public static void read(FileSystem files, JournalFile file, Path path, Visitor visitor) throws IOException {
         boolean hasSuccessor = files.exists(file.successor().path()); // first, because a broker may be writing
-        try (FileChannel channel = files.open(file.path(), StandardOpenOption.READ)) {
+        try (FileChannel channel = files.open(path, StandardOpenOption.READ)) {
             int size = (int) Math.min(channel.size(), Integer.MAX_VALUE);
             new JournalReader(file.id(), channel, size).visit(visitor, hasSuccessor);
         }

@@ -1,7 +1,6 @@
 package io.minikafka.broker.tool.dump;
 
 import io.minikafka.broker.log.journal.JournalFile;
-import io.minikafka.broker.storage.FileSystem;
 import io.minikafka.broker.storage.PartitionFolders;
 import io.minikafka.common.TopicPartition;
 import java.io.IOException;
@@ -40,9 +39,7 @@ final class DataFolderDump {
                 report.examine(running, () -> checkpoint(file));
             }
         }
-        for (JournalFile file : JournalFile.in(FileSystem.local(), folder.resolve(JournalFile.FOLDER))) {
-            JournalDump.dump(file, running, report);
-        }
+        JournalDump.dump(folder.resolve(JournalFile.FOLDER), running, report);
         boolean stoppedCleanly = !running && Files.exists(folder.resolve(CLEAN_MARK));
         for (Map.Entry<TopicPartition, Path> partition : partitions(folder).entrySet()) {
             if (!report.isFull()) {

@@ -1,6 +1,5 @@
 package io.minikafka.broker.tool.dump;
 
-import io.minikafka.broker.log.journal.JournalFile;
 import io.minikafka.broker.storage.PartitionFolders;
 import io.minikafka.common.config.ConfigException;
 import java.io.BufferedOutputStream;
@@ -92,12 +91,15 @@ public final class DumpLog {
             try {
                 if (!Files.exists(path)) {
                     refused.add(path + " does not exist");
-                } else if (!Files.isDirectory(path)
-                        && LogFile.of(path).isEmpty()
-                        && JournalFile.of(path).isEmpty()) {
-                    refused.add(path + " is not a .log, .index, .timeindex, .snapshot or -checkpoint file");
-                } else if (Files.isDirectory(path) && !isPartition(path) && !DataFolderDump.isOne(path)) {
-                    refused.add(path + " is neither a data folder, with meta.json, nor the folder of a partition");
+                } else if (!Files.isDirectory(path) && LogFile.of(path).isEmpty() && !JournalDump.isOne(path)) {
+                    refused.add(path + " is not a .log, .index, .timeindex, .snapshot, .journal or -checkpoint file");
+                } else if (Files.isDirectory(path)
+                        && !isPartition(path)
+                        && !DataFolderDump.isOne(path)
+                        && !JournalDump.isOne(path)) {
+                    refused.add(
+                            path
+                                    + " is neither a data folder, with meta.json, nor the folder of a partition or of the journal");
                 } else {
                     targets.add(new Target(path, isBrokerRunning(path)));
                 }
@@ -141,14 +143,20 @@ public final class DumpLog {
 
     private void dump(Target target) throws IOException {
         Path path = target.path();
-        if (Files.isRegularFile(path) && JournalFile.of(path).isPresent()) {
-            JournalDump.dump(JournalFile.of(path).get(), target.running(), report);
+        if (Files.isRegularFile(path) && JournalDump.isOne(path)) {
+            JournalDump.dump(path, target.running(), report);
         } else if (!Files.isDirectory(path)) {
             LogFile file = LogFile.of(path).orElseThrow();
             PartitionDump folder = new PartitionDump(file.folder(), target.running(), report);
             report.examine(target.running(), () -> folder.dump(file));
+            if (file.kind() == FileKind.LOG) {
+                JournalDump.check(path, target.running(), report);
+            }
         } else if (isPartition(path)) {
             report.examine(target.running(), new PartitionDump(path, target.running(), report)::dump);
+            JournalDump.check(path, target.running(), report);
+        } else if (JournalDump.isOne(path) && !DataFolderDump.isOne(path)) {
+            JournalDump.dump(path, target.running(), report);
         } else {
             new DataFolderDump(path, target.running(), report).dump();
         }

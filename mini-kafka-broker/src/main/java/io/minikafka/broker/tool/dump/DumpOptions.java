@@ -69,8 +69,8 @@ record DumpOptions(
                 .footer(
                         "",
                         "Lines have a \"type\": batch, record, indexEntry, timeIndexEntry, producer,",
-                        "leaderEpoch, checkpoint; and problem, with \"file\", \"position\" and",
-                        "\"problem\", for whatever is wrong.",
+                        "leaderEpoch, checkpoint, journalEntry; and problem, with \"file\",",
+                        "\"position\" and \"problem\", for whatever is wrong.",
                         "",
                         "Exit codes: 0 no problem, 1 a problem was found, 2 invalid command line.");
         spec.addPositional(PositionalParamSpec.builder()
@@ -80,11 +80,15 @@ record DumpOptions(
                 .type(List.class)
                 .auxiliaryTypes(Path.class)
                 .description(
-                        "A .log, .index, .timeindex, .snapshot or -checkpoint file, the directory of a partition, or the"
-                                + " data directory of a broker.")
+                        "A .log, .index, .timeindex, .snapshot, .journal or -checkpoint file, the directory of a partition"
+                                + " or of the journal, or the data directory of a broker.")
                 .build());
         spec.addOption(option(FROM, "OFFSET", "Shows records from this offset on."));
-        spec.addOption(option(LIMIT, "N", "Stops after N records, or after N batches with " + BATCHES_ONLY + "."));
+        spec.addOption(option(
+                LIMIT,
+                "N",
+                "Stops after N records, or after N batches with " + BATCHES_ONLY
+                        + ". Shows at most N entries of the journal."));
         spec.addOption(flag(BATCHES_ONLY, "Shows batches and leaves out their records."));
         spec.addOption(flag(CHECK, "Shows only problems."));
         spec.addOption(

@@ -30,6 +30,7 @@ final class Report {
     private boolean again;
     private long batches;
     private long records;
+    private long journalEntries;
     private long gaps;
     private long files;
     private long problems;
@@ -128,6 +129,13 @@ final class Report {
     void marker(Path file, Json.Writer fields) {
         if (!options.batchesOnly()) {
             line(file, "marker", fields);
+        }
+    }
+
+    /** Entries count separately against the limit, so that a data folder still shows its records. */
+    void journalEntry(Path file, Json.Writer fields) {
+        if (!again && journalEntries++ < options.limit()) {
+            line(file, "journalEntry", fields);
         }
     }
 

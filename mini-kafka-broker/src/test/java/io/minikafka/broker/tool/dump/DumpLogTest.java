@@ -331,8 +331,9 @@ final class DumpLogTest {
         assertThat(dumped.err())
                 .isEqualTo("dump-log: " + data + "/none does not exist\n"
                         + "dump-log: " + notes
-                        + " is neither a data folder, with meta.json, nor the folder of a partition\n"
-                        + "dump-log: " + text + " is not a .log, .index, .timeindex, .snapshot or -checkpoint file\n"
+                        + " is neither a data folder, with meta.json, nor the folder of a partition or of the journal\n"
+                        + "dump-log: " + text
+                        + " is not a .log, .index, .timeindex, .snapshot, .journal or -checkpoint file\n"
                         + "Try dump-log --help.\n");
         assertThat(dumped.out()).isEmpty();
         assertThat(dumped.status()).isEqualTo(2);
