@@ -33,6 +33,11 @@ groups:
         labels: { severity: critical }
         annotations:
           summary: A replica has corrupt or missing records that are not repaired. mini-kafka doctor names them.
+      - alert: MiniKafkaRecordsLost
+        expr: minikafka_log_partitions_with_loss > 0
+        labels: { severity: warning }
+        annotations:
+          summary: Replicas have or may have lost records. Run mini-kafka doctor before you restart the broker, which ends this alert.
       - alert: MiniKafkaLogRepaired
         expr: increase(minikafka_log_repairs_total[1h]) > 0
         labels: { severity: warning }

@@ -130,7 +130,7 @@ final class JournalReplay {
             if (isDamaged) { // any log that used the journal may have had an entry there
                 for (TopicPartition partition : marks.values()) {
                     attempt(partition, new LossMark(files, folderOf(partition))::leave);
-                    losses.put(partition, "it may have lost its last records, because " + file.path() + " was damaged");
+                    losses.put(partition, "it may have lost records, because " + file.path() + " was damaged");
                 }
             }
         }
@@ -158,7 +158,7 @@ final class JournalReplay {
                     position,
                     what,
                     Set.copyOf(marks.values()).size(),
-                    damagedPath().getFileName());
+                    file.damagedPath().getFileName());
         }
 
         @Override
@@ -206,15 +206,11 @@ final class JournalReplay {
                 return false;
             }
             if (isDamaged) {
-                files.rename(file.path(), damagedPath());
+                files.rename(file.path(), file.damagedPath());
             } else {
                 files.delete(file.path());
             }
             return true;
-        }
-
-        private Path damagedPath() {
-            return file.path().resolveSibling(file.path().getFileName() + SegmentFiles.DAMAGED);
         }
     }
 }

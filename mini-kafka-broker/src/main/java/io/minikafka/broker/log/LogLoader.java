@@ -143,6 +143,7 @@ public final class LogLoader {
                 progress,
                 0,
                 false,
+                false,
                 failure);
     }
 
@@ -318,6 +319,7 @@ public final class LogLoader {
                 new FlushProgress(startOffset, startOffset),
                 lost.recoveredBytes(),
                 lost.lostRecords(),
+                lost.setAside(),
                 lost.outOfService());
     }
 

@@ -94,6 +94,11 @@ public final class LogManager {
                 .or(() -> log(partition).flatMap(PartitionLog::gap));
     }
 
+    /** How many partitions have a {@link #loss} from a recovery or an election. */
+    public int partitionsWithLoss() {
+        return losses.size();
+    }
+
     /** Logs a warning, and keeps it for {@link #loss}. */
     public void reportLoss(TopicPartition partition, String loss) {
         LOG.warn("{}: {}", partition, loss);
@@ -172,17 +177,27 @@ public final class LogManager {
             }
         }
         if (log.hasLostRecords() && !spec.replicated() && log.outOfService().isEmpty()) {
-            // recovery has logged it
-            losses.putIfAbsent(partition, lossOf(log, stored.syncedOffset()));
+            keepLoss(log, stored.syncedOffset());
         }
         return opened(log, stored);
     }
 
-    private static String lossOf(PartitionLog log, long syncedOffset) {
-        return log.logEndOffset() < syncedOffset
-                ? "it begins again at offset " + log.logEndOffset() + ", although it had records up to offset "
-                        + (syncedOffset - 1)
-                : "recovery has taken damaged records out of it";
+    /** Recovery has logged the loss. What it knows for certain is added to what the replay of the journal suspects. */
+    private void keepLoss(PartitionLog log, long syncedOffset) {
+        if (log.logEndOffset() < syncedOffset) {
+            addLoss(
+                    log,
+                    "it begins again at offset " + log.logEndOffset() + ", although it had records up to offset "
+                            + (syncedOffset - 1));
+        } else if (log.setAside) {
+            addLoss(log, "recovery has found records missing or damaged, and has set aside any later ones");
+        } else {
+            losses.putIfAbsent(log.partition(), "recovery has taken damaged records out of it");
+        }
+    }
+
+    private void addLoss(PartitionLog log, String loss) {
+        losses.merge(log.partition(), loss, (earlier, added) -> earlier + "; " + added);
     }
 
     private PartitionLog open(

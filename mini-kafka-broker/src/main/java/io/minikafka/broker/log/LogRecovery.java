@@ -28,6 +28,7 @@ final class LogRecovery {
     private final LogConfig config;
     private final LogContext context;
     private long recoveredBytes;
+    private boolean setAside;
 
     /** @param segments oldest first, at least one; those after a damage are taken out */
     LogRecovery(
@@ -91,6 +92,7 @@ final class LogRecovery {
         if (!goesOn) {
             SetAsideSegments later = new SetAsideSegments(partition, segments, config, context);
             end = later.after(end, recovery.rest(), checkpoints.replicated(), Math.max(0, epochs.latest()));
+            setAside = true;
         }
         recoveredBytes = clean ? 0 : recovery.scannedBytes();
         return opened(end, progress, lostEarlier || !goesOn || recovery.hasLostRecords(), Optional.empty());
@@ -132,6 +134,7 @@ final class LogRecovery {
                 progress.upTo(endOffset),
                 recoveredBytes,
                 lostRecords || endOffset < progress.syncedOffset(),
+                setAside,
                 outOfService);
     }
 

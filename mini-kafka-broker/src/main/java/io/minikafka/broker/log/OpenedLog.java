@@ -13,6 +13,7 @@ import java.util.Optional;
  * @param progress how far it is on the disk
  * @param recoveredBytes how much recovery has read
  * @param lostRecords whether recovery has removed more than an append that was interrupted, see {@link LossMark}
+ * @param setAside whether this recovery has found a gap, see {@link SetAsideSegments}
  * @param outOfService why the log cannot be served; its files then have more than {@code segments}. Empty if it can
  */
 record OpenedLog(
@@ -24,6 +25,7 @@ record OpenedLog(
         FlushProgress progress,
         long recoveredBytes,
         boolean lostRecords,
+        boolean setAside,
         Optional<String> outOfService) {
 
     /** The same log with a start offset of at least {@code offset}, if it goes that far. */
@@ -37,6 +39,7 @@ record OpenedLog(
                 progress,
                 recoveredBytes,
                 lostRecords,
+                setAside,
                 outOfService);
     }
 

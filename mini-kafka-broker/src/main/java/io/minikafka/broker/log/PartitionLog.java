@@ -53,6 +53,7 @@ public final class PartitionLog implements AutoCloseable {
     private final LogTransactions transactions;
     private final LogEpochs epochs;
     private final boolean lostRecords;
+    final boolean setAside; // see OpenedLog
     final long recoveredBytes;
     private final MissingOffsets missing;
     private final LogDamage damage = new LogDamage(this);
@@ -82,6 +83,7 @@ public final class PartitionLog implements AutoCloseable {
         this.epochs = new LogEpochs(writer);
         this.recoveredBytes = opened.recoveredBytes();
         this.lostRecords = opened.lostRecords();
+        this.setAside = opened.setAside();
         this.storedRecoveryPoint = opened.recoveryPoint();
     }
 

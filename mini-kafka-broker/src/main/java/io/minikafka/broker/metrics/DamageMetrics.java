@@ -14,6 +14,11 @@ public record DamageMetrics(LogManager logs, LongAdder checkedBytes, LongAdder r
                 () -> logs.openLogs().stream()
                         .filter(log -> !log.damage().all().isEmpty())
                         .count());
+        meters.gauge(
+                "minikafka.log.partitions.with.loss",
+                "",
+                "Replicas on this broker that have or may have lost records in a recovery or election since its start",
+                logs::partitionsWithLoss);
         meters.counter(
                 "minikafka.log.checked",
                 "bytes",

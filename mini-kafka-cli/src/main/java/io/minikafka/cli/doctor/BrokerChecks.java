@@ -211,10 +211,17 @@ final class BrokerChecks {
         return partitions.entrySet().stream()
                 .map(loss -> Finding.warn(
                         "records",
-                        String.join(", ", loss.getValue()) + ": " + loss.getKey(),
+                        lossText(loss.getValue(), loss.getKey()),
                         "the broker's log says more. Write lost records again, and check the offsets of the groups that"
                                 + " read them. This warning ends when the broker restarts"))
                 .toList();
+    }
+
+    private static String lossText(List<String> partitions, String loss) {
+        String names = String.join(", ", partitions);
+        return partitions.size() == 1
+                ? names + ": " + loss
+                : "for each of " + Amount.count(partitions.size(), "partition") + ": " + loss + " (" + names + ")";
     }
 
     private static List<Finding> pausedDeletion(List<ConfigEntry> configs) {

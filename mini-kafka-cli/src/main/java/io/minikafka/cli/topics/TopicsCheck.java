@@ -71,6 +71,7 @@ public final class TopicsCheck implements Callable<Integer> {
         } finally {
             progress.clear();
         }
+        mentionLosses(replicas);
         conclude(replicas.values().stream().mapToInt(List::size).sum());
         return ExitCode.OK;
     }
@@ -153,6 +154,20 @@ public final class TopicsCheck implements Callable<Integer> {
             streams.out().line(SafeText.of(DamageText.of(broker, damage)));
         }
         streams.out().flush();
+    }
+
+    /** Recovery leaves intact files, in which the check cannot see what was lost. */
+    private void mentionLosses(Map<Integer, List<DescribeLogDirs.Partition>> replicas) {
+        long count = replicas.values().stream()
+                .flatMap(List::stream)
+                .flatMap(log -> log.loss.stream())
+                .filter(loss -> !loss.endsWith(DamagedOffsets.LOSS_SUFFIX))
+                .count();
+        if (count > 0 && found.isEmpty()) {
+            streams.err()
+                    .println(Amount.count(count, "replica")
+                            + " may have lost records before this check; mini-kafka doctor says more");
+        }
     }
 
     private void conclude(int replicas) {

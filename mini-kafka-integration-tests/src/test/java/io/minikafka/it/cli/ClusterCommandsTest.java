@@ -17,6 +17,9 @@ import io.minikafka.cli.terminal.Interrupts;
 import io.minikafka.cli.terminal.Terminals;
 import io.minikafka.common.TopicPartition;
 import java.io.IOException;
+import java.io.InputStream;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -159,7 +162,7 @@ final class ClusterCommandsTest extends CliTestBase {
         try (Broker broker = Broker.start(config)) {
             broker.state()
                     .topics()
-                    .create(Access.BROKER, new Topics.Spec("gone", 2, 1, Map.of()))
+                    .create(Access.BROKER, new Topics.Spec("gone", 3, 1, Map.of()))
                     .join();
             broker.state()
                     .registry()
@@ -170,6 +173,7 @@ final class ClusterCommandsTest extends CliTestBase {
         }
         Files.move(data.resolve("gone-0"), folder.resolve("gone-0"));
         Files.move(data.resolve("gone-1"), folder.resolve("gone-1"));
+        Files.move(data.resolve("gone-2"), folder.resolve("gone-2"));
 
         try (Broker broker = Broker.start(config)) {
             String address = "127.0.0.1:" + broker.address().getPort();
@@ -177,7 +181,14 @@ final class ClusterCommandsTest extends CliTestBase {
 
             assertThat(doctor.out())
                     .contains("gone-0: it begins again at offset 0, although it had records up to offset 1")
-                    .contains("gone-1: its directory was missing, so it begins at offset 0");
+                    .contains("for each of 2 partitions: its directory was missing, so it begins at offset 0")
+                    .contains("(gone-1, gone-2)");
+            Ran check = runAsIs("", Terminals.NONE, new Interrupts(), "topics", "check", "--bootstrap-server", address);
+            assertThat(check.err()).contains("3 replicas may have lost records");
+            try (InputStream metrics =
+                    URI.create("http://" + address + "/metrics").toURL().openStream()) {
+                assertThat(metrics).asString(StandardCharsets.UTF_8).contains("minikafka_log_partitions_with_loss 3");
+            }
         }
     }
 
