@@ -344,6 +344,30 @@ final class PartitionLogTest {
     }
 
     @Test
+    void searchesOnceForTheRecordsOfOneBatch() throws IOException {
+        try (TestLog test = TestLog.opened(data, TestLog.SMALL)) {
+            for (int i = 0; i < 3; i++) {
+                test.log.append(batch(1, "a", "b", "c"), 0);
+            }
+            long batchBytes = test.log.sizeInBytes() / 3;
+            assertThat(positionOf(test, 3)).isEqualTo(batchBytes);
+            long readBefore = test.disk.bytesRead();
+
+            assertThat(positionOf(test, 5)).isEqualTo(batchBytes);
+
+            assertThat(test.disk.bytesRead()).isEqualTo(readBefore);
+            assertThat(positionOf(test, 6)).isEqualTo(2 * batchBytes);
+            assertThat(positionOf(test, 5)).isEqualTo(batchBytes);
+        }
+    }
+
+    private static long positionOf(TestLog test, long offset) {
+        try (LogRegion region = test.log.read(offset, Integer.MAX_VALUE, Long.MAX_VALUE)) {
+            return region.position();
+        }
+    }
+
+    @Test
     void goesOnWhereACleanStopLeftItWithoutReadingTheRecords() throws IOException {
         try (TestLog test = TestLog.opened(data, TestLog.SMALL)) {
             for (int i = 0; i < 500; i++) {

@@ -13,7 +13,11 @@ public final class SegmentBatches {
     /** The end of the last read, where a sequential reader continues. */
     public record ReadEnd(long offset, int position) {}
 
+    /** The batch at {@code position} is the first one that has, or follows, each offset from {@code first} to {@code last}. */
+    private record Found(long first, long last, int position) {}
+
     private final Segment segment;
+    private volatile Found lastFound; // null before the first search; written by any reader
     private volatile ReadEnd readEnd = new ReadEnd(-1, 0); // written by any reader
 
     SegmentBatches(Segment segment) {
@@ -28,9 +32,21 @@ public final class SegmentBatches {
         if (hint.offset == offset && hint.position <= limit) {
             return hint.position;
         }
-        return offset <= segment.baseOffset()
-                ? 0
-                : at(offset, limit).map(BatchWalker::position).orElse(limit);
+        return offset <= segment.baseOffset() ? 0 : search(offset, limit);
+    }
+
+    /** Remembers the result, because the workers of a queue ask for one record of a batch after the other. */
+    private int search(long offset, int limit) throws IOException {
+        Found known = lastFound;
+        if (known != null && known.first <= offset && offset <= known.last && known.position < limit) {
+            return known.position;
+        }
+        Optional<BatchWalker> batch = at(offset, limit);
+        if (batch.isEmpty()) {
+            return limit;
+        }
+        lastFound = new Found(offset, batch.get().lastOffset(), batch.get().position());
+        return batch.get().position();
     }
 
     /** Where the last batch ends that has only offsets before {@code offset}; the segment's start if there is none. */
