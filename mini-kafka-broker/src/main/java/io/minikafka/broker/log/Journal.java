@@ -10,6 +10,7 @@ import io.minikafka.broker.storage.FileSystem;
 import io.minikafka.broker.storage.FolderFeature;
 import io.minikafka.broker.storage.RandomIds;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -44,7 +45,8 @@ final class Journal {
     private final FailureLog writes = new FailureLog();
     private final Queue<Contents> sealed = new ConcurrentLinkedQueue<>();
     private final ReentrantLock lock = new ReentrantLock();
-    private Frame frame; // null before the first use
+    private Frame frame; // null before the first use, like the next
+    private ByteBuffer readBuffer;
     private JournalFile next; // null unless the last file was finished
     private JournalWriter writer; // null between two files, like current
     private Contents current;
@@ -82,6 +84,7 @@ final class Journal {
 
     private void createFile() throws IOException {
         if (frame == null) {
+            readBuffer = ByteBuffer.allocateDirect(Tail.BUFFER_BYTES);
             frame = new Frame();
         }
         if (next == null) {
@@ -117,7 +120,7 @@ final class Journal {
         while (!tails.isEmpty() && frame.hasRoomFor(tails.peek().entry())) {
             Tail tail = tails.remove();
             try {
-                tail.copyTo(frame);
+                frame.add(tail.entry(), tail.read(readBuffer));
                 current.endOffsets().put(tail.owner(), tail.view().logEndOffset());
                 copied.add(tail);
             } catch (IOException | RuntimeException e) { // the sync of its segment reports a lasting failure

@@ -1,12 +1,12 @@
 package io.minikafka.broker.log;
 
-import io.minikafka.broker.log.journal.Frame;
 import io.minikafka.broker.log.journal.JournalEntry;
 import io.minikafka.broker.log.journal.JournalMark;
 import io.minikafka.broker.log.segment.LogView;
 import io.minikafka.broker.log.segment.Segment;
 import io.minikafka.broker.storage.RandomIds;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.Optional;
 import java.util.concurrent.locks.ReentrantLock;
 
@@ -30,13 +30,11 @@ final class JournaledLog {
 
     /** The batches of {@code view} that are not durable yet. */
     record Tail(JournaledLog owner, LogView view, JournalEntry entry) {
-        void copyTo(Frame frame) throws IOException {
+        static final int BUFFER_BYTES = MAX_ENTRY_BYTES + Segment.OVERLAP_BYTES;
+
+        ByteBuffer read(ByteBuffer buffer) throws IOException {
             Segment segment = activeSegment(view);
-            segment.whileUsed(() -> {
-                segment.requireUnchanged(activeBytes(view));
-                frame.add(entry, segment.channel());
-                return null;
-            });
+            return segment.whileUsed(() -> segment.readUnchanged(entry.position(), activeBytes(view), buffer));
         }
     }
 

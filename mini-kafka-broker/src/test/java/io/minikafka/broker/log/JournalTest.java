@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.minikafka.broker.disk.FaultyDisk;
 import io.minikafka.broker.log.journal.JournalFile;
 import io.minikafka.broker.log.segment.FlushConfig;
+import io.minikafka.broker.log.segment.Segment;
 import io.minikafka.broker.storage.FileSystem;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.error.BrokerException;
@@ -117,6 +118,30 @@ final class JournalTest {
         assertThat(logs.acknowledged.get(A)).hasSize(4);
         assertThat(logs.log(A).outOfService()).isPresent();
         assertThat(logs.acknowledged.get(B)).hasSize(5);
+    }
+
+    @Test
+    void noWriteAfterAHoleInTheSegmentIsAcknowledged() throws IOException {
+        Path segment = logs.filled().log(A).folder().resolve(SEGMENT);
+        Files.write(segment, new byte[(int) Files.size(segment)]);
+
+        logs.write();
+
+        assertThat(logs.acknowledged.get(A)).hasSize(4);
+        assertThat(logs.log(A).outOfService().orElseThrow().message()).contains("has other bytes before position");
+    }
+
+    @Test
+    void aRoundReadsEachSegmentOnce() {
+        long bytesBefore = logs.filled().log(A).sizeInBytes() + logs.log(B).sizeInBytes();
+        logs.append(A, 10);
+        logs.append(B, 10);
+        long appended = logs.log(A).sizeInBytes() + logs.log(B).sizeInBytes() - bytesBefore;
+        long readBefore = logs.disk.bytesRead();
+
+        logs.threads.run();
+
+        assertThat(logs.disk.bytesRead() - readBefore).isEqualTo(appended + 2 * Segment.OVERLAP_BYTES);
     }
 
     @Test

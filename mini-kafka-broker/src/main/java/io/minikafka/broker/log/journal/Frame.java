@@ -1,11 +1,6 @@
 package io.minikafka.broker.log.journal;
 
-import io.minikafka.broker.storage.FileSystem;
-import io.minikafka.common.record.RecordBatch;
-import io.minikafka.common.record.RecordBatches;
-import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
 import java.util.zip.CRC32C;
 
 /**
@@ -25,20 +20,9 @@ public final class Frame {
         return entry.sizeInBytes() <= buffer.remaining();
     }
 
-    /** Reads the batches of {@code entry} from their segment, and checks them. After a failure the frame is as it was. */
-    public void add(JournalEntry entry, FileChannel segment) throws IOException {
-        int end = buffer.position() + entry.sizeInBytes();
-        ByteBuffer batches = buffer.slice(end - entry.bytes(), entry.bytes());
-        FileSystem.readFully(segment, batches, entry.position());
-        int intactBytes = 0;
-        for (RecordBatch batch : RecordBatches.in(batches.flip())) {
-            intactBytes += batch.isCrcValid() ? batch.sizeInBytes() : 0;
-        }
-        if (intactBytes != entry.bytes()) {
-            throw new IOException("the segment does not have what was written: " + entry);
-        }
+    public void add(JournalEntry entry, ByteBuffer batches) {
         entry.writeTo(buffer);
-        buffer.position(end);
+        buffer.put(batches);
     }
 
     public void clear() {

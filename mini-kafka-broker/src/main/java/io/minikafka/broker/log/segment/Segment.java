@@ -3,7 +3,9 @@ package io.minikafka.broker.log.segment;
 import io.minikafka.broker.clock.BrokerClock;
 import io.minikafka.broker.storage.FileSystem;
 import io.minikafka.common.record.RecordBatch;
+import io.minikafka.common.record.RecordBatches;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.channels.ClosedChannelException;
 import java.nio.channels.FileChannel;
 import java.nio.file.NoSuchFileException;
@@ -26,6 +28,9 @@ import org.slf4j.LoggerFactory;
  */
 public final class Segment {
     private static final Logger LOG = LoggerFactory.getLogger(Segment.class);
+
+    /** What {@link #readUnchanged} reads before the batches. */
+    public static final int OVERLAP_BYTES = WrittenEnd.MOST_BYTES;
 
     private static final long UNKNOWN_TIMESTAMP = Long.MIN_VALUE;
 
@@ -51,7 +56,7 @@ public final class Segment {
     private volatile long firstTimestamp = UNKNOWN_TIMESTAMP; // written by the first reader that needs it
     private volatile Executor removal; // written once, by delete, before the log releases its reference
     private volatile WrittenEnd writtenEnd = WrittenEnd.NONE; // written by checkEnd
-    private volatile WrittenEnd verifiedEnd = WrittenEnd.NONE; // written by requireUnchanged
+    private volatile WrittenEnd verifiedEnd = WrittenEnd.NONE; // written by requireUnchanged and readUnchanged
     private int syncedBytes; // guarded by the lock of SegmentSync
     private volatile int sealedBytes; // written once, before the segment is published as sealed
 
@@ -153,6 +158,43 @@ public final class Segment {
 
     /** Fails if something else deleted or moved the file, or cut it, whatever was written after that. */
     public void requireUnchanged(int bytes) throws IOException {
+        requireBytesByName(bytes);
+        WrittenEnd newest = writtenEnd;
+        newest.requireIn(this);
+        if (verifiedEnd != newest) {
+            verifiedEnd.requireIn(this); // shows a cut between a check of the size and its write
+            verifiedEnd = newest;
+        }
+    }
+
+    /**
+     * Reads the batches between two positions into {@code buffer}, and returns them. Fails if one is corrupt, and as {@link
+     * #requireUnchanged} does. A caller that continues where it has stopped needs a single read for all that.
+     *
+     * @param buffer has room for the batches and {@link #OVERLAP_BYTES}
+     */
+    public ByteBuffer readUnchanged(int start, int end, ByteBuffer buffer) throws IOException {
+        requireBytesByName(end);
+        int overlap = Math.min(start, OVERLAP_BYTES);
+        FileSystem.readFully(channel(), buffer.clear().limit(overlap + end - start), start - overlap);
+        WrittenEnd verified = verifiedEnd;
+        verified.requireIn(this, buffer, end);
+        if (!verified.isAt(start)) { // otherwise the checksums cover all that follows it
+            writtenEnd.requireIn(this, buffer, end);
+        }
+        ByteBuffer read = buffer.slice(overlap, end - start);
+        int intactBytes = 0;
+        for (RecordBatch batch : RecordBatches.in(read)) {
+            intactBytes += batch.isCrcValid() ? batch.sizeInBytes() : 0;
+        }
+        if (intactBytes != end - start) {
+            throw SegmentChangedException.content(path(), end);
+        }
+        verifiedEnd = WrittenEnd.after(read, start);
+        return read;
+    }
+
+    private void requireBytesByName(int bytes) throws IOException {
         long found;
         try {
             found = log.sizeByName();
@@ -161,12 +203,6 @@ public final class Segment {
         }
         if (found < bytes) {
             throw SegmentChangedException.size(path(), bytes, found);
-        }
-        WrittenEnd newest = writtenEnd;
-        newest.requireIn(this);
-        if (verifiedEnd != newest) {
-            verifiedEnd.requireIn(this); // shows a cut between a check of the size and its write
-            verifiedEnd = newest;
         }
     }
 

@@ -11,7 +11,7 @@ final class WrittenEnd {
     static final WrittenEnd NONE = new WrittenEnd(0, new byte[0]);
 
     /** Enough not to be all zeros, as the end of a record often is. */
-    private static final int MOST_BYTES = 16;
+    static final int MOST_BYTES = 16;
 
     private final int position;
     private final byte[] bytes;
@@ -28,9 +28,13 @@ final class WrittenEnd {
         return new WrittenEnd(position + batches.remaining(), end);
     }
 
+    boolean isAt(int sizeInBytes) {
+        return position == sizeInBytes;
+    }
+
     /** This one if it is at {@code sizeInBytes}. After a start or a failed write it is not, and the end is read from the file. */
     WrittenEnd orRead(Segment segment, int sizeInBytes) throws IOException {
-        if (position == sizeInBytes) {
+        if (isAt(sizeInBytes)) {
             return this;
         }
         int endBytes = Math.min(MOST_BYTES, sizeInBytes);
@@ -41,6 +45,16 @@ final class WrittenEnd {
     /** Fails if the segment has other bytes there now. */
     void requireIn(Segment segment) throws IOException {
         if (!read(segment, position - bytes.length, bytes.length).flip().equals(ByteBuffer.wrap(bytes))) {
+            throw SegmentChangedException.content(segment.path(), position);
+        }
+    }
+
+    /** The same without a read if that place is in {@code recent}: bytes that were just read, and that end at {@code recentEnd}. */
+    void requireIn(Segment segment, ByteBuffer recent, int recentEnd) throws IOException {
+        int index = recent.limit() - (recentEnd - position) - bytes.length;
+        if (position > recentEnd || index < 0) {
+            requireIn(segment);
+        } else if (!recent.slice(index, bytes.length).equals(ByteBuffer.wrap(bytes))) {
             throw SegmentChangedException.content(segment.path(), position);
         }
     }
