@@ -52,7 +52,7 @@ final class ConsumerParts<K, V> {
         polls.register();
 
         PollActivity activity = new PollActivity(nanoClock);
-        this.mailbox = new Mailbox(guard, Optional.of(loop));
+        this.mailbox = new Mailbox(guard, loop);
         this.waits = new Waits(mailbox, activity, nanoClock);
         PrefetchMemory memory = new PrefetchMemory(config.prefetchMaxBytes, this::resumeFetching);
         FetchInbox inbox = new FetchInbox(memory, new FetchMetrics(metrics, memory), mailbox, this::onAnswers);

@@ -35,7 +35,9 @@ final class DeliveryReader<K, V> {
                 read(batch);
                 at += batch.sizeInBytes();
             }
-            cover(Long.MAX_VALUE, new BrokerException(ErrorCode.CORRUPT_MESSAGE, "the response has no batch for it"));
+            if (range < ranges.size()) {
+                throw new BrokerException(ErrorCode.CORRUPT_MESSAGE, "the response has no batch for it");
+            }
         } catch (BrokerException e) {
             cover(Long.MAX_VALUE, e);
         }

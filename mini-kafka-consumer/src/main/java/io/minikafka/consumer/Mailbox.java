@@ -3,7 +3,6 @@ package io.minikafka.consumer;
 import io.minikafka.common.client.ClientLoop;
 import java.time.Duration;
 import java.util.ArrayDeque;
-import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
@@ -17,7 +16,7 @@ import java.util.function.BooleanSupplier;
  */
 final class Mailbox {
     private final ThreadGuard pollingThread;
-    private final Optional<ClientLoop> loop; // empty if the polling thread never runs it
+    private final ClientLoop loop;
     private final BooleanSupplier hasMessage = this::hasMessage;
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition changed = lock.newCondition();
@@ -28,7 +27,7 @@ final class Mailbox {
     private boolean closed;
     private volatile boolean pending; // whether there are tasks, to be checked without the lock
 
-    Mailbox(ThreadGuard pollingThread, Optional<ClientLoop> loop) {
+    Mailbox(ThreadGuard pollingThread, ClientLoop loop) {
         this.loop = loop;
         this.pollingThread = pollingThread;
     }
@@ -133,8 +132,8 @@ final class Mailbox {
     /** As a wakeable {@link #await}, but the caller runs the event loop meanwhile if it can. */
     void awaitRunningLoop(long timeoutNanos) {
         long startNanos = System.nanoTime();
-        if (loop.isPresent() && !hasMessage() && !Thread.currentThread().isInterrupted()) {
-            loop.get().runUntil(hasMessage, timeoutNanos);
+        if (!hasMessage() && !Thread.currentThread().isInterrupted()) {
+            loop.runUntil(hasMessage, timeoutNanos);
         }
         long leftNanos = timeoutNanos - (System.nanoTime() - startNanos);
         await(
@@ -144,7 +143,7 @@ final class Mailbox {
 
     /** Leaves the event loop to its own thread, which otherwise expects another {@link #awaitRunningLoop} soon. */
     void releaseLoop() {
-        loop.ifPresent(ClientLoop::endStandby);
+        loop.endStandby();
     }
 
     private boolean hasMessage() {
@@ -154,7 +153,7 @@ final class Mailbox {
     /** The caller holds the lock. */
     private void endWait() {
         changed.signal();
-        loop.ifPresent(ClientLoop::wakeCaller);
+        loop.wakeCaller();
     }
 
     /** Accepts no more tasks. Those posted before can still run. */

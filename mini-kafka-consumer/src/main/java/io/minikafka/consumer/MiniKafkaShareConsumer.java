@@ -4,6 +4,7 @@ import io.minikafka.common.Metric;
 import io.minikafka.common.MetricName;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.api.Acknowledge;
+import io.minikafka.common.client.ClientLoop;
 import io.minikafka.common.config.ClientSettings;
 import io.minikafka.common.config.ConfigException;
 import io.minikafka.common.error.BrokerException;
@@ -36,7 +37,7 @@ public final class MiniKafkaShareConsumer<K, V> implements ShareConsumer<K, V> {
 
     private final ShareConsumerConfig config;
     private final ThreadGuard guard = new ThreadGuard();
-    private final Mailbox mailbox = new Mailbox(guard, Optional.empty());
+    private final Mailbox mailbox;
     private final RecordParser<K, V> parser;
     private final AcknowledgementReports reports = new AcknowledgementReports();
     private final ShareNetwork network;
@@ -82,9 +83,11 @@ public final class MiniKafkaShareConsumer<K, V> implements ShareConsumer<K, V> {
     private MiniKafkaShareConsumer(ClientSettings settings, Deserializer<K> keys, Deserializer<V> values) {
         this.config = ShareConsumerConfig.of(settings);
         this.parser = RecordParser.of(settings, keys, values);
+        ClientLoop loop = ClientLoop.shared("mini-kafka-consumer-" + config.groupId);
+        this.mailbox = new Mailbox(guard, loop);
         PollActivity activity = new PollActivity(System::nanoTime);
         Waits waits = new Waits(mailbox, activity, System::nanoTime);
-        this.network = ShareNetwork.start(config, activity);
+        this.network = ShareNetwork.start(loop, config, activity);
         network.addClusterListeners(parser.plugins());
         this.acknowledger = new Acknowledger<>(config.groupId, network, mailbox, waits, reports);
         this.pollLoop = new SharePollLoop<>(config, network, mailbox, waits, parser, acknowledger);

@@ -2,7 +2,7 @@ package io.minikafka.consumer;
 
 import io.minikafka.common.api.Acknowledge;
 import io.minikafka.common.client.Backoff;
-import io.minikafka.common.client.ClientThread;
+import io.minikafka.common.client.ClientLoop;
 import io.minikafka.common.client.ClusterClient;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
@@ -23,13 +24,13 @@ import java.util.function.Supplier;
  */
 final class ShareNetwork implements AutoCloseable {
     final ShareMetrics metrics;
-    private final ClientThread thread;
+    private final ClientLoop thread;
     private final ClusterClient client;
     private final ShareMembership membership;
     private final ShareFetcher fetcher;
 
     private ShareNetwork(
-            ClientThread thread,
+            ClientLoop thread,
             ClusterClient client,
             ShareMembership membership,
             ShareFetcher fetcher,
@@ -41,9 +42,9 @@ final class ShareNetwork implements AutoCloseable {
         this.fetcher = fetcher;
     }
 
-    static ShareNetwork start(ShareConsumerConfig config, PollActivity activity) {
-        ClientThread thread = new ClientThread("mini-kafka-consumer-" + config.groupId);
-        EventLoop loop = thread.loop();
+    /** Takes ownership of {@code thread}. */
+    static ShareNetwork start(ClientLoop thread, ShareConsumerConfig config, PollActivity activity) {
+        EventLoop loop = thread.eventLoop();
         Backoff backoff = new Backoff(config.client.retryBackoffMs, config.client.retryBackoffMaxMs, new Random());
         ClusterClient client = new ClusterClient(config.client, loop, (method, params) -> {});
         Coordinator coordinator = new Coordinator(client, config.groupId, loop);
@@ -60,7 +61,7 @@ final class ShareNetwork implements AutoCloseable {
     /** Joins the group if necessary; then as {@link ShareFetcher#fetch}. Sends the accepts alone if no request can carry them at once. */
     CompletableFuture<Optional<ShareResponse>> fetch(
             List<String> topics, int maxRecords, Optional<DeferredAccepts> accepts) {
-        return onLoop(() -> {
+        return onLoop(accepts.isPresent() ? this::runDirectly : thread, () -> {
             try {
                 return membership.join(topics).thenCompose(joined -> fetcher.fetch(topics, maxRecords, accepts));
             } finally {
@@ -81,11 +82,17 @@ final class ShareNetwork implements AutoCloseable {
 
     /** Fails a fetch that still waits to join. */
     CompletableFuture<Void> leave() {
-        return onLoop(membership::leave);
+        return onLoop(thread, membership::leave);
     }
 
-    private <T> CompletableFuture<T> onLoop(Supplier<CompletableFuture<T>> action) {
-        return CompletableFuture.supplyAsync(action, thread.loop()).thenCompose(future -> future);
+    private void runDirectly(Runnable task) {
+        if (!thread.tryRun(task)) {
+            thread.execute(task);
+        }
+    }
+
+    private static <T> CompletableFuture<T> onLoop(Executor loop, Supplier<CompletableFuture<T>> action) {
+        return CompletableFuture.supplyAsync(action, loop).thenCompose(future -> future);
     }
 
     void addClusterListeners(List<?> plugins) {
@@ -96,9 +103,9 @@ final class ShareNetwork implements AutoCloseable {
     @Override
     public void close() {
         // The loop flushes the last requests in a task of its own, which has to come before the close.
-        thread.loop().submit(() -> {}).awaitUninterruptibly(1, TimeUnit.SECONDS);
+        thread.eventLoop().submit(() -> {}).awaitUninterruptibly(1, TimeUnit.SECONDS);
         client.close();
-        thread.close();
+        thread.stop();
         metrics.close();
     }
 }

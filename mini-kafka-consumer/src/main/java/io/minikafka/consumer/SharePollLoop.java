@@ -26,6 +26,8 @@ final class SharePollLoop<K, V> {
     private boolean mayHoldUnwanted; // gaps, or new records of topics that are not subscribed
     private boolean endsPoll;
     private boolean fetching;
+    private boolean
+            isDirect; // whether this thread reads the response: one to a request with accepts is small and comes soon
     private BrokerException refusal; // null unless the next poll throws it
     private ShareResponse response; // null unless one waits to be read
     private Optional<Integer> lockMs = Optional.empty();
@@ -154,7 +156,11 @@ final class SharePollLoop<K, V> {
                     return records;
                 }
                 sendDeferred();
-                waits.forMessages(left);
+                if (isDirect) {
+                    waits.runningLoop(left);
+                } else {
+                    waits.forMessages(left);
+                }
             }
         } finally {
             network.metrics.polls.pollEnds();
@@ -212,9 +218,12 @@ final class SharePollLoop<K, V> {
         }
         fetching = true;
         List<String> asked = topics;
-        network.fetch(asked, maxRecords, acknowledger.takeDeferred()).whenComplete((result, thrown) -> {
+        Optional<DeferredAccepts> accepts = acknowledger.takeDeferred();
+        isDirect = accepts.isPresent();
+        network.fetch(asked, maxRecords, accepts).whenComplete((result, thrown) -> {
             Runnable arrive = () -> {
                 fetching = false;
+                isDirect = false;
                 if (thrown == null) {
                     response = result.orElse(null);
                 } else if (asked.equals(topics)) {

@@ -24,7 +24,8 @@
  * last came back within 0.1 ms, {@code poll} returns its records first. The next wait, or the takeover, then sends the
  * next fetch.
  *
- * <p>{@code PollPace} says when the consumer's thread keeps the loop.
+ * <p>{@code PollPace} says when the consumer's thread keeps the loop. The {@code poll} of a share consumer runs the
+ * loop only for a request that carries accepts.
  *
  * <p>Pending work is bounded:
  *

@@ -14,7 +14,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -72,7 +71,7 @@ final class DirectPollTest extends GroupTestBase {
     void aWaitThatIsTooShortForTheSelectorEndsTheStandby() {
         ClientLoop loop = recordingLoop();
         ThreadGuard guard = new ThreadGuard();
-        Mailbox mailbox = new Mailbox(guard, Optional.of(loop));
+        Mailbox mailbox = new Mailbox(guard, loop);
         guard.enter();
         try {
             await().pollInSameThread()
