@@ -45,7 +45,7 @@ public final class Bench implements Callable<Integer> {
     private static final int USAGE = 2;
 
     /** No benchmark of the set needs so many times {@code --seconds} for a round, with its share of the preparation. */
-    private static final int LONGEST_ROUND = 20;
+    private static final int LONGEST_ROUND = 60;
 
     private final Path docs = Home.folder().resolve("docs");
 

@@ -19,6 +19,11 @@ final class ReadmeFigures {
 
     private static final List<Figure> FIGURES = List.of(
             new Figure("kafka-tools", "produced", "100-byte records written per second, Kafka's producer", ""),
+            new Figure(
+                    "kafka-synced",
+                    "records/s",
+                    "The same with keys, 300 partitions and fsync before each acknowledgement",
+                    ""),
             new Figure("queue", "records/s", "Queue records processed per second, Kafka's share consumer", ""),
             new Figure("latency-e2e", "p50", "Median end-to-end latency, each system's native clients", " µs"),
             new Figure("start", "cold", "Time from startup to the first acknowledged record", " s"),

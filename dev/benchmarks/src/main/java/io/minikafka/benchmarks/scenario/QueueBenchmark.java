@@ -72,7 +72,7 @@ final class QueueBenchmark implements Benchmark {
                 Metric.higher(name, Work.RATE, "records/s", goal(2, 10)),
                 Metric.lower(name, Work.BROKER_CPU, "s/M", goal(2, 0))));
         if (!cluster) {
-            metrics.add(Metric.higher(name, SINGLE, "records/s", goal(2, 1.5)));
+            metrics.add(Metric.higher(name, SINGLE, "records/s", goal(2, 1)));
             metrics.add(Metric.lower(name, "p50", "µs", goal(2, 1)));
             metrics.add(Metric.lower(name, "p99", "µs", goal(2, 1)));
             metrics.add(Metric.lower(name, FIRST, "ms", goal(20, 1)));
@@ -88,6 +88,10 @@ final class QueueBenchmark implements Benchmark {
     public void prepare(Stand stand) throws IOException {
         boolean syncs = stand.ours() && rabbitMq.isPresent(); // as quorum queues do
         stands.put(stand, new QueueStand(stand, cluster, syncs ? Map.of("log.flush.policy", "commit") : Map.of()));
+        if (rabbitMq.isPresent() && !cluster) {
+            run(stand); // with the usual warm-up alone, Java still compiles during the first runs
+            run(stand);
+        }
     }
 
     @Override

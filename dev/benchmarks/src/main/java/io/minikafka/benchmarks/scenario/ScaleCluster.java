@@ -81,10 +81,18 @@ final class ScaleCluster {
         }
     }
 
-    /** The broker id of the controller. */
+    /** The broker id of the controller. An overloaded broker may name none for a moment. */
     int controller() throws IOException {
-        String cluster = admin.rpc("describeCluster", "{}").join();
-        return new ObjectMapper().readTree(cluster).required("controller").asInt();
+        long deadline = System.nanoTime() + LIMIT.toNanos();
+        while (System.nanoTime() - deadline < 0) {
+            String cluster = admin.rpc("describeCluster", "{}").join();
+            int id = new ObjectMapper().readTree(cluster).required("controller").asInt();
+            if (id >= 0) {
+                return id;
+            }
+            Pause.millis(50);
+        }
+        throw new IllegalStateException("the cluster has no controller after " + LIMIT.toSeconds() + " s");
     }
 
     void kill(int id) {

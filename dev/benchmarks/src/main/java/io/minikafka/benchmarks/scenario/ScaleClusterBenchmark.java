@@ -95,6 +95,7 @@ final class ScaleClusterBenchmark implements Benchmark {
         cluster.writeToAll();
         double written = secondsSince(start);
 
+        cluster.awaitInSync();
         int controller = cluster.controller();
         start = System.nanoTime();
         cluster.kill(controller);

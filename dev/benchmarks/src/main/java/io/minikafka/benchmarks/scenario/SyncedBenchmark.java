@@ -14,8 +14,8 @@ final class SyncedBenchmark implements Benchmark {
     static final int PARTITIONS = 300;
     static final Map<String, String> SYNCED = Map.of("flush.messages", "1");
 
-    /** A run is so many times as long as usual, so that it includes many checkpoints. */
-    private static final int LENGTH = 6;
+    /** A run is so many times as long as usual, a minute by default, so that it includes many checkpoints. */
+    private static final int LENGTH = 20;
 
     private final boolean cluster;
     private final Map<Stand, List<Server>> started = new HashMap<>();

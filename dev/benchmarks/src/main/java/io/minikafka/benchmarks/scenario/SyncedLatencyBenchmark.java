@@ -17,6 +17,9 @@ final class SyncedLatencyBenchmark implements Benchmark {
     /** Mini Kafka's next checkpoint must not slow down the other system's run. */
     private static final long CHECKPOINT_MS = 6000;
 
+    /** For each topic. The usual warm-up would end while the JIT compilers still occupy a core. */
+    private static final int WARM_UP_RUNS = 5;
+
     @Override
     public String name() {
         return "kafka-synced-latency";
@@ -50,6 +53,11 @@ final class SyncedLatencyBenchmark implements Benchmark {
                 "createTopic",
                 SYNCED_TOPIC,
                 Map.of("partitions", partitions, "configs", SyncedBenchmark.SYNCED));
+        for (String topic : List.of(PLAIN_TOPIC, SYNCED_TOPIC)) {
+            Map<String, Object> parameters = Work.with(stand, topic, LOAD);
+            parameters.put("seconds", WARM_UP_RUNS * stand.seconds());
+            stand.worker().call("keyedAtRate", parameters);
+        }
     }
 
     @Override
