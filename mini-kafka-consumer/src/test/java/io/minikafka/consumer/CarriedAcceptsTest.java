@@ -9,9 +9,11 @@ import io.minikafka.common.rpc.RpcError;
 import io.minikafka.common.serialization.StringDeserializer;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -45,6 +47,27 @@ final class CarriedAcceptsTest extends ShareConsumerTestBase {
         awaitSentAlone("1-1 release");
         assertThat(receives).extracting(request -> request.acknowledge.size()).containsExactly(0, 1, 0);
         assertThat(receives.get(1).maxWaitMs).isZero();
+    }
+
+    @Test
+    void thePollingThreadReadsTheResponseAndAnInterruptLosesNothing() {
+        worker.acknowledge(poll().get(0));
+        silent = true;
+        Thread polling = Thread.currentThread();
+        CompletableFuture.runAsync(() -> {
+            await().until(() -> !withheld.isEmpty()
+                    && Arrays.stream(polling.getStackTrace())
+                            .anyMatch(frame -> frame.getMethodName().equals("select")));
+            polling.interrupt();
+        });
+
+        assertThatThrownBy(this::poll).isInstanceOf(InterruptException.class);
+
+        assertThat(Thread.interrupted()).isTrue();
+        silent = false;
+        server.run(withheld.get(0));
+        assertThat(poll()).extracting(ConsumerRecord::offset).containsExactly(1L);
+        assertThat(heard).containsExactly("{jobs-0=[0]}");
     }
 
     @Test

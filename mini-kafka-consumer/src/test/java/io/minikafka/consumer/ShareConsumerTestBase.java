@@ -103,6 +103,10 @@ abstract class ShareConsumerTestBase {
         if (refusesReceive) {
             throw new RpcError(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, "another topic is missing").exception();
         }
+        if (silent && !request.acknowledge.isEmpty()) {
+            withheld.add(() -> receive(request, call));
+            return;
+        }
         Optional<List<PartitionOutcomes.Outcome>> outcomes = Optional.of(
                         Collections.nCopies(request.acknowledge.size(), new PartitionOutcomes.Outcome(JOBS, refusal)))
                 .filter(all -> receiveAcknowledges);
