@@ -4,6 +4,7 @@ import static io.minikafka.broker.log.JournaledLogs.A;
 import static io.minikafka.broker.log.JournaledLogs.B;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import io.minikafka.broker.disk.FaultyDisk;
 import io.minikafka.broker.log.journal.JournalFile;
@@ -134,6 +135,8 @@ final class JournalTest {
     @Test
     void aRoundReadsEachSegmentOnce() {
         long bytesBefore = logs.filled().log(A).sizeInBytes() + logs.log(B).sizeInBytes();
+        long filledMs = System.currentTimeMillis();
+        await().until(() -> System.currentTimeMillis() > filledMs + 1); // appends check the end once in a millisecond
         logs.append(A, 10);
         logs.append(B, 10);
         long appended = logs.log(A).sizeInBytes() + logs.log(B).sizeInBytes() - bytesBefore;

@@ -13,6 +13,7 @@ import com.sun.management.ThreadMXBean;
 import io.minikafka.broker.log.Batches.Read;
 import io.minikafka.broker.log.LogLoader.LastStop;
 import io.minikafka.broker.log.producer.AppendResult;
+import io.minikafka.broker.log.segment.FlushConfig;
 import io.minikafka.broker.log.segment.LogConfig;
 import io.minikafka.broker.log.segment.TimestampOffset;
 import io.minikafka.broker.overload.Budget;
@@ -350,7 +351,7 @@ final class PartitionLogTest {
                 test.log.append(batch(1, "a", "b", "c"), 0);
             }
             long batchBytes = test.log.sizeInBytes() / 3;
-            assertThat(positionOf(test, 3)).isEqualTo(batchBytes);
+            assertThat(positionOf(test, 4)).isEqualTo(batchBytes);
             long readBefore = test.disk.bytesRead();
 
             assertThat(positionOf(test, 5)).isEqualTo(batchBytes);
@@ -358,6 +359,21 @@ final class PartitionLogTest {
             assertThat(test.disk.bytesRead()).isEqualTo(readBefore);
             assertThat(positionOf(test, 6)).isEqualTo(2 * batchBytes);
             assertThat(positionOf(test, 5)).isEqualTo(batchBytes);
+        }
+    }
+
+    @Test
+    void aDamagedLastOffsetDoesNotMisleadLaterSearches() throws IOException {
+        try (TestLog test = TestLog.opened(data, JournaledLogs.CONFIG.with(FlushConfig.OS))) {
+            for (int i = 0; i < 4; i++) {
+                test.log.append(batch(1, "a", "b".repeat(5000)), 0);
+            }
+            byte[] bytes = Files.readAllBytes(test.lastFile(".log"));
+            bytes[RecordBatch.LAST_OFFSET_DELTA_AT + 2] ^= 1;
+            Files.write(test.lastFile(".log"), bytes);
+
+            assertThat(positionOf(test, 1)).isZero();
+            assertThat(positionOf(test, 7)).isEqualTo(bytes.length / 4 * 3L);
         }
     }
 

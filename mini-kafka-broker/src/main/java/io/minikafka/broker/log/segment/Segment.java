@@ -169,7 +169,7 @@ public final class Segment {
 
     /**
      * Reads the batches between two positions into {@code buffer}, and returns them. Fails if one is corrupt, and as {@link
-     * #requireUnchanged} does. A caller that continues where it has stopped needs a single read for all that.
+     * #requireUnchanged} does. A caller that continues where it has stopped usually needs a single read for all that.
      *
      * @param buffer has room for the batches and {@link #OVERLAP_BYTES}
      */
@@ -177,11 +177,8 @@ public final class Segment {
         requireBytesByName(end);
         int overlap = Math.min(start, OVERLAP_BYTES);
         FileSystem.readFully(channel(), buffer.clear().limit(overlap + end - start), start - overlap);
-        WrittenEnd verified = verifiedEnd;
-        verified.requireIn(this, buffer, end);
-        if (!verified.isAt(start)) { // otherwise the checksums cover all that follows it
-            writtenEnd.requireIn(this, buffer, end);
-        }
+        writtenEnd.requireIn(this, buffer, end);
+        verifiedEnd.requireIn(this, buffer, end);
         ByteBuffer read = buffer.slice(overlap, end - start);
         int intactBytes = 0;
         for (RecordBatch batch : RecordBatches.in(read)) {

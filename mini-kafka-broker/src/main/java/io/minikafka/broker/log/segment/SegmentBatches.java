@@ -13,11 +13,11 @@ public final class SegmentBatches {
     /** The end of the last read, where a sequential reader continues. */
     public record ReadEnd(long offset, int position) {}
 
-    /** The batch at {@code position} is the first one that has, or follows, each offset from {@code first} to {@code last}. */
+    /** The batch at {@code position} has the offsets from {@code first} to {@code last}. */
     private record Found(long first, long last, int position) {}
 
     private final Segment segment;
-    private volatile Found lastFound; // null before the first search; written by any reader
+    private volatile Found lastFound; // null at first; written by any reader
     private volatile ReadEnd readEnd = new ReadEnd(-1, 0); // written by any reader
 
     SegmentBatches(Segment segment) {
@@ -35,7 +35,7 @@ public final class SegmentBatches {
         return offset <= segment.baseOffset() ? 0 : search(offset, limit);
     }
 
-    /** Remembers the result, because the workers of a queue ask for one record of a batch after the other. */
+    /** Remembers a batch that is read from its middle, because the workers of a queue ask for one record after the other. */
     private int search(long offset, int limit) throws IOException {
         Found known = lastFound;
         if (known != null && known.first <= offset && offset <= known.last && known.position < limit) {
@@ -45,8 +45,13 @@ public final class SegmentBatches {
         if (batch.isEmpty()) {
             return limit;
         }
-        lastFound = new Found(offset, batch.get().lastOffset(), batch.get().position());
-        return batch.get().position();
+        BatchWalker walker = batch.get();
+        Found found = new Found(offset, walker.lastOffset(), walker.position());
+        // The next header has to confirm the last offset, or a damaged one would hide all later batches.
+        if (offset > walker.baseOffset() && walker.advance() && walker.baseOffset() > found.last) {
+            lastFound = found;
+        }
+        return found.position;
     }
 
     /** Where the last batch ends that has only offsets before {@code offset}; the segment's start if there is none. */

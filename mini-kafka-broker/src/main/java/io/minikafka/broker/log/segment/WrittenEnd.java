@@ -28,13 +28,9 @@ final class WrittenEnd {
         return new WrittenEnd(position + batches.remaining(), end);
     }
 
-    boolean isAt(int sizeInBytes) {
-        return position == sizeInBytes;
-    }
-
     /** This one if it is at {@code sizeInBytes}. After a start or a failed write it is not, and the end is read from the file. */
     WrittenEnd orRead(Segment segment, int sizeInBytes) throws IOException {
-        if (isAt(sizeInBytes)) {
+        if (position == sizeInBytes) {
             return this;
         }
         int endBytes = Math.min(MOST_BYTES, sizeInBytes);
