@@ -18,11 +18,15 @@ final class ReadmeFigures {
     private record Figure(String benchmark, String metric, String said, String unit) {}
 
     private static final List<Figure> FIGURES = List.of(
-            new Figure("kafka-tools", "produced", "100-byte records written per second, Kafka's producer", ""),
+            new Figure(
+                    "kafka-tools",
+                    "produced",
+                    "100-byte records written per second, a new `kafka-producer-perf-test`",
+                    ""),
             new Figure(
                     "kafka-synced",
                     "records/s",
-                    "The same with keys, 300 partitions and fsync before each acknowledgement",
+                    "Records synced to disk per second, 300 partitions, a warm Kafka producer",
                     ""),
             new Figure("queue", "records/s", "Queue records processed per second, Kafka's share consumer", ""),
             new Figure("latency-e2e", "p50", "Median end-to-end latency, each system's native clients", " µs"),
