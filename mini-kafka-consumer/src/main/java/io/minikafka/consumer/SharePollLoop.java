@@ -26,8 +26,7 @@ final class SharePollLoop<K, V> {
     private boolean mayHoldUnwanted; // gaps, or new records of topics that are not subscribed
     private boolean endsPoll;
     private boolean fetching;
-    private boolean
-            isDirect; // whether this thread reads the response: one to a request with accepts is small and comes soon
+    private boolean isDirect; // whether the polling thread reads the response itself
     private BrokerException refusal; // null unless the next poll throws it
     private ShareResponse response; // null unless one waits to be read
     private Optional<Integer> lockMs = Optional.empty();
@@ -219,7 +218,7 @@ final class SharePollLoop<K, V> {
         fetching = true;
         List<String> asked = topics;
         Optional<DeferredAccepts> accepts = acknowledger.takeDeferred();
-        isDirect = accepts.isPresent();
+        isDirect = accepts.isPresent(); // such a request does not wait for records
         network.fetch(asked, maxRecords, accepts).whenComplete((result, thrown) -> {
             Runnable arrive = () -> {
                 fetching = false;
