@@ -4,8 +4,8 @@ import static io.minikafka.broker.log.JournaledLogs.A;
 import static io.minikafka.broker.log.JournaledLogs.B;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
+import io.minikafka.broker.clock.TestClock;
 import io.minikafka.broker.disk.FaultyDisk;
 import io.minikafka.broker.log.journal.JournalFile;
 import io.minikafka.broker.log.segment.FlushConfig;
@@ -123,6 +123,7 @@ final class JournalTest {
 
     @Test
     void noWriteAfterAHoleInTheSegmentIsAcknowledged() throws IOException {
+        logs.clock = TestClock.standing(); // in the next millisecond, the append could find the hole before the journal
         Path segment = logs.filled().log(A).folder().resolve(SEGMENT);
         Files.write(segment, new byte[(int) Files.size(segment)]);
 
@@ -134,9 +135,10 @@ final class JournalTest {
 
     @Test
     void aRoundReadsEachSegmentOnce() {
+        TestClock clock = TestClock.standing();
+        logs.clock = clock;
         long bytesBefore = logs.filled().log(A).sizeInBytes() + logs.log(B).sizeInBytes();
-        long filledMs = System.currentTimeMillis();
-        await().until(() -> System.currentTimeMillis() > filledMs + 1); // appends check the end once in a millisecond
+        clock.advanceMs(1); // appends check the end once in a millisecond
         logs.append(A, 10);
         logs.append(B, 10);
         long appended = logs.log(A).sizeInBytes() + logs.log(B).sizeInBytes() - bytesBefore;

@@ -40,6 +40,7 @@ public final class JournaledLogs implements AutoCloseable {
     LogManager manager;
     int fileBytes = Journal.FILE_BYTES;
     Executor storage = Runnable::run;
+    BrokerClock clock = BrokerClock.system();
     private int written;
 
     public JournaledLogs(long seed, Path root) {
@@ -75,8 +76,7 @@ public final class JournaledLogs implements AutoCloseable {
     void open() {
         threads = new ManualFlushThreads();
         folder = DataFolder.open(data(), 1, disk);
-        manager = LogManager.open(
-                folder, new LogContext(disk, BrokerClock.system(), storage, Duration.ofDays(1), threads));
+        manager = LogManager.open(folder, new LogContext(disk, clock, storage, Duration.ofDays(1), threads));
         manager.useJournalFrom(2, fileBytes);
         specs.forEach((partition, spec) -> manager.openLogs(Map.of(partition, spec))); // in a fixed order
     }
