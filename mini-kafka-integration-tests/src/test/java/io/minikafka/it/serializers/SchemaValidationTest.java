@@ -205,11 +205,13 @@ final class SchemaValidationTest {
         try (KafkaProducer<byte[], byte[]> producer = producer(Map.of("transactional.id", "payer"))) {
             producer.initTransactions();
             producer.beginTransaction();
-            Future<RecordMetadata> written = producer.send(new ProducerRecord<>("paid", good));
+            // Without this wait, Kafka's sender thread can miss the new batch and send the commit first.
+            RecordMetadata written =
+                    producer.send(new ProducerRecord<>("paid", good)).get();
             producer.commitTransaction();
             producer.beginTransaction();
 
-            assertThat(written.get().offset()).isZero();
+            assertThat(written.offset()).isZero();
             assertThatThrownBy(producer.send(new ProducerRecord<>("paid", ONE))::get)
                     .hasCauseInstanceOf(InvalidRecordException.class);
             producer.abortTransaction();
