@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.ToIntFunction;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import javax.xml.parsers.DocumentBuilderFactory;
 import javax.xml.parsers.ParserConfigurationException;
@@ -15,8 +16,8 @@ import org.w3c.dom.Element;
 import org.xml.sax.SAXException;
 
 /**
- * Prints the end of {@code .ci/run}: the time of each suite, the slowest classes, and a command that repeats each failure. It runs from
- * this source file, so that it also works after a failed build, and therefore uses only the JDK.
+ * Prints the end of {@code .ci/run}: the time of each suite, the slowest classes, the failures, and commands that repeat them. It runs
+ * from this source file, so that it also works after a failed build, and therefore uses only the JDK.
  *
  * <p>The argument is a directory with the file {@code suites.tsv}, and a subdirectory of Surefire's reports for each suite. A line of
  * that file has a suite's name, its result, its seconds, and the command that repeats it. The result is "passed", "tests-failed",
@@ -24,8 +25,15 @@ import org.xml.sax.SAXException;
  */
 public final class Summary {
     private static final int SLOWEST_CLASSES = 20;
+    private static final int SHOWN_FAILURES = 10;
+    private static final int MAX_MESSAGE_CHARS = 300;
 
-    private record TestClass(String suite, String name, double seconds, int passed, int failed, int skipped) {}
+    private record TestClass(
+            String suite, String name, double seconds, int passed, List<String> failures, int skipped) {
+        int failed() {
+            return failures.size();
+        }
+    }
 
     private record Suite(String name, String result, long seconds, String command, List<TestClass> classes) {
         /** One command for each failed class, and one for the whole suite if it failed outside a test or skipped all its tests. */
@@ -85,6 +93,13 @@ public final class Summary {
                         suites.stream().mapToLong(Suite::seconds).sum(),
                         "total",
                         repeats.isEmpty() ? "passed" : "FAILED"));
+        printSection(
+                out,
+                "The first failures:",
+                classes.stream()
+                        .flatMap(test -> test.failures().stream())
+                        .limit(SHOWN_FAILURES)
+                        .toList());
         printSection(out, "The logs are in " + results + ". These commands repeat the failures:", repeats);
         if (!classes.isEmpty()) {
             out.printf(
@@ -115,14 +130,31 @@ public final class Summary {
                     .parse(file.toFile())
                     .getDocumentElement();
         } catch (SAXException e) {
-            return new TestClass(suite, name, 0, 0, 1, 0); // a truncated report does not show that its tests passed
+            return new TestClass(suite, name, 0, 0, List.of(name + ": its report is truncated"), 0);
         } catch (ParserConfigurationException e) {
             throw new IllegalStateException(e);
         }
-        int failed = count(report, "failure") + count(report, "error");
+        List<String> failures = Stream.of("failure", "error")
+                .map(report::getElementsByTagName)
+                .flatMap(nodes -> IntStream.range(0, nodes.getLength()).mapToObj(nodes::item))
+                .map(failure -> describe(name, (Element) failure))
+                .toList();
         int skipped = count(report, "skipped");
-        int passed = count(report, "testcase") - failed - skipped;
-        return new TestClass(suite, name, Double.parseDouble(report.getAttribute("time")), passed, failed, skipped);
+        int passed = count(report, "testcase") - failures.size() - skipped;
+        return new TestClass(suite, name, Double.parseDouble(report.getAttribute("time")), passed, failures, skipped);
+    }
+
+    /** One line with the place in the test class and the exception, for readers who have only the end of the output. */
+    private static String describe(String className, Element failure) {
+        String place = failure.getTextContent()
+                .lines()
+                .map(String::strip)
+                .filter(line -> line.startsWith("at " + className))
+                .findFirst()
+                .orElse("in " + className);
+        String message = failure.getAttribute("message").strip().replaceAll("[\\s\\p{Cc}]+", " ");
+        return place + ": " + failure.getAttribute("type") + ": "
+                + message.substring(0, Math.min(message.length(), MAX_MESSAGE_CHARS));
     }
 
     private static int count(Element report, String tag) {

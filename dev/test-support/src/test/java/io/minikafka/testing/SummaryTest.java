@@ -54,6 +54,21 @@ final class SummaryTest {
     }
 
     @Test
+    void aFailureIsShownWithItsPlaceAndTheStartOfItsMessage() throws IOException {
+        suite("quick", "tests-failed", 1);
+        report("quick", "a.WrongTest", 1, """
+                <testcase><error type='b.Refusal' message='&#10;not&#10;  now %s'>b.Refusal
+                    at b.Client.call(Client.java:3)
+                    at a.WrongTest.calls(WrongTest.java:7)
+                </error></testcase>""".formatted("x".repeat(1000)));
+
+        assertThat(passes()).isFalse();
+
+        assertThat(output.toString(UTF_8).lines())
+                .contains("  at a.WrongTest.calls(WrongTest.java:7): b.Refusal: not now " + "x".repeat(292));
+    }
+
+    @Test
     void aSuiteThatFailsOutsideItsTestsIsRepeatedWhole() throws IOException {
         suite("demo", "failed", 1);
 
