@@ -19,6 +19,7 @@ import org.slf4j.LoggerFactory;
  */
 final class LogTrim {
     private static final Logger LOG = LoggerFactory.getLogger(LogTrim.class);
+    private static final long STORED = Long.MAX_VALUE;
 
     final RemovedRecords removed;
     private final PartitionLog log;
@@ -28,7 +29,7 @@ final class LogTrim {
     private final Retention retention;
     private volatile boolean marksStart; // once the log has had other replicas
     private volatile long markedStart = -1; // written by markStart
-    private volatile boolean isStartUnstored; // after a failure; written by whoever moves the start
+    private volatile long startBeforeStore = STORED; // kept after a failure; written by whoever moves the start
 
     LogTrim(PartitionLog log, LogFlusher flusher, LogContext context) {
         this.log = log;
@@ -127,14 +128,19 @@ final class LogTrim {
 
     /** Moves the log's start to {@code offset}, unless it is there or later already. Deletes no segment. */
     void storeStart(long offset) {
-        if (offset > log.logStartOffset() || isStartUnstored) {
+        if (offset > log.logStartOffset() || startBeforeStore != STORED) {
             keepEpochsBefore(offset, true);
+            startBeforeStore = storedStart();
             log.publish(now -> now.withStart(offset));
-            isStartUnstored = true;
             change(offset, () -> store(log.logStartOffset()));
-            isStartUnstored = false;
+            startBeforeStore = STORED;
             markStartSoon();
         }
+    }
+
+    /** The log's start, or the previous one until {@link #storeStart} has succeeded. On any thread. */
+    long storedStart() {
+        return Math.min(log.logStartOffset(), startBeforeStore); // read in this order
     }
 
     /**

@@ -392,7 +392,12 @@ public final class PartitionLog implements AutoCloseable {
         trim.deleteRecordsBefore(offset);
     }
 
-    /** The same, but it never rolls the active segment, which would make a new file each time that a queue is empty. */
+    /** The log start offset, without a deletion that is not on the disk yet. */
+    public long storedStartOffset() {
+        return trim.storedStart();
+    }
+
+    /** As {@link #deleteRecordsBefore}, but it never rolls the active segment, which would make a new file each time that a queue is empty. */
     public void moveStart(long offset) {
         trim.moveStart(offset, active -> false);
     }

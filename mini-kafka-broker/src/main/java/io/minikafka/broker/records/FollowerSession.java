@@ -92,6 +92,7 @@ final class FollowerSession {
                     asked.offset,
                     asked.epochs.last,
                     asked.durableOffset < 0 ? asked.offset : asked.durableOffset,
+                    asked.logStartOffset,
                     this::lagMs);
         }
 

@@ -206,14 +206,16 @@ public final class PartitionRecords {
         return partition.isMirrored() ? Math.min(limit, partition.log().logEndOffset() - 1) : limit;
     }
 
-    /** On the cleaner's thread. Completes with the log start offset when the deletion is permanent. */
-    CompletableFuture<Long> deleteBefore(long offset) {
+    /** On the cleaner's thread. The deletion is not permanent until the other replicas or the bucket have it. */
+    void deleteBefore(long offset) {
         markDeleted(offset);
         partition.log().deleteRecordsBefore(offset);
         partition.wakeWaiters(); // fetches below the new start offset get their error now
-        return isTiered()
-                ? tier.whenStartSaved(partition, offset).thenApply(saved -> startOffset())
-                : CompletableFuture.completedFuture(startOffset());
+    }
+
+    /** Completes when a restore point has this log start offset of a tiered partition. */
+    CompletableFuture<?> whenStartSaved(long offset) {
+        return tier.whenStartSaved(partition, offset);
     }
 
     private RemoteLog remote(long localStart) {

@@ -51,4 +51,12 @@ public interface PartitionRole {
      * too.
      */
     CompletableFuture<Void> whenCommitted(long offset);
+
+    /**
+     * As {@link #whenCommitted}, after this broker has deleted the records before {@code offset}: completes when all replicas in sync have
+     * deleted them, so that the next leader does not serve them again.
+     */
+    default CompletableFuture<Void> whenDeleted(long offset) {
+        return CompletableFuture.completedFuture(null);
+    }
 }

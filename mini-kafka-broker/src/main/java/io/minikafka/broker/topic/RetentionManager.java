@@ -13,7 +13,9 @@ import java.time.Duration;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -27,6 +29,9 @@ public final class RetentionManager {
 
     /** The delay of the first run: after a long downtime there is much to delete, but serving comes first. */
     private static final Duration FIRST = Duration.ofSeconds(30);
+
+    /** Shorter than the default request timeout of clients. */
+    private static final Duration REPLICAS_TIMEOUT = Duration.ofSeconds(25);
 
     private final TopicRegistry topics;
     private final EventExecutor cleaner;
@@ -67,8 +72,8 @@ public final class RetentionManager {
      * Deletes the records before {@code offset}; -1 means all up to the high watermark. The future returns the new
      * start offset. It fails with a {@link BrokerException}: TOPIC_AUTHORIZATION_FAILED, POLICY_VIOLATION for a mirrored topic,
      * OFFSET_OUT_OF_RANGE if {@code offset} is above the high
-     * watermark, KAFKA_STORAGE_ERROR if the new start could not be stored, REQUEST_TIMED_OUT if the bucket of a tiered topic does not
-     * have it yet.
+     * watermark, KAFKA_STORAGE_ERROR if the new start could not be stored, REQUEST_TIMED_OUT if a replica in sync or the bucket of
+     * a tiered topic does not have it yet, NOT_LEADER_OR_FOLLOWER if the leader changes before that.
      */
     public CompletableFuture<Long> deleteRecords(Access access, TopicPartition id, long offset) {
         try {
@@ -88,6 +93,9 @@ public final class RetentionManager {
         assert cleaner.inEventLoop();
         partition.requireNotMirrored();
         long highWatermark = partition.highWatermark();
+        if (offset == DeleteRecords.HIGH_WATERMARK || offset > highWatermark) {
+            highWatermark = partition.role().latestOffset(); // a new leader asks for a retry until it knows
+        }
         long before = offset == DeleteRecords.HIGH_WATERMARK ? highWatermark : offset;
         if (before < 0 || before > highWatermark) {
             throw new BrokerException(
@@ -95,7 +103,24 @@ public final class RetentionManager {
                     "deleting the records of " + partition.id() + " before offset " + before
                             + "; allowed: 0 to the high watermark, " + highWatermark);
         }
-        return partition.records().deleteBefore(before);
+        PartitionRecords records = partition.records();
+        records.deleteBefore(before);
+        return records.isTiered()
+                ? records.whenStartSaved(before).thenApply(saved -> records.startOffset())
+                : whenReplicasHaveDeleted(partition, records.startOffset());
+    }
+
+    private CompletableFuture<Long> whenReplicasHaveDeleted(Partition partition, long offset) {
+        CompletableFuture<Void> deleted = partition.role().whenDeleted(offset);
+        Future<?> timer = cleaner.schedule(
+                () -> deleted.completeExceptionally(BrokerException.ofElement(
+                        ErrorCode.REQUEST_TIMED_OUT,
+                        "not all replicas in sync have deleted the records of " + partition.id() + " before offset "
+                                + offset + " after " + REPLICAS_TIMEOUT.toSeconds()
+                                + " s, so an election could bring them back; repeat the deletion")),
+                REPLICAS_TIMEOUT.toSeconds(),
+                TimeUnit.SECONDS);
+        return deleted.whenComplete((done, failure) -> timer.cancel(false)).thenApply(done -> offset);
     }
 
     private boolean isLed(TopicPartition id) {

@@ -85,7 +85,7 @@ public final class TopicsTrim implements Callable<Integer> {
         return ExitCode.OK;
     }
 
-    /** An earlier trim of a tiered topic may have timed out before it was permanent. A refusal means that there was none. */
+    /** An earlier trim may have timed out before it was permanent. A refusal means that there was none. */
     private static void confirm(Session session, List<Cut> cuts) {
         AdminResults<TopicPartition, Long> results = delete(session, cuts);
         for (Cut cut : cuts) {

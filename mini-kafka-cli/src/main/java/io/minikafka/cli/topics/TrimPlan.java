@@ -67,6 +67,10 @@ final class TrimPlan {
         List<ListOffsets.Partition> asked = partitions.stream()
                 .map(partition -> new ListOffsets.Partition(partition, Optional.empty(), timestamp))
                 .toList();
+        return session.retrying(() -> ask(asked, timestamp)); // a leader may be changing
+    }
+
+    private Map<TopicPartition, Long> ask(List<ListOffsets.Partition> asked, long timestamp) {
         Map<TopicPartition, Long> offsets = new HashMap<>();
         for (ListOffsets.Found found :
                 session.call(new ListOffsets.Request(IsolationLevel.READ_UNCOMMITTED, asked)).partitions) {

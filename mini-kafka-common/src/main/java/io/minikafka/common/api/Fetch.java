@@ -28,6 +28,8 @@ public final class Fetch {
         public final Epochs epochs;
         /** Of a follower: the end of what it has on its disk. -1 if that does not matter. */
         public final long durableOffset;
+        /** Of a follower: it has deleted the records before this offset for good. -1 from consumers and older brokers. */
+        public final long logStartOffset;
 
         public Partition(TopicPartition partition, Optional<String> topicId, long offset, int maxBytes) {
             this(partition, topicId, offset, maxBytes, Epochs.UNKNOWN, -1);
@@ -40,12 +42,24 @@ public final class Fetch {
                 int maxBytes,
                 Epochs epochs,
                 long durableOffset) {
+            this(partition, topicId, offset, maxBytes, epochs, durableOffset, -1);
+        }
+
+        public Partition(
+                TopicPartition partition,
+                Optional<String> topicId,
+                long offset,
+                int maxBytes,
+                Epochs epochs,
+                long durableOffset,
+                long logStartOffset) {
             this.partition = partition;
             this.topicId = topicId;
             this.offset = offset;
             this.maxBytes = maxBytes;
             this.epochs = epochs;
             this.durableOffset = durableOffset;
+            this.logStartOffset = logStartOffset;
         }
 
         static Partition read(JsonObject in) {
@@ -55,7 +69,8 @@ public final class Fetch {
                     in.int64("offset"),
                     in.int32("maxBytes", 0, Integer.MAX_VALUE, 1 << 20),
                     Epochs.read(in),
-                    in.int64("durableOffset", -1, Long.MAX_VALUE, -1));
+                    in.int64("durableOffset", -1, Long.MAX_VALUE, -1),
+                    in.int64("logStartOffset", -1, Long.MAX_VALUE, -1));
         }
 
         @Override
@@ -67,6 +82,9 @@ public final class Fetch {
             epochs.writeFields(out);
             if (durableOffset >= 0) {
                 FieldName.DURABLE_OFFSET.write(out, durableOffset);
+            }
+            if (logStartOffset >= 0) {
+                FieldName.LOG_START_OFFSET.write(out, logStartOffset);
             }
         }
     }

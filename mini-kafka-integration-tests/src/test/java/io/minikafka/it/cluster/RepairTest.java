@@ -85,14 +85,14 @@ final class RepairTest {
                         .contains("topics trim orders -p 0 --before 25")
                         .doesNotContain("is copying"));
 
-        assertThat(command("topics", "trim", "orders", "-p", "0", "--before", "25", "--yes")
-                        .status())
-                .isZero();
+        Ran trim = command("topics", "trim", "orders", "-p", "0", "--before", "25", "--yes");
+        assertThat(trim.status()).as(trim.err()).isZero();
 
         await().atMost(LIMIT)
                 .untilAsserted(() ->
                         assertThat(command("topics", "check", "orders").out()).startsWith("no damage in 3 replicas"));
-        assertThat(command("consume", "orders").out().lines()).isEqualTo(VALUES.subList(25, 100));
+        Ran consume = command("consume", "orders");
+        assertThat(consume.out().lines()).as(consume.err()).isEqualTo(VALUES.subList(25, 100));
     }
 
     @Test

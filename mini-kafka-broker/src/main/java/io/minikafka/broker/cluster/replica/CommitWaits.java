@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.PriorityQueue;
 import java.util.concurrent.CompletableFuture;
 
-/** Who waits for the high watermark. Threads: the holder of the role's lock. */
+/** Who waits for a watermark: writes for the high one, deletions for the low one. Threads: the holder of the role's lock. */
 final class CommitWaits {
     private final PriorityQueue<Wait> waits = new PriorityQueue<>(Comparator.comparingLong(Wait::offset));
 
@@ -16,10 +16,14 @@ final class CommitWaits {
         waits.add(new Wait(offset, committed));
     }
 
-    /** Removes those for whom all records are committed. */
-    List<CompletableFuture<Void>> takeUpTo(long highWatermark) {
+    boolean isEmpty() {
+        return waits.isEmpty();
+    }
+
+    /** Removes those whose offset the watermark has reached. */
+    List<CompletableFuture<Void>> takeUpTo(long watermark) {
         List<CompletableFuture<Void>> taken = new ArrayList<>();
-        while (!waits.isEmpty() && waits.peek().offset() <= highWatermark) {
+        while (!waits.isEmpty() && waits.peek().offset() <= watermark) {
             taken.add(waits.poll().committed());
         }
         return taken;

@@ -10,6 +10,7 @@ final class Follower {
 
     long brokerEpoch = UNKNOWN;
     long position = UNKNOWN;
+    long startOffset; // Long.MAX_VALUE for an older broker, so that nothing waits for it
     private long caughtUpMs;
     private LongSupplier lagMs = FollowerFetch.NO_WAIT; // of the last fetch
     private long leadersEnd = Long.MAX_VALUE; // at the last fetch
@@ -28,6 +29,7 @@ final class Follower {
             leadersEnd = Long.MAX_VALUE;
         }
         position = fetch.storedOffset();
+        startOffset = fetch.startOffset() < 0 ? Long.MAX_VALUE : fetch.startOffset();
         caughtUpMs = caughtUpMs(nowMs);
         lagMs = fetch.lagMs();
         if (fetch.offset() >= endOffset) {

@@ -10,6 +10,7 @@ import java.util.function.LongSupplier;
  * @param offset where its log ends
  * @param lastEpoch the leader epoch of its last batch, or -1 if its log is empty
  * @param storedOffset see {@link ReplicaLog#storedOffset}
+ * @param startOffset it has deleted the records before this offset for good; -1 if it does not say, like an older broker
  * @param lagMs how long ago this fetch last waited at the end of the leader's log, so that an idle follower need not repeat it.
  *     For any thread
  */
@@ -20,15 +21,16 @@ public record FollowerFetch(
         long offset,
         int lastEpoch,
         long storedOffset,
+        long startOffset,
         LongSupplier lagMs) {
     /** The lag of a fetch that has never waited. */
     public static final long NEVER_MS = Long.MAX_VALUE / 4;
 
     static final LongSupplier NO_WAIT = () -> NEVER_MS;
 
-    /** A fetch that does not wait. */
+    /** A fetch that does not wait, and names no start offset. */
     public FollowerFetch(
             int replica, long brokerEpoch, int leaderEpoch, long offset, int lastEpoch, long storedOffset) {
-        this(replica, brokerEpoch, leaderEpoch, offset, lastEpoch, storedOffset, NO_WAIT);
+        this(replica, brokerEpoch, leaderEpoch, offset, lastEpoch, storedOffset, -1, NO_WAIT);
     }
 }

@@ -241,7 +241,7 @@ final class FollowerRole implements PartitionRole {
     /** Deletes the records that the leader does not have any more, unless the log has begun again meanwhile. On the cleaner's thread. */
     void deleteBefore(long offset) {
         PartitionLog log = partition.log();
-        if (offset >= log.logStartOffset() && offset <= log.logEndOffset()) { // a failed attempt may have moved it
+        if (offset >= log.storedStartOffset() && offset <= log.logEndOffset()) { // a failed attempt may have moved it
             log.deleteRecordsBefore(offset);
         }
     }
@@ -385,6 +385,11 @@ final class FollowerRole implements PartitionRole {
 
     @Override
     public CompletableFuture<Void> whenCommitted(long offset) {
+        return CompletableFuture.failedFuture(refusal.get());
+    }
+
+    @Override
+    public CompletableFuture<Void> whenDeleted(long offset) {
         return CompletableFuture.failedFuture(refusal.get());
     }
 }

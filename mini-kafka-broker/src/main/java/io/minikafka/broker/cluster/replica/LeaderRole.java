@@ -44,6 +44,7 @@ public final class LeaderRole implements PartitionRole {
     private final Runnable wakeReaders;
     private final ReentrantLock lock = new ReentrantLock();
     private final CommitWaits waits = new CommitWaits();
+    private final CommitWaits deletions = new CommitWaits();
     private final Map<Integer, Object> connections = new HashMap<>(); // the last one of each follower
     private LeaderState state; // null before the first epoch
     private Optional<BrokerException> refusal = Optional.empty(); // once another broker leads; guarded by the lock
@@ -146,6 +147,7 @@ public final class LeaderRole implements PartitionRole {
         try {
             refusal = Optional.of(why);
             open = waits.takeUpTo(Long.MAX_VALUE);
+            open.addAll(deletions.takeUpTo(Long.MAX_VALUE));
         } finally {
             lock.unlock();
         }
@@ -159,7 +161,7 @@ public final class LeaderRole implements PartitionRole {
         return context.nowMs().getAsLong();
     }
 
-    /** Changes the state, and wakes who waits for the high watermark if it rises. */
+    /** Changes the state, and wakes who waits for a watermark if it rises. */
     private void change(Runnable change, Executor waker) {
         List<CompletableFuture<Void>> committed = List.of();
         long before = highWatermark.offset();
@@ -169,6 +171,9 @@ public final class LeaderRole implements PartitionRole {
                 change.run();
                 highWatermark = state.highWatermark();
                 committed = waits.takeUpTo(highWatermark.offset());
+                if (!deletions.isEmpty()) {
+                    committed.addAll(deletions.takeUpTo(state.lowWatermark()));
+                }
             }
         } finally {
             lock.unlock();
@@ -258,6 +263,7 @@ public final class LeaderRole implements PartitionRole {
             proposal = refusal.isPresent() ? Optional.empty() : state.propose(partition.shouldHandOver(), now());
             settledUntilMs = state.settledUntilMs(now());
             waits.removeDone();
+            deletions.removeDone();
         } finally {
             lock.unlock();
         }
@@ -365,5 +371,24 @@ public final class LeaderRole implements PartitionRole {
             lock.unlock();
         }
         return committed;
+    }
+
+    @Override
+    public CompletableFuture<Void> whenDeleted(long offset) {
+        CompletableFuture<Void> deleted = new CompletableFuture<>();
+        lock.lock();
+        try {
+            state.deleted(offset);
+            if (refusal.isPresent()) {
+                deleted.completeExceptionally(refusal.get());
+            } else if (state.lowWatermark() >= offset) {
+                deleted.complete(null);
+            } else {
+                deletions.add(offset, deleted);
+            }
+        } finally {
+            lock.unlock();
+        }
+        return deleted;
     }
 }

@@ -30,6 +30,7 @@ public final class LeaderState {
     private PartitionImage image;
     private int minInsyncReplicas;
     private HighWatermark highWatermark;
+    private long deletedBefore; // a client may have been told so, also by an earlier leader
     private boolean answerIsOpen;
     private boolean answerWasLost;
     private long nextProposalMs;
@@ -48,6 +49,7 @@ public final class LeaderState {
         this.highWatermark = highWatermark.atMost(log.endOffset());
         this.lagTimeMaxMs = lagTimeMaxMs;
         epochStart = log.endOffset();
+        deletedBefore = log.startOffset();
         followReplicas(nowMs);
         advanceHighWatermark(nowMs);
     }
@@ -149,12 +151,31 @@ public final class LeaderState {
         }
         long committed = log.storedOffset();
         for (Map.Entry<Integer, Follower> follower : followers.entrySet()) {
-            boolean counts = image.isr().contains(follower.getKey())
-                    || proposed.contains(follower.getKey())
-                    || follower.getValue().isAwaited(nowMs);
+            boolean counts =
+                    mayBeInIsr(follower.getKey()) || follower.getValue().isAwaited(nowMs);
             committed = counts ? Math.min(committed, follower.getValue().position) : committed;
         }
         highWatermark = highWatermark.advance(committed, image.leaderEpoch());
+    }
+
+    /** This leader has deleted records for a client. A follower has to do the same before it joins the ISR. */
+    void deleted(long beforeOffset) {
+        deletedBefore = Math.max(deletedBefore, beforeOffset);
+    }
+
+    /** No replica that may be in the ISR has records before this offset. */
+    long lowWatermark() {
+        long lowest = deletedBefore;
+        for (Map.Entry<Integer, Follower> follower : followers.entrySet()) {
+            if (mayBeInIsr(follower.getKey())) {
+                lowest = Math.min(lowest, follower.getValue().startOffset);
+            }
+        }
+        return lowest;
+    }
+
+    private boolean mayBeInIsr(int replica) {
+        return image.isr().contains(replica) || proposed.contains(replica);
     }
 
     long epochStart() {
@@ -232,8 +253,10 @@ public final class LeaderState {
         if (!follower.keepsUp(nowMs, lagTimeMaxMs)) {
             return false;
         }
+        // A follower deletes only up to the high watermark, which may not rise until it has joined.
+        boolean hasDeleted = follower.startOffset >= Math.min(deletedBefore, highWatermark.offset());
         return image.isr().contains(replica)
-                || (follower.position >= highWatermark.offset() && follower.position >= epochStart);
+                || (follower.position >= highWatermark.offset() && follower.position >= epochStart && hasDeleted);
     }
 
     /** The controller has refused a proposal. If it accepts one, the next image says so. */

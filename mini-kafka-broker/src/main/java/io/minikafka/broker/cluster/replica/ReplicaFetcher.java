@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
@@ -59,7 +60,7 @@ final class ReplicaFetcher implements AutoCloseable {
     private final Map<TopicPartition, Copy> copies = new HashMap<>();
     private final Set<Copy> changed = new LinkedHashSet<>(); // to be named in the next request
     private final Set<TopicPartition> forgotten = new LinkedHashSet<>();
-    private final OncePerMinute failedDeletions = new OncePerMinute(); // only for the cleaner
+    private final OncePerMinute failedDeletions = new OncePerMinute();
     private Optional<Connection> connection = Optional.empty();
     private boolean connecting;
     private boolean closed;
@@ -72,6 +73,7 @@ final class ReplicaFetcher implements AutoCloseable {
         final FollowerRole role;
         long namedIn = Long.MAX_VALUE; // the last request with it; earlier answers are outdated
         long start; // of the leader's log
+        long namedStart; // of this replica's log, in the last request
         boolean paused; // it is being truncated, or has failed
         boolean failing; // already logged
         int refusals; // in a row
@@ -145,6 +147,13 @@ final class ReplicaFetcher implements AutoCloseable {
         fetch();
     }
 
+    /** The log may change now, so no request names it, and the answers to earlier ones are outdated. */
+    private void pause(Copy copy) {
+        copy.paused = true;
+        copy.namedIn = Long.MAX_VALUE;
+        changed.remove(copy);
+    }
+
     private void fetch() {
         assert loop.inEventLoop();
         if (closed || connecting || copies.isEmpty() || open == MAX_REQUESTS || (open > 0 && changed.isEmpty())) {
@@ -160,7 +169,8 @@ final class ReplicaFetcher implements AutoCloseable {
         List<Fetch.Partition> asked = new ArrayList<>(changed.size());
         for (Copy copy : changed) {
             copy.namedIn = number;
-            asked.add(next(copy.role));
+            copy.namedStart = copy.role.log().storedStartOffset();
+            asked.add(next(copy.role, copy.namedStart));
             forgotten.remove(copy.role.id());
         }
         Fetch.Replica replica = new Fetch.Replica(context.brokerId(), context.brokerEpoch(), List.copyOf(forgotten));
@@ -172,7 +182,7 @@ final class ReplicaFetcher implements AutoCloseable {
                 .whenComplete((reply, failure) -> answered(on, number, reply, failure));
     }
 
-    private static Fetch.Partition next(FollowerRole role) {
+    private static Fetch.Partition next(FollowerRole role, long start) {
         FollowerFetch fetch = role.nextFetch();
         return new Fetch.Partition(
                 role.id(),
@@ -180,7 +190,8 @@ final class ReplicaFetcher implements AutoCloseable {
                 fetch.offset(),
                 MAX_PARTITION_BYTES,
                 new Fetch.Epochs(fetch.leaderEpoch(), fetch.lastEpoch()),
-                fetch.storedOffset() < fetch.offset() ? fetch.storedOffset() : -1);
+                fetch.storedOffset() < fetch.offset() ? fetch.storedOffset() : -1,
+                start);
     }
 
     private void connect() {
@@ -230,7 +241,7 @@ final class ReplicaFetcher implements AutoCloseable {
             PartitionLog gathering = null; // unless syncs wait for the end of this response
             for (Fetch.Records element : reply.result().partitions) {
                 Copy copy = copies.get(element.partition);
-                if (copy != null && copy.namedIn <= number && !copy.paused) {
+                if (copy != null && copy.namedIn <= number) {
                     PartitionLog log = copy.role.log();
                     if (element.size > 0
                             && log.gatherSyncs(reply.result().partitions.size())) {
@@ -306,18 +317,24 @@ final class ReplicaFetcher implements AutoCloseable {
         long start = Math.min(leadersStart, copy.role.highWatermark());
         if (start > copy.start) {
             copy.start = start;
-            cleaner.execute(() -> deleteBefore(copy, start));
+            CompletableFuture.runAsync(() -> copy.role.deleteBefore(start), cleaner)
+                    .whenCompleteAsync((done, failure) -> deleted(copy, start, failure), loop);
         }
     }
 
-    /** On the cleaner's thread. It tries again by itself, because the leader of an idle partition names its start only once. */
-    private void deleteBefore(Copy copy, long start) {
-        try {
-            copy.role.deleteBefore(start);
-        } catch (BrokerException e) {
+    /** After a failure it tries again by itself, because the leader of an idle partition names its start only once. */
+    private void deleted(Copy copy, long start, Throwable failure) {
+        if (failure != null) {
             failedDeletions.say(unsaid -> LOG.warn(
-                    "A deletion is tried again: {}{}", e.getMessage(), OncePerMinute.more(unsaid, "failed attempts")));
+                    "A deletion is tried again: {}{}",
+                    BrokerException.of(failure).getMessage(),
+                    OncePerMinute.more(unsaid, "failed attempts")));
             loop.schedule(() -> deleteAgain(copy, start), LONG_RETRY_MS, TimeUnit.MILLISECONDS);
+        }
+        if (copies.get(copy.role.id()) == copy
+                && !copy.paused
+                && copy.namedStart < copy.role.log().storedStartOffset()) {
+            name(copy); // the leader may wait for that, to answer a client or to take this replica into the ISR
         }
     }
 
@@ -355,13 +372,14 @@ final class ReplicaFetcher implements AutoCloseable {
                     copy.role.id(),
                     BrokerException.of(failure).getMessage());
         }
+        copy.start = 0; // the failed work may have left the log with an earlier start
         forgotten.add(copy.role.id()); // its leader must not wait for this replica
         retryLater(copy, LONG_RETRY_MS);
     }
 
     /** Does what waits for the disk. The other partitions go on, and this one after the pause. */
     private void slowly(Copy copy, Runnable work, int pauseMs) {
-        copy.paused = true;
+        pause(copy);
         offload.execute(() -> {
             try {
                 work.run();
@@ -373,7 +391,7 @@ final class ReplicaFetcher implements AutoCloseable {
     }
 
     private void retryLater(Copy copy, int delayMs) {
-        copy.paused = true;
+        pause(copy);
         loop.schedule(() -> goOn(copy), delayMs, TimeUnit.MILLISECONDS);
     }
 

@@ -12,13 +12,14 @@ import org.junit.jupiter.api.Test;
 final class LeaderStateTest {
     private static final long LAG_TIME_MAX_MS = 5_000;
 
+    private long start;
     private long end = 10;
     private long nowMs = 1_000;
 
     private final ReplicaLog log = new ReplicaLog() {
         @Override
         public long startOffset() {
-            return 0;
+            return start;
         }
 
         @Override
@@ -90,7 +91,7 @@ final class LeaderStateTest {
     void aFollowerStaysInTheIsrWhileItsFetchWaitsAndForTheLagTimeAfterThat() {
         LeaderState leader = leader(List.of(1, 2));
         long waitsUntilMs = nowMs + 10 * LAG_TIME_MAX_MS;
-        leader.fetched(new FollowerFetch(2, 7, 0, 10, 0, 10, () -> Math.max(0, nowMs - waitsUntilMs)), nowMs);
+        leader.fetched(new FollowerFetch(2, 7, 0, 10, 0, 10, 0, () -> Math.max(0, nowMs - waitsUntilMs)), nowMs);
 
         nowMs = waitsUntilMs;
         assertThat(leader.propose(false, nowMs)).isEmpty();
@@ -146,6 +147,50 @@ final class LeaderStateTest {
         assertThat(leader.propose(true, nowMs)).isPresent();
 
         assertThat(leader.settledUntilMs(nowMs)).isEqualTo(nowMs);
+    }
+
+    @Test
+    void aDeletionWaitsForTheIsrButNotForAnOlderBroker() {
+        LeaderState leader = leader(List.of(1, 2));
+        leader.deleted(5);
+        assertThat(leader.lowWatermark()).isZero();
+
+        fetchWithStart(leader, 3);
+        assertThat(leader.lowWatermark()).isEqualTo(3);
+
+        fetchWithStart(leader, -1);
+        assertThat(leader.lowWatermark()).isEqualTo(5);
+    }
+
+    @Test
+    void aDeletionWaitsForAFollowerOutsideTheIsrOnlyOnceThatIsProposed() {
+        LeaderState leader = leader(List.of(1));
+        leader.deleted(5);
+        fetchWithStart(leader, 0);
+        assertThat(leader.lowWatermark()).isEqualTo(5);
+        assertThat(leader.propose(false, nowMs)).isEmpty();
+
+        fetchWithStart(leader, 5);
+        assertThat(leader.propose(false, nowMs)).isPresent();
+        leader.deleted(8);
+
+        assertThat(leader.lowWatermark()).isEqualTo(5);
+    }
+
+    @Test
+    void aFollowerJoinsTheIsrOnlyWithTheDeletionsOfEarlierLeaders() {
+        start = 5;
+        LeaderState leader = leader(List.of(1));
+
+        fetchWithStart(leader, 4);
+        assertThat(leader.propose(false, nowMs)).isEmpty();
+
+        fetchWithStart(leader, 5);
+        assertThat(leader.propose(false, nowMs)).isPresent();
+    }
+
+    private void fetchWithStart(LeaderState leader, long startOffset) {
+        leader.fetched(new FollowerFetch(2, 7, 0, end, 0, end, startOffset, FollowerFetch.NO_WAIT), nowMs);
     }
 
     private LeaderState leader(List<Integer> isr) {

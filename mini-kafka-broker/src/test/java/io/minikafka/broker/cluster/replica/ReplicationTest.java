@@ -11,14 +11,18 @@ import io.minikafka.broker.log.CapturedLog;
 import io.minikafka.broker.log.EpochEnd;
 import io.minikafka.broker.log.producer.TransactionGuard;
 import io.minikafka.broker.log.producer.TransactionMarker;
+import io.minikafka.broker.security.Access;
 import io.minikafka.broker.topic.Partition;
 import io.minikafka.broker.topic.PartitionRole;
+import io.minikafka.broker.topic.RetentionManager;
 import io.minikafka.common.IsolationLevel;
+import io.minikafka.common.api.DeleteRecords;
 import io.minikafka.common.api.Produce;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.CurrentLeader;
 import io.minikafka.common.error.ErrorCode;
 import io.minikafka.common.rpc.RpcError;
+import io.netty.util.concurrent.ImmediateEventExecutor;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -365,6 +369,14 @@ final class ReplicationTest {
             assertThatThrownBy(() -> partition.latestOffset(IsolationLevel.READ_UNCOMMITTED))
                     .satisfies(failure ->
                             assertThat(((BrokerException) failure).code()).isEqualTo(ErrorCode.OFFSET_NOT_AVAILABLE));
+            RetentionManager retention =
+                    new RetentionManager(cluster.broker(2).registry, ImmediateEventExecutor.INSTANCE);
+            for (long offset : new long[] {2, DeleteRecords.HIGH_WATERMARK}) {
+                assertThatThrownBy(retention.deleteRecords(Access.BROKER, PARTITION, offset)::join)
+                        .satisfies(failure -> assertThat(
+                                        BrokerException.of(failure).code())
+                                .isEqualTo(ErrorCode.OFFSET_NOT_AVAILABLE));
+            }
             cluster.start(3);
 
             await().until(() -> partition.highWatermark() == 2);
@@ -382,6 +394,49 @@ final class ReplicationTest {
 
             await().until(() -> cluster.broker(2).replica(PARTITION).logStartOffset() == 2);
         }
+    }
+
+    @Test
+    void aDeletionWaitsUntilAFailedFollowerHasLeftTheIsrOrTheLeaderChanges() throws Exception {
+        try (ReplicaCluster cluster = new ReplicaCluster(path, LAG, Map.of(), 1, 2, 3)) {
+            append(cluster, 1, "a", "b", "c");
+            awaitCommitted(cluster, 3, 1, 2, 3);
+            cluster.altersIsr = false;
+            cluster.kill(3);
+
+            CompletableFuture<Void> interrupted = deleteBefore(cluster.broker(1).replica(PARTITION), 2);
+            cluster.elect(2, 1, 2, 3);
+            CompletableFuture<Void> repeated = deleteBefore(cluster.broker(2).replica(PARTITION), 2);
+
+            assertThat(interrupted).isCompletedExceptionally();
+            assertThat(repeated).isNotDone();
+            cluster.altersIsr = true;
+            assertThat(repeated).succeedsWithin(LIMIT);
+
+            cluster.start(3);
+            await().until(() -> cluster.partition().isr().contains(3));
+            assertThat(cluster.broker(3).replica(PARTITION).logStartOffset()).isEqualTo(2);
+        }
+    }
+
+    @Test
+    void aFollowerWhoseLaterStartIsNotStoredStillConfirmsADeletion() throws Exception {
+        try (ReplicaCluster cluster = new ReplicaCluster(path, LAG, Map.of(), 1, 2)) {
+            append(cluster, 1, "a", "b", "c");
+            awaitCommitted(cluster, 3, 1, 2);
+            Partition follower = cluster.broker(2).replica(PARTITION);
+            cluster.broker(2).disk.failWrite(file -> file.toString().contains("log-start-offset-checkpoint"));
+            assertThatThrownBy(() -> follower.log().deleteRecordsBefore(2)).isInstanceOf(BrokerException.class);
+            assertThat(follower.log().storedStartOffset()).isZero();
+            cluster.broker(2).disk.failWrite(file -> false);
+
+            assertThat(deleteBefore(cluster.broker(1).replica(PARTITION), 1)).succeedsWithin(LIMIT);
+        }
+    }
+
+    private static CompletableFuture<Void> deleteBefore(Partition leader, long offset) {
+        leader.log().deleteRecordsBefore(offset);
+        return leader.role().whenDeleted(offset);
     }
 
     @Test
