@@ -28,7 +28,7 @@ final class MutantTest {
                 new Mutant(
                         "the high watermark does not wait for proposed members",
                         LEADER,
-                        "|| proposed.contains(follower.getKey())",
+                        "|| proposed.contains(replica)",
                         "",
                         27),
                 new Mutant(

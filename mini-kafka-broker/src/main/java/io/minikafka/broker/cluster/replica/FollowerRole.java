@@ -241,7 +241,7 @@ final class FollowerRole implements PartitionRole {
     /** Deletes the records that the leader does not have any more, unless the log has begun again meanwhile. On the cleaner's thread. */
     void deleteBefore(long offset) {
         PartitionLog log = partition.log();
-        if (offset >= log.storedStartOffset() && offset <= log.logEndOffset()) { // a failed attempt may have moved it
+        if (offset >= log.storedStartOffset() && offset <= log.logEndOffset()) {
             log.deleteRecordsBefore(offset);
         }
     }
