@@ -94,7 +94,7 @@ public final class RetentionManager {
         partition.requireNotMirrored();
         long highWatermark = partition.highWatermark();
         if (offset == DeleteRecords.HIGH_WATERMARK || offset > highWatermark) {
-            highWatermark = partition.role().latestOffset(); // a new leader asks for a retry until it knows
+            highWatermark = partition.role().latestOffset(); // fails while a new leader's value may be too low
         }
         long before = offset == DeleteRecords.HIGH_WATERMARK ? highWatermark : offset;
         if (before < 0 || before > highWatermark) {

@@ -28,7 +28,7 @@ public final class Fetch {
         public final Epochs epochs;
         /** Of a follower: the end of what it has on its disk. -1 if that does not matter. */
         public final long durableOffset;
-        /** Of a follower: it has deleted the records before this offset for good. -1 from consumers and older brokers. */
+        /** The log start offset on a follower's disk, or -1 from consumers and older brokers. */
         public final long logStartOffset;
 
         public Partition(TopicPartition partition, Optional<String> topicId, long offset, int maxBytes) {

@@ -21,6 +21,10 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.DeleteRecordsResult;
+import org.apache.kafka.clients.admin.RecordsToDelete;
+import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -61,6 +65,18 @@ final class ClusterTrimTest {
 
         assertThat(delete().get("logStartOffset").asLong()).isEqualTo(25);
         assertStoredOnFollowers();
+    }
+
+    @Test
+    void kafkasAdminGetsTheLowWatermarkOfAllReplicas() throws Exception {
+        TopicPartition partition = new TopicPartition("orders", 0);
+        try (Admin admin = Admin.create(Map.of("bootstrap.servers", cluster.bootstrap()))) {
+            DeleteRecordsResult result = admin.deleteRecords(Map.of(partition, RecordsToDelete.beforeOffset(25)));
+
+            assertThat(result.lowWatermarks().get(partition).get().lowWatermark())
+                    .isEqualTo(25);
+            assertStoredOnFollowers();
+        }
     }
 
     @Test

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.PriorityQueue;
 import java.util.concurrent.CompletableFuture;
 
-/** Who waits for a watermark: writes for the high one, deletions for the low one. Threads: the holder of the role's lock. */
+/** Writes that wait for the high watermark, or deletions that wait for the low watermark. Threads: the holder of the role's lock. */
 final class CommitWaits {
     private final PriorityQueue<Wait> waits = new PriorityQueue<>(Comparator.comparingLong(Wait::offset));
 

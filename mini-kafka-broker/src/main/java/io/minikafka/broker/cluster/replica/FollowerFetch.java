@@ -10,7 +10,7 @@ import java.util.function.LongSupplier;
  * @param offset where its log ends
  * @param lastEpoch the leader epoch of its last batch, or -1 if its log is empty
  * @param storedOffset see {@link ReplicaLog#storedOffset}
- * @param startOffset it has deleted the records before this offset for good; -1 if it does not say, like an older broker
+ * @param startOffset the log start offset on the follower's disk, or -1 from an older broker
  * @param lagMs how long ago this fetch last waited at the end of the leader's log, so that an idle follower need not repeat it.
  *     For any thread
  */

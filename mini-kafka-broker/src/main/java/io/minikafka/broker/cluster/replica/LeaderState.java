@@ -30,7 +30,7 @@ public final class LeaderState {
     private PartitionImage image;
     private int minInsyncReplicas;
     private HighWatermark highWatermark;
-    private long deletedBefore; // a client may have been told so, also by an earlier leader
+    private long deletedBefore; // the log start offset that a follower needs to join the ISR
     private boolean answerIsOpen;
     private boolean answerWasLost;
     private long nextProposalMs;

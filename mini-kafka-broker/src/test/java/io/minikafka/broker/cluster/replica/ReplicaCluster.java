@@ -1,6 +1,10 @@
 package io.minikafka.broker.cluster.replica;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
 import io.minikafka.broker.cluster.FreePorts;
+import io.minikafka.broker.log.Batches;
 import io.minikafka.broker.metadata.BrokerImage;
 import io.minikafka.broker.metadata.MetadataFormat;
 import io.minikafka.broker.metadata.MetadataImage;
@@ -84,6 +88,18 @@ final class ReplicaCluster implements AutoCloseable {
 
     ReplicaBroker broker(int id) {
         return brokers.get(id);
+    }
+
+    void append(int broker, String... values) {
+        broker(broker).replica(PARTITION).append(Batches.batch(1000, values));
+    }
+
+    void awaitCommitted(long offset, int... ids) {
+        for (int id : ids) {
+            await().untilAsserted(() -> assertThat(broker(id).replica(PARTITION).highWatermark())
+                    .as("on broker %s", id)
+                    .isEqualTo(offset));
+        }
     }
 
     synchronized PartitionImage partition() {

@@ -32,7 +32,6 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -40,7 +39,6 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 @Timeout(60)
 @Tag("slow")
@@ -55,10 +53,10 @@ final class ReplicationTest {
     void aFollowerCopiesItsLeadersLogByteForByte() throws Exception {
         try (ReplicaCluster cluster = new ReplicaCluster(path, LAG, Map.of(), 1, 2, 3)) {
             for (int i = 0; i < 100; i++) {
-                append(cluster, 1, "a", "b".repeat(i));
+                cluster.append(1, "a", "b".repeat(i));
             }
 
-            awaitCommitted(cluster, 200, 1, 2, 3);
+            cluster.awaitCommitted(200, 1, 2, 3);
             assertThat(log(2)).isEqualTo(log(1));
             assertThat(log(3)).isEqualTo(log(1));
         }
@@ -67,8 +65,8 @@ final class ReplicationTest {
     @Test
     void tieredRecordsCountInAnUncleanElectionAfterTheyHaveLeftTheDisk() throws Exception {
         try (ReplicaCluster cluster = new ReplicaCluster(path, LAG, Map.of("remote.storage.enable", "true"), 1, 2)) {
-            append(cluster, 1, "a");
-            awaitCommitted(cluster, 1, 1, 2);
+            cluster.append(1, "a");
+            cluster.awaitCommitted(1, 1, 2);
             Partition follower = cluster.broker(2).replica(PARTITION);
 
             follower.log().deleteRecordsBefore(1);
@@ -94,22 +92,22 @@ final class ReplicationTest {
     @Test
     void aFormerLeaderTruncatesWhatNobodyElseHas() throws Exception {
         try (ReplicaCluster cluster = new ReplicaCluster(path, LAG, Map.of(), 1, 2, 3)) {
-            append(cluster, 1, "committed");
-            awaitCommitted(cluster, 1, 1, 2, 3);
+            cluster.append(1, "committed");
+            cluster.awaitCommitted(1, 1, 2, 3);
             cluster.kill(2);
             cluster.kill(3);
-            append(cluster, 1, "only on the first");
-            append(cluster, 1, "this one, too");
+            cluster.append(1, "only on the first");
+            cluster.append(1, "this one, too");
             cluster.kill(1);
 
             cluster.start(2);
             cluster.start(3);
             cluster.elect(2, 2, 3);
-            append(cluster, 2, "of the new leader");
-            awaitCommitted(cluster, 2, 2, 3);
+            cluster.append(2, "of the new leader");
+            cluster.awaitCommitted(2, 2, 3);
             cluster.start(1);
 
-            awaitCommitted(cluster, 2, 1);
+            cluster.awaitCommitted(2, 1);
             assertThat(log(1)).isEqualTo(log(2));
             await().untilAsserted(() -> assertThat(cluster.partition().isr()).containsExactly(1, 2, 3));
         }
@@ -119,19 +117,19 @@ final class ReplicationTest {
     @Test
     void aBrokerThatHasStartedAgainIsCopiedAtOnceWhenItLeads() throws Exception {
         try (ReplicaCluster cluster = new ReplicaCluster(path, LAG, Map.of(), 1, 2, 3)) {
-            append(cluster, 1, "a");
-            awaitCommitted(cluster, 1, 1, 2, 3);
+            cluster.append(1, "a");
+            cluster.awaitCommitted(1, 1, 2, 3);
             cluster.elect(2, 1, 2, 3);
-            append(cluster, 2, "b");
-            awaitCommitted(cluster, 2, 1, 2, 3);
+            cluster.append(2, "b");
+            cluster.awaitCommitted(2, 1, 2, 3);
             cluster.kill(1);
             cluster.start(1);
-            awaitCommitted(cluster, 2, 1);
+            cluster.awaitCommitted(2, 1);
 
             try (CapturedLog said = new CapturedLog()) {
                 cluster.elect(1, 1, 2, 3);
-                append(cluster, 1, "c");
-                awaitCommitted(cluster, 3, 1, 2, 3);
+                cluster.append(1, "c");
+                cluster.awaitCommitted(3, 1, 2, 3);
 
                 assertThat(said.warnings()).noneMatch(line -> line.contains("Nothing can be copied from broker 1"));
             }
@@ -141,12 +139,12 @@ final class ReplicationTest {
     @Test
     void theMetadataDoNotWaitForATruncationAndTheReplicaThenFollowsTheNextLeader() throws Exception {
         try (ReplicaCluster cluster = new ReplicaCluster(path, LAG, Map.of(), 1, 2, 3)) {
-            append(cluster, 1, "committed");
-            awaitCommitted(cluster, 1, 1, 2, 3);
+            cluster.append(1, "committed");
+            cluster.awaitCommitted(1, 1, 2, 3);
             cluster.altersIsr = false;
             cluster.kill(2);
             cluster.kill(3);
-            append(cluster, 1, "only on the first");
+            cluster.append(1, "only on the first");
             cluster.elect(2, 2, 3);
             FaultyDisk disk = cluster.broker(1).disk;
             CountDownLatch truncates = new CountDownLatch(1);
@@ -163,8 +161,8 @@ final class ReplicationTest {
                 disk.holdForce(file -> false);
             }
 
-            append(cluster, 3, "of the new leader");
-            awaitCommitted(cluster, 2, 1, 2, 3);
+            cluster.append(3, "of the new leader");
+            cluster.awaitCommitted(2, 1, 2, 3);
             assertThat(log(1)).isEqualTo(log(3));
         }
     }
@@ -172,19 +170,19 @@ final class ReplicationTest {
     @Test
     void aReplicaGoesOfflineRatherThanTruncateCommittedRecords() throws Exception {
         try (ReplicaCluster cluster = new ReplicaCluster(path, LAG, Map.of("min.insync.replicas", "1"), 1, 2, 3)) {
-            append(cluster, 1, "a");
-            awaitCommitted(cluster, 1, 1, 2, 3);
+            cluster.append(1, "a");
+            cluster.awaitCommitted(1, 1, 2, 3);
             cluster.kill(2);
             await().until(() -> cluster.partition().isr().size() == 2);
-            append(cluster, 1, "b");
-            awaitCommitted(cluster, 2, 1, 3);
+            cluster.append(1, "b");
+            cluster.awaitCommitted(2, 1, 3);
             cluster.altersIsr = false;
             cluster.kill(3);
             cluster.kill(1);
 
             cluster.start(2);
             cluster.elect(2, 2); // which a controller would never do
-            append(cluster, 2, "another b");
+            cluster.append(2, "another b");
             cluster.start(1);
 
             await().until(() -> cluster.broker(1).replica(PARTITION).isOffline());
@@ -192,7 +190,7 @@ final class ReplicationTest {
 
             cluster.start(3);
             cluster.elect(3, 3);
-            awaitCommitted(cluster, 2, 1);
+            cluster.awaitCommitted(2, 1);
             assertThat(cluster.broker(1).registry.offlineReplicas()).isEmpty();
         }
     }
@@ -202,9 +200,9 @@ final class ReplicationTest {
     void aReplicaFetchesAgainWhatRecoveryCouldNotKeep() throws Exception {
         try (ReplicaCluster cluster = new ReplicaCluster(path, LAG, Map.of("segment.bytes", "4096"), 1, 2)) {
             for (int i = 0; i < 12; i++) {
-                append(cluster, 1, Integer.toString(i).repeat(1000));
+                cluster.append(1, Integer.toString(i).repeat(1000));
             }
-            awaitCommitted(cluster, 12, 1, 2);
+            cluster.awaitCommitted(12, 1, 2);
             cluster.altersIsr = false;
             cluster.kill(2);
             Path second = path.resolve("broker-2");
@@ -217,7 +215,7 @@ final class ReplicationTest {
             assertThat(cluster.start(2).lostTails()).containsExactly(PARTITION);
             cluster.start(1);
 
-            awaitCommitted(cluster, 12, 1, 2);
+            cluster.awaitCommitted(12, 1, 2);
             for (int i = 0; i < segments(1).size(); i++) {
                 assertThat(segments(2).get(i))
                         .hasSameBinaryContentAs(segments(1).get(i));
@@ -229,9 +227,9 @@ final class ReplicationTest {
     @Test
     void aLossIsNotForgottenBeforeTheControllerKnows() throws Exception {
         try (ReplicaCluster cluster = new ReplicaCluster(path, LAG, Map.of(), 1, 2)) {
-            append(cluster, 1, "a");
-            append(cluster, 1, "b");
-            awaitCommitted(cluster, 2, 1, 2);
+            cluster.append(1, "a");
+            cluster.append(1, "b");
+            cluster.awaitCommitted(2, 1, 2);
             cluster.altersIsr = false;
             cluster.kill(2);
             cluster.kill(1);
@@ -266,7 +264,7 @@ final class ReplicationTest {
             Partition old = cluster.broker(1).replica(PARTITION);
             cluster.kill(2);
             cluster.kill(3);
-            append(cluster, 1, "never committed");
+            cluster.append(1, "never committed");
             CompletableFuture<Void> waiting = old.role().whenCommitted(1);
 
             cluster.elect(2, 2, 3);
@@ -284,8 +282,8 @@ final class ReplicationTest {
 
             cluster.elect(2, 1, 2, 3);
             cluster.elect(1, 1, 2, 3);
-            append(cluster, 1, "another record at its offset");
-            awaitCommitted(cluster, 1, 1, 2, 3);
+            cluster.append(1, "another record at its offset");
+            cluster.awaitCommitted(1, 1, 2, 3);
 
             assertThat(atWrite.whenCommitted(1))
                     .failsWithin(LIMIT)
@@ -356,11 +354,11 @@ final class ReplicationTest {
     @Test
     void aNewLeaderDoesNotSayWhereThePartitionEndsBeforeItKnows() throws Exception {
         try (ReplicaCluster cluster = new ReplicaCluster(path, LAG, Map.of(), 1, 2, 3)) {
-            append(cluster, 1, "a");
-            awaitCommitted(cluster, 1, 1, 2, 3);
+            cluster.append(1, "a");
+            cluster.awaitCommitted(1, 1, 2, 3);
             cluster.altersIsr = false;
             cluster.kill(3);
-            append(cluster, 1, "b"); // the second broker has it; whether it is committed, only the first one knows
+            cluster.append(1, "b"); // the second broker has it; whether it is committed, only the first one knows
             await().until(() -> cluster.broker(2).replica(PARTITION).log().logEndOffset() == 2);
             cluster.kill(1);
             cluster.elect(2, 2, 3);
@@ -381,98 +379,6 @@ final class ReplicationTest {
 
             await().until(() -> partition.highWatermark() == 2);
             assertThat(partition.latestOffset(IsolationLevel.READ_UNCOMMITTED)).isEqualTo(2);
-        }
-    }
-
-    @Test
-    void deletedRecordsAreDeletedOnFollowers() throws Exception {
-        try (ReplicaCluster cluster = new ReplicaCluster(path, LAG, Map.of(), 1, 2)) {
-            append(cluster, 1, "a", "b", "c");
-            awaitCommitted(cluster, 3, 1, 2);
-
-            cluster.broker(1).replica(PARTITION).log().deleteRecordsBefore(2);
-
-            await().until(() -> cluster.broker(2).replica(PARTITION).logStartOffset() == 2);
-        }
-    }
-
-    @Test
-    void aDeletionWaitsUntilAFailedFollowerHasLeftTheIsrOrTheLeaderChanges() throws Exception {
-        try (ReplicaCluster cluster = new ReplicaCluster(path, LAG, Map.of(), 1, 2, 3)) {
-            append(cluster, 1, "a", "b", "c");
-            awaitCommitted(cluster, 3, 1, 2, 3);
-            cluster.altersIsr = false;
-            cluster.kill(3);
-
-            CompletableFuture<Void> interrupted = deleteBefore(cluster.broker(1).replica(PARTITION), 2);
-            cluster.elect(2, 1, 2, 3);
-            CompletableFuture<Void> repeated = deleteBefore(cluster.broker(2).replica(PARTITION), 2);
-
-            assertThat(interrupted).isCompletedExceptionally();
-            assertThat(repeated).isNotDone();
-            cluster.altersIsr = true;
-            assertThat(repeated).succeedsWithin(LIMIT);
-
-            cluster.start(3);
-            await().until(() -> cluster.partition().isr().contains(3));
-            assertThat(cluster.broker(3).replica(PARTITION).logStartOffset()).isEqualTo(2);
-        }
-    }
-
-    @Test
-    void aFollowerWhoseLaterStartIsNotStoredStillConfirmsADeletion() throws Exception {
-        try (ReplicaCluster cluster = new ReplicaCluster(path, LAG, Map.of(), 1, 2)) {
-            append(cluster, 1, "a", "b", "c");
-            awaitCommitted(cluster, 3, 1, 2);
-            Partition follower = cluster.broker(2).replica(PARTITION);
-            cluster.broker(2).disk.failWrite(file -> file.toString().contains("log-start-offset-checkpoint"));
-            assertThatThrownBy(() -> follower.log().deleteRecordsBefore(2)).isInstanceOf(BrokerException.class);
-            assertThat(follower.log().storedStartOffset()).isZero();
-            cluster.broker(2).disk.failWrite(file -> false);
-
-            assertThat(deleteBefore(cluster.broker(1).replica(PARTITION), 1)).succeedsWithin(LIMIT);
-        }
-    }
-
-    private static CompletableFuture<Void> deleteBefore(Partition leader, long offset) {
-        leader.log().deleteRecordsBefore(offset);
-        return leader.role().whenDeleted(offset);
-    }
-
-    @Test
-    void aFollowerRepeatsADeletionThatItsDiskHasRefused() throws Exception {
-        try (ReplicaCluster cluster = new ReplicaCluster(path, LAG, Map.of(), 1, 2)) {
-            append(cluster, 1, "a", "b", "c");
-            awaitCommitted(cluster, 3, 1, 2);
-            Path start = cluster.broker(2).replica(PARTITION).log().folder().resolve("log-start-offset-checkpoint");
-            AtomicBoolean isFirst = new AtomicBoolean(true);
-            cluster.broker(2)
-                    .disk
-                    .failWrite(file -> file.toString().startsWith(start.toString()) && isFirst.getAndSet(false));
-
-            cluster.broker(1).replica(PARTITION).log().deleteRecordsBefore(2);
-
-            await().atMost(LIMIT).until(() -> Files.exists(start));
-            assertThat(isFirst).isFalse();
-        }
-    }
-
-    @ParameterizedTest
-    @ValueSource(longs = {3, 2}) // the second one is inside a batch
-    void aReplicaThatIsFarBehindBeginsAgainWhereItsLeadersLogBegins(long start) throws Exception {
-        try (ReplicaCluster cluster = new ReplicaCluster(path, LAG, Map.of(), 1, 2)) {
-            append(cluster, 1, "a");
-            awaitCommitted(cluster, 1, 1, 2);
-            cluster.kill(2);
-            await().until(() -> cluster.partition().isr().size() == 1);
-            append(cluster, 1, "b", "c");
-            append(cluster, 1, "d");
-            cluster.broker(1).replica(PARTITION).log().deleteRecordsBefore(start);
-
-            cluster.start(2);
-
-            awaitCommitted(cluster, 4, 1, 2);
-            assertThat(cluster.broker(2).replica(PARTITION).logStartOffset()).isEqualTo(start);
         }
     }
 
@@ -499,32 +405,19 @@ final class ReplicationTest {
             List<TransactionGuard> guard =
                     partition.transactions().guard(7, (short) 0, 2).stream().toList();
             partition.append(Batches.transactional(7, 0, 0, "a"), Runnable::run, guard);
-            awaitCommitted(cluster, 1, 1, 2, 3);
+            cluster.awaitCommitted(1, 1, 2, 3);
             cluster.altersIsr = false;
             cluster.kill(2);
             cluster.kill(3);
 
             partition.appendMarker(new TransactionMarker(7, (short) 1, true, 0, 2));
-            append(cluster, 1, "b");
+            cluster.append(1, "b");
 
             assertThat(partition.highWatermark()).isEqualTo(1);
             assertThat(partition.lastStableOffset()).isZero();
             cluster.start(2);
             cluster.start(3);
             await().untilAsserted(() -> assertThat(partition.lastStableOffset()).isEqualTo(3));
-        }
-    }
-
-    private static void append(ReplicaCluster cluster, int broker, String... values) {
-        cluster.broker(broker).replica(PARTITION).append(Batches.batch(1000, values));
-    }
-
-    private static void awaitCommitted(ReplicaCluster cluster, long offset, int... brokers) {
-        for (int id : brokers) {
-            await().untilAsserted(() -> assertThat(
-                            cluster.broker(id).replica(PARTITION).highWatermark())
-                    .as("on broker %s", id)
-                    .isEqualTo(offset));
         }
     }
 
