@@ -90,6 +90,12 @@ from_conda() {
 # Installs the large programs that only this suite needs.
 install_tools_of() {
     case $1 in
+        disk)
+            have gcc || install gcc libc6-dev
+            have pkg-config || install pkg-config
+            pkg-config --exists fuse3 || install libfuse3-dev
+            [ -x /usr/sbin/mkfs.ext4 ] || install e2fsprogs
+            ;;
         install)
             from_conda helm kubernetes-helm=4.2
             from_conda actionlint actionlint=1.7
