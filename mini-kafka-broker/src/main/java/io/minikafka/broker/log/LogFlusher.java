@@ -29,6 +29,7 @@ final class LogFlusher {
     private final LogWriter writer;
     private final LogProducers producers;
     private final SegmentSync sync;
+    private final long syncedBeforeOpen;
     private final AtomicBoolean queued = new AtomicBoolean(); // one flush is enough for all rolls before it
     private final ReentrantLock flushLock = new ReentrantLock(); // guards the writing of the next three
     private Segment lastFlushed;
@@ -54,6 +55,22 @@ final class LogFlusher {
                 ? 0
                 : opened.appender().sizeInBytes();
         this.progress = opened.progress();
+        this.syncedBeforeOpen = progress.syncedOffset();
+        assert invariants();
+    }
+
+    /**
+     * What the checkpoint files will claim must be in the segments on the disk. The exception is the synced offset that they had at
+     * the start: {@link SegmentSync} begins at the recovery point, because recovery may have rewritten later batches.
+     */
+    private boolean invariants() {
+        FlushProgress claimed = progress; // first, because the others only grow
+        long synced = sync.syncedOffset();
+        LogView view = writer.view();
+        assert claimed.recoveryPoint() <= synced : claimed + ", but synced up to " + synced;
+        assert claimed.syncedOffset() <= Math.max(synced, syncedBeforeOpen) : claimed + ", but synced up to " + synced;
+        assert claimed.syncedOffset() <= view.logEndOffset() : claimed + " with " + view;
+        return true;
     }
 
     long recoveryPoint() {
@@ -152,6 +169,7 @@ final class LogFlusher {
         flushLock.lock();
         try {
             progress = new FlushProgress(recoveryPoint(), Math.max(progress.syncedOffset(), view.logEndOffset()));
+            assert invariants();
         } finally {
             flushLock.unlock();
         }
@@ -168,6 +186,7 @@ final class LogFlusher {
                 lastFlushed = last;
                 flushedBytes = view.bytesOf(view.segmentCount() - 1);
                 progress = new FlushProgress(Math.max(recoveryPoint(), view.logEndOffset()), progress.syncedOffset());
+                assert invariants();
             }
         } finally {
             flushLock.unlock();

@@ -72,7 +72,7 @@ public final class PartitionLog implements AutoCloseable {
         this.files = new LogFiles(folder);
         this.context = context;
         this.producers = opened.producers();
-        this.sync = new SegmentSync(partition, folder, context, opened.progress(), mayBeNew);
+        this.sync = new SegmentSync(partition, folder, context, opened.progress(), mayBeNew, this::view);
         this.writer = new LogWriter(partition, folder, config, context, opened, sync, this::flushSoon);
         this.reader =
                 new LogReader(partition, folder, writer::view, new IndexRebuild(partition, context, writer)::schedule);

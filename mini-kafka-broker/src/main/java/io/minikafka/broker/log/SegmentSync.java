@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.Optional;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -36,6 +37,7 @@ final class SegmentSync {
     private final FileSystem files;
     private final InstantSource clock;
     private final DiskStats stats;
+    private final Supplier<LogView> newestView;
     private final long syncedBeforeOpen; // damage before this offset is no failed write
     private final ReentrantLock syncLock = new ReentrantLock(); // guards the writing of the next five
     private volatile long syncedOffset;
@@ -50,7 +52,12 @@ final class SegmentSync {
     private volatile Runnable listener = () -> {};
 
     SegmentSync(
-            TopicPartition partition, Path folder, LogContext context, FlushProgress opened, boolean folderMayBeNew) {
+            TopicPartition partition,
+            Path folder,
+            LogContext context,
+            FlushProgress opened,
+            boolean folderMayBeNew,
+            Supplier<LogView> newestView) {
         this.partition = partition;
         this.folder = folder;
         this.files = context.files();
@@ -59,6 +66,18 @@ final class SegmentSync {
         this.syncedOffset = opened.recoveryPoint();
         this.syncedBeforeOpen = opened.syncedOffset();
         this.folderMayBeNew = folderMayBeNew;
+        this.newestView = newestView;
+    }
+
+    /**
+     * The journaled offset may be behind the synced one, because a sync of the segments does not move it. Both may be behind the
+     * start of the log, because records can be deleted before they are synced.
+     */
+    private boolean invariants() {
+        long durable = durableOffset(); // first, because the end only grows
+        LogView view = newestView.get();
+        assert durable <= view.logEndOffset() : "durable up to " + durable + " with " + view;
+        return true;
     }
 
     /** Runs {@code listener} after each sync, and when the log goes out of service. */
@@ -85,8 +104,10 @@ final class SegmentSync {
 
     /** The journal has the rest of {@code view} on the disk. Does not wait for an fsync of the segments. */
     void journaled(LogView view) {
+        assert view.logEndOffset() >= journaledOffset : "journaled up to " + journaledOffset + " before " + view;
         journaledView = view;
         journaledOffset = view.logEndOffset();
+        assert invariants();
         listener.run();
     }
 
@@ -120,6 +141,7 @@ final class SegmentSync {
      * @throws IOException if they must be synced and a file could not be opened
      */
     void opened(LogView view, FlushConfig flush) throws IOException {
+        assert invariants();
         TailRewrite rewrite = new TailRewrite(files, folder);
         boolean again = syncedOffset < view.logEndOffset() && rewrite.isAskedFor();
         try {
@@ -199,6 +221,7 @@ final class SegmentSync {
             stats.flushed(System.nanoTime() - begun);
             syncedView = view;
             syncedOffset = view.logEndOffset();
+            assert invariants();
         }
     }
 

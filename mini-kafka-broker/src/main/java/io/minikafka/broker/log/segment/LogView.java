@@ -21,25 +21,41 @@ public final class LogView {
         this.logEndOffset = logEndOffset;
         this.activeBytes = activeBytes;
         this.open = open;
+        assert invariants();
+    }
+
+    /** The start may be after the active segment's base offset, and closed segments may end before it until they are deleted. */
+    private boolean invariants() {
+        long activeBaseOffset = segments[segments.length - 1].baseOffset();
+        assert segments[0].baseOffset() <= logStartOffset : this;
+        assert logStartOffset <= logEndOffset : this;
+        assert activeBaseOffset <= logEndOffset : this;
+        assert (activeBytes == 0) == (activeBaseOffset == logEndOffset) : this;
+        return true;
     }
 
     /** The view after an append to the active segment. */
     public LogView withEnd(long newEndOffset, int newActiveBytes, OpenTransactions nowOpen) {
+        assert newEndOffset >= logEndOffset && newActiveBytes >= activeBytes
+                : "only a log that is opened again shrinks";
         return new LogView(segments, logStartOffset, newEndOffset, newActiveBytes, nowOpen);
     }
 
     /** The view after a roll: {@code segment} is the new active segment and is empty. */
     public LogView withSegment(Segment segment) {
-        Segment[] more = new Segment[segments.length + 1];
-        System.arraycopy(segments, 0, more, 0, segments.length);
-        more[segments.length] = segment;
-        return new LogView(more, logStartOffset, logEndOffset, 0, open);
+        return new LogView(followedBy(segment), logStartOffset, logEndOffset, 0, open);
     }
 
     /** The same for a segment that begins after the log's end. The log starts and ends there. */
     public LogView restartedIn(Segment segment) {
         long offset = segment.baseOffset();
-        return new LogView(withSegment(segment).segments, offset, offset, 0, OpenTransactions.NONE);
+        return new LogView(followedBy(segment), offset, offset, 0, OpenTransactions.NONE);
+    }
+
+    private Segment[] followedBy(Segment segment) {
+        Segment[] more = Arrays.copyOf(segments, segments.length + 1);
+        more[segments.length] = segment;
+        return more;
     }
 
     /** The view with a new start offset, unless the log starts later already. */
@@ -123,5 +139,11 @@ public final class LogView {
             }
         }
         return low;
+    }
+
+    @Override
+    public String toString() {
+        return "start " + logStartOffset + ", end " + logEndOffset + ", segments from " + segments[0].baseOffset()
+                + " to " + segments[segments.length - 1].path() + " with " + activeBytes + " bytes";
     }
 }
