@@ -2,7 +2,7 @@ package io.minikafka.broker;
 
 import io.minikafka.broker.clock.BrokerClock;
 import io.minikafka.broker.health.PeriodicTasks;
-import io.minikafka.broker.log.FlushThreads;
+import io.minikafka.broker.log.sync.FlushThreads;
 import io.minikafka.broker.overload.ThreadCounts;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.netty.util.concurrent.EventExecutor;

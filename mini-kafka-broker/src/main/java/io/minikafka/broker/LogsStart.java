@@ -7,6 +7,7 @@ import io.minikafka.broker.log.LogManager;
 import io.minikafka.broker.log.PartitionLog;
 import io.minikafka.broker.log.cleaner.LogCleaner;
 import io.minikafka.broker.log.cleaner.OtherReplicas;
+import io.minikafka.broker.log.sync.JournalConfig;
 import io.minikafka.broker.metadata.LocalMetadata;
 import io.minikafka.broker.metadata.MetadataStore;
 import io.minikafka.broker.metadata.TopicNames;
@@ -61,10 +62,10 @@ final class LogsStart {
         this.logs = LogManager.open(
                 folder,
                 log,
+                JournalConfig.from(context.config.journalMinPartitions()),
                 context.config.bucket().isEmpty()
                         ? Optional.empty()
                         : Optional.of(new EmptyLogGuard(folder, context.features.bucket::refusalOfEmptyLog)));
-        logs.useJournalFrom(context.config.journalMinPartitions());
         context.teardown.onClose("logs", logs::closeAll);
         context.metrics.with(new DiskMetrics(folder, log.stats()));
     }
@@ -151,7 +152,8 @@ final class LogsStart {
                 .filter(topic -> TopicNames.isInternal(topic.name()) == isInternal)
                 .flatMap(topic -> topic.partitions().stream())
                 .flatMap(partition -> logs.log(partition).stream())
-                .filter(log -> log.hasLostRecords() && log.outOfService().isEmpty());
+                .filter(log ->
+                        log.hasLostRecords() && log.durability().outOfService().isEmpty());
     }
 
     private static void forgetLostRecords(PartitionLog log) {

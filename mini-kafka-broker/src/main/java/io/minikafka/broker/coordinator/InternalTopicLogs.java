@@ -172,7 +172,7 @@ public final class InternalTopicLogs implements InternalTopic {
 
         @Override
         public void sync() {
-            synced = partition.log().syncNow();
+            synced = partition.log().durability().syncNow();
         }
 
         @Override

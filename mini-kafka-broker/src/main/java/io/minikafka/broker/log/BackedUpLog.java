@@ -1,5 +1,6 @@
 package io.minikafka.broker.log;
 
+import io.minikafka.broker.log.segment.LogErrors;
 import io.minikafka.broker.log.segment.RetentionConfig;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
@@ -56,8 +57,8 @@ public final class BackedUpLog {
 
     /** Refuses all reads and writes until the log is opened again. {@code reason} says what happened, and what to do before a restart. */
     public void takeOutOfService(String reason) {
-        if (log.outOfService().isEmpty()) {
-            log.sync.takeOutOfService(reason);
+        if (log.durability().outOfService().isEmpty()) {
+            log.durability().takeOutOfService(reason);
         }
     }
 
@@ -78,14 +79,14 @@ public final class BackedUpLog {
         try {
             log.flush();
         } catch (IOException e) {
-            throw PartitionLog.storageError("flush of " + log.partition(), e);
+            throw LogErrors.storageError("flush of " + log.partition(), e);
         }
         log.context.afterRollFlush().run();
     }
 
     private void requireInCheckpoint() {
         if (log.isClosed()) {
-            throw PartitionLog.closedException(log.partition());
+            throw LogErrors.closed(log.partition());
         }
         if (log.storedRecoveryPoint() == 0) {
             throw new BrokerException(

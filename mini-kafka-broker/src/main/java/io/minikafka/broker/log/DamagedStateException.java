@@ -1,10 +1,10 @@
 package io.minikafka.broker.log;
 
-import java.io.IOException;
+import io.minikafka.broker.log.sync.UnusableLogException;
 import java.nio.file.Path;
 
 /** The log of a coordinator lacks batches that were on the disk, so the state that it would load could be out of date. */
-final class DamagedStateException extends IOException {
+final class DamagedStateException extends UnusableLogException {
     private static final long serialVersionUID = 1L;
 
     /** @param position in {@code segment}, where the batch with {@code offset} belongs */

@@ -1,5 +1,6 @@
 package io.minikafka.broker.log;
 
+import io.minikafka.broker.log.segment.LogErrors;
 import io.minikafka.broker.log.segment.SegmentFiles;
 import io.minikafka.broker.storage.DataFolder;
 import io.minikafka.broker.storage.FolderListing;
@@ -43,7 +44,7 @@ public final class EmptyLogGuard {
             }
             return true;
         } catch (IOException e) {
-            throw PartitionLog.storageError("opening " + partition + " in " + listing.folder(), e);
+            throw LogErrors.storageError("opening " + partition + " in " + listing.folder(), e);
         }
     }
 

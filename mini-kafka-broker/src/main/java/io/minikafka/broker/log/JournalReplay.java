@@ -83,7 +83,7 @@ final class JournalReplay {
         if (isAnyKept) { // its entries for the other logs must be void before those change
             partitions.forEach(partition -> attempt(partition, () -> files.syncFolder(folderOf(partition))));
         }
-        Journal.removeFolder(files, folder);
+        JournalFile.removeFolder(files, folder);
         if (entries > 0) {
             LOG.info("Replayed {} entries of the journal; the segments lacked {} bytes", entries, missingBytes);
         }

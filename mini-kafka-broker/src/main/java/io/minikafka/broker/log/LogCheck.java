@@ -1,5 +1,6 @@
 package io.minikafka.broker.log;
 
+import io.minikafka.broker.log.segment.LogErrors;
 import io.minikafka.broker.log.segment.LogView;
 import io.minikafka.broker.log.segment.Segment;
 import io.minikafka.broker.storage.FileSystem;
@@ -58,7 +59,7 @@ public final class LogCheck {
     }
 
     private Step step(long offset, int maxBytes, Consumer<SegmentCheck.Batch> intact) {
-        log.requireInService();
+        log.durability().requireInService();
         long first = log.damage().isReplicated()
                 ? view.segment(view.indexOf(view.logStartOffset())).baseOffset()
                 : view.logStartOffset();
@@ -75,7 +76,7 @@ public final class LogCheck {
             step = unreadable(from, index);
         } catch (IOException e) {
             requireOpen();
-            throw PartitionLog.storageError("check of " + log.partition() + " at offset " + from, e);
+            throw LogErrors.storageError("check of " + log.partition() + " at offset " + from, e);
         }
         requireOpen();
         log.damage().checked(from, step.nextOffset, step.damage);
@@ -116,7 +117,7 @@ public final class LogCheck {
 
     private void requireOpen() {
         if (log.isClosed()) {
-            throw PartitionLog.closedException(log.partition());
+            throw LogErrors.closed(log.partition());
         }
     }
 
@@ -146,7 +147,7 @@ public final class LogCheck {
         try (FileChannel channel = view.segment(view.indexOf(offset)).openPrivately()) {
             FileSystem.readFully(channel, batches, intact.get(0).position());
         } catch (IOException e) {
-            throw PartitionLog.storageError("read of " + log.partition() + " at offset " + offset, e);
+            throw LogErrors.storageError("read of " + log.partition() + " at offset " + offset, e);
         }
         requireOpen();
         return new Part(true, nextOffset, batches.flip());

@@ -1,5 +1,6 @@
 package io.minikafka.broker.log;
 
+import io.minikafka.broker.log.sync.FlushProgress;
 import java.util.Optional;
 
 /**

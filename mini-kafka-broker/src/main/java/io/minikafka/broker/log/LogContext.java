@@ -2,6 +2,9 @@ package io.minikafka.broker.log;
 
 import io.minikafka.broker.clock.BrokerClock;
 import io.minikafka.broker.log.producer.ProducerStates;
+import io.minikafka.broker.log.sync.FlushThreads;
+import io.minikafka.broker.log.sync.SharedSyncs;
+import io.minikafka.broker.log.sync.SyncContext;
 import io.minikafka.broker.overload.Budget;
 import io.minikafka.broker.stats.DiskStats;
 import io.minikafka.broker.storage.FileSystem;
@@ -39,7 +42,8 @@ public record LogContext(
         DiskStats stats,
         ReplicaGaps gaps,
         Budget producerBudget,
-        ReadCheckBudget readChecks) {
+        ReadCheckBudget readChecks,
+        SharedSyncs sharedSyncs) {
     private static final Logger LOG = LoggerFactory.getLogger(LogContext.class);
 
     /** Remembers on the disk that offsets of a log may be missing before {@code offset}. */
@@ -72,7 +76,12 @@ public record LogContext(
                 new DiskStats(),
                 (partition, offset) -> {},
                 ProducerStates.newBudget(),
-                new ReadCheckBudget());
+                new ReadCheckBudget(),
+                SharedSyncs.none());
+    }
+
+    SyncContext forSyncs() {
+        return new SyncContext(files, clock, flush, storage, stats);
     }
 
     /** Runs a slow task of a log on the storage thread. Returns false if that takes no more tasks now. */
@@ -107,10 +116,11 @@ public record LogContext(
                 stats,
                 gaps,
                 producerBudget,
-                readChecks);
+                readChecks,
+                sharedSyncs);
     }
 
-    LogContext with(Runnable newAfterRollFlush, ReplicaGaps newGaps) {
+    LogContext with(Runnable newAfterRollFlush, ReplicaGaps newGaps, SharedSyncs newSharedSyncs) {
         return new LogContext(
                 files,
                 clock,
@@ -122,6 +132,7 @@ public record LogContext(
                 stats,
                 newGaps,
                 producerBudget,
-                readChecks);
+                readChecks,
+                newSharedSyncs);
     }
 }

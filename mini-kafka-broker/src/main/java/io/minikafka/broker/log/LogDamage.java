@@ -40,7 +40,7 @@ public final class LogDamage {
 
     /** Loads the stored damage, and searches for missing segments in the background. */
     void open(MissingOffsets missing, FolderListing listing) throws IOException {
-        if (log.logEndOffset() > 0 && log.outOfService().isEmpty() && listing.has(DamageFile.FILE)) {
+        if (log.logEndOffset() > 0 && log.durability().outOfService().isEmpty() && listing.has(DamageFile.FILE)) {
             known = without(DamageFile.load(log.files(), log.folder()), log.logEndOffset(), Long.MAX_VALUE);
         }
         if (log.segmentCount() == 1 || !log.context.onStorageThread(log.partition(), () -> findGaps(missing))) {
@@ -62,7 +62,7 @@ public final class LogDamage {
     }
 
     public void setReplicated(boolean replicated) {
-        if (replicated && !isReplicated && log.outOfService().isEmpty()) {
+        if (replicated && !isReplicated && log.durability().outOfService().isEmpty()) {
             log.trim.keepStartMark();
         }
         isReplicated = replicated;
@@ -131,7 +131,7 @@ public final class LogDamage {
         ReadCheckBudget budget = log.context.readChecks();
         int bytesLeft = budget.bytesLeft(log.context.clock().millis());
         if (bytesLeft > 0 || !areGapsKnown) {
-            log.requireInService();
+            log.durability().requireInService();
             budget.spend(new LogCheck(log).requireIntact(offset, Math.min(maxBytes, bytesLeft)));
         }
         requireNonePendingFrom(offset); // the search for gaps may just have ended
@@ -140,7 +140,7 @@ public final class LogDamage {
     /** Refuses a read that another replica may serve better, and checks all its batches. */
     void requireIntact(long offset, int maxBytes) {
         if (isReplicated) {
-            log.requireInService();
+            log.durability().requireInService();
             requireNonePendingFrom(offset);
             new LogCheck(log).requireIntact(offset, maxBytes);
         }
@@ -267,7 +267,7 @@ public final class LogDamage {
                     "{}: {} could not be written: {}",
                     log.partition(),
                     DamageFile.FILE,
-                    log.reportFailure(e).toString());
+                    log.durability().reportFailure(e).toString());
         }
     }
 }

@@ -5,6 +5,8 @@ import io.minikafka.broker.log.segment.LogFiles;
 import io.minikafka.broker.log.segment.LogView;
 import io.minikafka.broker.log.segment.Segment;
 import io.minikafka.broker.log.segment.TransactionIndex;
+import io.minikafka.broker.log.sync.FlushProgress;
+import io.minikafka.broker.log.sync.LogDurability;
 import io.minikafka.common.TopicPartition;
 import java.io.IOException;
 import java.util.List;
@@ -28,7 +30,7 @@ final class LogFlusher {
     private final LogContext context;
     private final LogWriter writer;
     private final LogProducers producers;
-    private final SegmentSync sync;
+    private final LogDurability durability;
     private final long syncedBeforeOpen;
     private final AtomicBoolean queued = new AtomicBoolean(); // one flush is enough for all rolls before it
     private final ReentrantLock flushLock = new ReentrantLock(); // guards the writing of the next three
@@ -43,13 +45,13 @@ final class LogFlusher {
             LogContext context,
             LogWriter writer,
             OpenedLog opened,
-            SegmentSync sync) {
+            LogDurability durability) {
         this.partition = partition;
         this.files = files;
         this.context = context;
         this.writer = writer;
         this.producers = opened.producers();
-        this.sync = sync;
+        this.durability = durability;
         this.lastFlushed = opened.appender().segment();
         this.flushedBytes = opened.recoveryPoint() < opened.endOffset()
                 ? 0
@@ -61,11 +63,11 @@ final class LogFlusher {
 
     /**
      * What the checkpoint files will claim must be in the segments on the disk. The exception is the synced offset that they had at
-     * the start: {@link SegmentSync} begins at the recovery point, because recovery may have rewritten later batches.
+     * the start: {@link LogDurability} begins at the recovery point, because recovery may have rewritten later batches.
      */
     private boolean invariants() {
         FlushProgress claimed = progress; // first, because the others only grow
-        long synced = sync.syncedOffset();
+        long synced = durability.syncedOffset();
         LogView view = writer.view();
         assert claimed.recoveryPoint() <= synced : claimed + ", but synced up to " + synced;
         assert claimed.syncedOffset() <= Math.max(synced, syncedBeforeOpen) : claimed + ", but synced up to " + synced;
@@ -95,14 +97,6 @@ final class LogFlusher {
         }
     }
 
-    /**
-     * The first segment that may have something to flush. If the recovery point is the end of a segment, the last entries
-     * of that segment's indexes may be missing on the disk.
-     */
-    static int firstToFlush(LogView view, long recoveryPoint) {
-        return view.indexOf(recoveryPoint - 1);
-    }
-
     /** Flushes on the storage thread, after a roll. Does not wait. */
     void flushSoon() {
         if (queued.compareAndSet(false, true) && !context.onStorageThread(partition, this::flushAfterRoll)) {
@@ -116,7 +110,7 @@ final class LogFlusher {
             flush();
             context.afterRollFlush().run();
         } catch (IOException e) {
-            if (sync.outOfService().isEmpty() && !writer.isClosed()) {
+            if (durability.outOfService().isEmpty() && !writer.isClosed()) {
                 LOG.warn(
                         "{}: fsync in {} failed, recovery would begin at {}",
                         partition,
@@ -145,7 +139,7 @@ final class LogFlusher {
                 flushedView = unflushed.get().view();
             }
         } catch (IOException e) {
-            throw sync.reportFailure(e);
+            throw durability.reportFailure(e);
         }
     }
 
@@ -165,7 +159,7 @@ final class LogFlusher {
     }
 
     private void syncBatches(LogView view) throws IOException {
-        sync.sync(view);
+        durability.syncSegments(view);
         flushLock.lock();
         try {
             progress = new FlushProgress(recoveryPoint(), Math.max(progress.syncedOffset(), view.logEndOffset()));
@@ -223,7 +217,7 @@ final class LogFlusher {
     /** Indexes can be rebuilt from the batches. So a failed fsync is tried again, and has no other consequence. */
     private void forceIndexes(LogView view) throws IOException {
         assert flushLock.isHeldByCurrentThread();
-        for (int i = firstToFlush(view, recoveryPoint()); i < view.segmentCount(); i++) {
+        for (int i = LogWriter.firstToFlush(view, recoveryPoint()); i < view.segmentCount(); i++) {
             Segment segment = view.segment(i);
             if (segment.tryRetain()) {
                 try {

@@ -1,5 +1,6 @@
 package io.minikafka.broker.log;
 
+import io.minikafka.broker.log.segment.LogErrors;
 import io.minikafka.broker.storage.DataFolder;
 import io.minikafka.broker.storage.FileSystem;
 import io.minikafka.broker.storage.FolderListing;
@@ -85,7 +86,7 @@ final class LogFolders {
         try {
             return (named.contains(partition) && !listing.paths().isEmpty()) || exists(partition);
         } catch (IOException e) {
-            throw PartitionLog.storageError("opening " + partition + " in " + of(partition), e);
+            throw LogErrors.storageError("opening " + partition + " in " + of(partition), e);
         }
     }
 
@@ -106,7 +107,7 @@ final class LogFolders {
             }
             named.add(partition);
         } catch (IOException e) {
-            throw PartitionLog.storageError("opening " + partition + " in " + of(partition), e);
+            throw LogErrors.storageError("opening " + partition + " in " + of(partition), e);
         } finally {
             creating.unlock();
         }
@@ -122,7 +123,7 @@ final class LogFolders {
         try {
             return files.list(data.path());
         } catch (IOException e) {
-            throw PartitionLog.storageError("data directory " + data.path() + " cannot be listed", e);
+            throw LogErrors.storageError("data directory " + data.path() + " cannot be listed", e);
         }
     }
 
@@ -145,7 +146,7 @@ final class LogFolders {
             noted = all;
             deleted.removeAll(gone);
         } catch (IOException e) {
-            throw PartitionLog.storageError("creating " + topicIds.keySet() + " in " + data.path(), e);
+            throw LogErrors.storageError("creating " + topicIds.keySet() + " in " + data.path(), e);
         } finally {
             noting.unlock();
         }
@@ -161,7 +162,7 @@ final class LogFolders {
         try {
             return PartitionMetadata.topicId(files, listing);
         } catch (IOException e) {
-            throw PartitionLog.storageError("opening " + partition + " in " + of(partition), e);
+            throw LogErrors.storageError("opening " + partition + " in " + of(partition), e);
         }
     }
 
@@ -179,7 +180,7 @@ final class LogFolders {
                 PartitionMetadata.store(files, of(partition), topicId);
             }
         } catch (IOException e) {
-            throw PartitionLog.storageError("opening " + partition + " in " + of(partition), e);
+            throw LogErrors.storageError("opening " + partition + " in " + of(partition), e);
         }
     }
 
@@ -195,7 +196,7 @@ final class LogFolders {
                 deleted.add(partition); // after the rename, see note
             }
         } catch (IOException e) {
-            throw PartitionLog.storageError("deleting " + partition + " in " + data.path(), e);
+            throw LogErrors.storageError("deleting " + partition + " in " + data.path(), e);
         }
     }
 

@@ -9,6 +9,7 @@ import io.minikafka.broker.log.segment.SegmentEntries;
 import io.minikafka.broker.log.segment.SegmentFiles;
 import io.minikafka.broker.log.segment.TimeIndex;
 import io.minikafka.broker.log.segment.TransactionIndex;
+import io.minikafka.broker.log.sync.FlushProgress;
 import io.minikafka.broker.storage.FileSystem;
 import io.minikafka.broker.storage.FolderListing;
 import io.minikafka.common.TopicPartition;

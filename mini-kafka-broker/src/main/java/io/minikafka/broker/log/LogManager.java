@@ -1,8 +1,14 @@
 package io.minikafka.broker.log;
 
 import io.minikafka.broker.log.LogLoader.LastStop;
+import io.minikafka.broker.log.journal.JournalFile;
 import io.minikafka.broker.log.producer.ProducerSweep;
 import io.minikafka.broker.log.segment.LogConfig;
+import io.minikafka.broker.log.segment.LogErrors;
+import io.minikafka.broker.log.sync.FlushProgress;
+import io.minikafka.broker.log.sync.JournalConfig;
+import io.minikafka.broker.log.sync.LogDurability;
+import io.minikafka.broker.log.sync.SharedSyncs;
 import io.minikafka.broker.storage.DataFolder;
 import io.minikafka.broker.storage.FolderListing;
 import io.minikafka.broker.storage.PartitionFolders;
@@ -39,6 +45,7 @@ public final class LogManager {
     private final FlushRotation rotation = new FlushRotation();
     private final OpenLogs logs;
     private final SharedSyncs syncs;
+    private final UnreplayedLogs unreplayed = new UnreplayedLogs();
     private final Set<TopicPartition> truncated = ConcurrentHashMap.newKeySet(); // since the start
     private final Set<TopicPartition> prepared = new HashSet<>(); // only for the thread that creates logs
     private final CleanerOffsets cleanerOffsets;
@@ -46,36 +53,40 @@ public final class LogManager {
     private final boolean wasInCluster; // before this start
     private final Optional<EmptyLogGuard> guard;
 
-    private LogManager(DataFolder folder, LogContext context, Optional<EmptyLogGuard> guard) {
+    private LogManager(DataFolder folder, LogContext context, JournalConfig journal, Optional<EmptyLogGuard> guard) {
         this.guard = guard;
         this.folder = folder;
         this.wasInCluster = folder.isInCluster();
         this.cleanerOffsets = CleanerOffsets.load(folder);
-        this.context = context.with(this::storeSoon, cleanerOffsets);
+        this.syncs = new SharedSyncs(folder, context.forSyncs(), journal);
+        this.context = context.with(this::storeSoon, cleanerOffsets, syncs);
         this.folders = new LogFolders(folder, context.storage());
         this.logs = new OpenLogs(folder);
-        this.syncs = new SharedSyncs(folder, context);
     }
 
     /** Replays the journal, but opens no log yet. Folders that an earlier broker had to delete are deleted on the storage thread. */
     public static LogManager open(DataFolder folder, LogContext context) {
-        return open(folder, context, Optional.empty());
+        return open(folder, context, JournalConfig.NONE, Optional.empty());
     }
 
-    public static LogManager open(DataFolder folder, LogContext context, Optional<EmptyLogGuard> guard) {
-        LogManager manager = new LogManager(folder, context, guard);
+    public static LogManager open(
+            DataFolder folder, LogContext context, JournalConfig journal, Optional<EmptyLogGuard> guard) {
+        LogManager manager = new LogManager(folder, context, journal, guard);
         manager.folders.deleteLeftovers();
-        manager.losses.putAll(manager.syncs.replay(manager.folders));
+        manager.replayJournal();
         return manager;
     }
 
-    /** Lets so many waiting logs, or more, share one fsync of the journal; 0 for never. Before the first log is opened. */
-    public void useJournalFrom(int minLogs) {
-        useJournalFrom(minLogs, Journal.FILE_BYTES);
-    }
-
-    void useJournalFrom(int minLogs, int fileBytes) {
-        syncs.useJournalFrom(minLogs, fileBytes);
+    private void replayJournal() {
+        if (folder.files().exists(folder.path().resolve(JournalFile.FOLDER))) {
+            try {
+                JournalReplay.Result result = new JournalReplay(folder).run(folders.partitions());
+                unreplayed.addAll(result.failures());
+                losses.putAll(result.losses());
+            } catch (IOException e) {
+                throw LogErrors.storageError("replaying the journal in " + folder.path(), e);
+            }
+        }
     }
 
     /** The partitions that have a folder, whether their log is open or not. */
@@ -162,7 +173,7 @@ public final class LogManager {
             listing.invalidate();
         }
         folders.adopt(partition);
-        syncs.requireReplayed(partition);
+        unreplayed.requireReplayed(partition);
         FlushProgress stored = logs.progress(partition);
         boolean isAsStopped = folder.stoppedCleanly() && !truncated.contains(partition);
         LastStop lastStop = isAsStopped ? LastStop.CLEAN : LastStop.UNCLEAN;
@@ -176,7 +187,9 @@ public final class LogManager {
                 throw e;
             }
         }
-        if (log.hasLostRecords() && !spec.replicated() && log.outOfService().isEmpty()) {
+        if (log.hasLostRecords()
+                && !spec.replicated()
+                && log.durability().outOfService().isEmpty()) {
             keepLoss(log, stored.syncedOffset());
         }
         return opened(log, stored);
@@ -214,11 +227,10 @@ public final class LogManager {
 
     private PartitionLog opened(PartitionLog log, FlushProgress stored) {
         TopicPartition partition = log.partition();
-        boolean mayChange = log.outOfService().isEmpty(); // otherwise the next start needs what is known
+        boolean mayChange = log.durability().outOfService().isEmpty(); // otherwise the next start needs what is known
         if (mayChange && log.flusher.progress().isBehind(stored)) {
             lowerRecoveryPoint(log);
         }
-        syncs.add(log);
         logs.add(log);
         if (mayChange && log.logEndOffset() < cleanerOffsets.cleanedUpTo(partition)) {
             cleanerOffsets.put(partition, log.logEndOffset());
@@ -231,7 +243,7 @@ public final class LogManager {
         logs.withdraw(log.partition(), log.flusher.progress());
         if (!logs.storeRecoveryPoints()) {
             log.close();
-            throw PartitionLog.storageError("opening " + log.partition() + " in " + log.folder(), notStored());
+            throw LogErrors.storageError("opening " + log.partition() + " in " + log.folder(), notStored());
         }
     }
 
@@ -310,7 +322,7 @@ public final class LogManager {
 
     private PartitionLog change(PartitionLog log, long keptUpTo, Change change) {
         TopicPartition partition = log.partition();
-        syncs.leaveJournal(log);
+        leaveJournal(log);
         FlushProgress kept = log.flusher.progress().upTo(keptUpTo);
         logs.withdraw(partition, kept);
         truncated.add(partition);
@@ -324,9 +336,19 @@ public final class LogManager {
             return opened(
                     open(partition, folders.listing(partition), log.config(), LastStop.UNCLEAN, left, true), kept);
         } catch (IOException e) {
-            throw PartitionLog.storageError("truncating " + partition + " in " + log.folder(), e);
+            throw LogErrors.storageError("truncating " + partition + " in " + log.folder(), e);
         } finally {
             log.close();
+        }
+    }
+
+    /** The log stays open if this fails: one that is opened again would not know of its entries. */
+    private void leaveJournal(PartitionLog log) {
+        unreplayed.requireReplayed(log.partition());
+        try {
+            log.durability().leaveJournal();
+        } catch (IOException e) {
+            throw LogErrors.storageError("truncating " + log.partition() + " in " + log.folder(), e);
         }
     }
 
@@ -337,7 +359,7 @@ public final class LogManager {
         }
     }
 
-    /** Opens the logs at a start, several at a time. One that cannot be opened is {@link PartitionLog#outOfService}. */
+    /** Opens the logs at a start, several at a time. One that cannot be opened is {@link LogDurability#outOfService}. */
     public Map<TopicPartition, PartitionLog> openLogs(Map<TopicPartition, LogSpec> specs) {
         if (specs.isEmpty()) { // a new broker needs no threads for them
             return Map.of();
@@ -424,7 +446,8 @@ public final class LogManager {
         truncated.remove(partition);
         losses.remove(partition);
         log.ifPresent(PartitionLog::close);
-        syncs.deleted(partition, log);
+        log.map(PartitionLog::durability).ifPresent(syncs::deleted);
+        unreplayed.deleted(partition);
     }
 
     /**
@@ -478,7 +501,9 @@ public final class LogManager {
         boolean complete = flushes.flushAll(openLogs());
         complete &= logs.storeRecoveryPoints();
         closeAll();
-        complete &= syncs.removeJournal(openLogs());
+        complete &= syncs.removeJournal(
+                openLogs().stream().map(PartitionLog::durability).toList());
+        complete &= unreplayed.isEmpty();
         // A log that could not be opened after a truncation is not flushed.
         complete &= truncated.stream().allMatch(partition -> log(partition).isPresent());
         if (complete && openLogs().stream().allMatch(log -> log.recoveryPoint() >= log.logEndOffset())) {

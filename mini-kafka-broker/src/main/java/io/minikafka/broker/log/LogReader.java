@@ -1,6 +1,7 @@
 package io.minikafka.broker.log;
 
 import io.minikafka.broker.log.segment.AbortedEntry;
+import io.minikafka.broker.log.segment.LogErrors;
 import io.minikafka.broker.log.segment.LogView;
 import io.minikafka.broker.log.segment.Segment;
 import io.minikafka.broker.log.segment.SegmentBatches;
@@ -102,7 +103,7 @@ final class LogReader {
             } catch (StaleViewException e) {
                 LogView newer = view.get();
                 if (newer == now) {
-                    throw PartitionLog.closedException(partition);
+                    throw LogErrors.closed(partition);
                 }
                 now = newer;
             }
@@ -190,7 +191,7 @@ final class LogReader {
             handedOver = true;
             return region;
         } catch (IOException e) {
-            throw PartitionLog.storageError("read of " + partition + " at offset " + offset + " in " + folder, e);
+            throw LogErrors.storageError("read of " + partition + " at offset " + offset + " in " + folder, e);
         } finally {
             reportIfBroken(segment);
             if (!handedOver) {
@@ -243,7 +244,7 @@ final class LogReader {
         try {
             return search.in(segment, now.endOffsetOf(index));
         } catch (IOException e) {
-            throw PartitionLog.storageError("search of " + partition + " by time in " + folder, e);
+            throw LogErrors.storageError("search of " + partition + " by time in " + folder, e);
         } finally {
             reportIfBroken(segment);
             segment.release();

@@ -3,6 +3,7 @@ package io.minikafka.broker.log;
 import io.minikafka.broker.log.segment.LogConfig;
 import io.minikafka.broker.log.segment.Segment;
 import io.minikafka.broker.log.segment.SegmentAppender;
+import io.minikafka.broker.log.sync.FlushProgress;
 import io.minikafka.broker.metadata.TopicNames;
 import io.minikafka.common.TopicPartition;
 import java.io.IOException;

@@ -5,6 +5,7 @@ import io.minikafka.broker.log.producer.AppendResult;
 import io.minikafka.broker.log.producer.TransactionGuard;
 import io.minikafka.broker.log.producer.TransactionMarker;
 import io.minikafka.broker.log.segment.OpenTransaction;
+import io.minikafka.broker.log.sync.LogDurability;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.error.BrokerException;
 import java.time.InstantSource;
@@ -21,13 +22,13 @@ import java.util.Optional;
 public final class LogTransactions {
     private final TopicPartition partition;
     private final LogWriter writer;
-    private final FlushScheduler scheduler;
+    private final LogDurability durability;
     private final InstantSource ageClock;
 
-    LogTransactions(TopicPartition partition, LogWriter writer, FlushScheduler scheduler, InstantSource ageClock) {
+    LogTransactions(TopicPartition partition, LogWriter writer, LogDurability durability, InstantSource ageClock) {
         this.partition = partition;
         this.writer = writer;
-        this.scheduler = scheduler;
+        this.durability = durability;
         this.ageClock = ageClock;
     }
 
@@ -55,7 +56,7 @@ public final class LogTransactions {
         long endOffset = written.map(result -> result.lastOffset() + 1)
                 .orElseGet(() -> writer.view().logEndOffset());
         if (written.isPresent()) {
-            scheduler.appended(endOffset);
+            durability.appended(endOffset);
         }
         return endOffset;
     }

@@ -1,5 +1,6 @@
 package io.minikafka.broker.log;
 
+import io.minikafka.broker.log.segment.LogErrors;
 import io.minikafka.broker.log.segment.LogView;
 import io.minikafka.broker.log.segment.RetentionConfig;
 import io.minikafka.broker.log.segment.Segment;
@@ -65,8 +66,9 @@ final class LogTrim {
                     upTo <= limit ? upTo : now.segment(now.indexOf(limit)).baseOffset()));
             log.whileOpen(this::removeBeforeStart);
         } catch (IOException e) {
-            throw PartitionLog.storageError(
-                    "deleting old segments of " + log.partition() + " in " + log.folder(), log.reportFailure(e));
+            throw LogErrors.storageError(
+                    "deleting old segments of " + log.partition() + " in " + log.folder(),
+                    log.durability().reportFailure(e));
         }
     }
 
@@ -196,7 +198,7 @@ final class LogTrim {
                     LOG.warn(
                             "{}: its start offset could not be marked: {}",
                             log.partition(),
-                            log.reportFailure(e).toString());
+                            log.durability().reportFailure(e).toString());
                 }
             });
         }
@@ -215,7 +217,7 @@ final class LogTrim {
     private void change(long offset, FileSystem.Change change) {
         try {
             if (!log.whileOpen(change)) {
-                throw PartitionLog.closedException(log.partition());
+                throw LogErrors.closed(log.partition());
             }
         } catch (IOException e) {
             throw notDeleted(offset, e);
@@ -223,8 +225,9 @@ final class LogTrim {
     }
 
     private BrokerException notDeleted(long offset, IOException e) {
-        return PartitionLog.storageError(
-                "deleting the records of " + log.partition() + " before offset " + offset, log.reportFailure(e));
+        return LogErrors.storageError(
+                "deleting the records of " + log.partition() + " before offset " + offset,
+                log.durability().reportFailure(e));
     }
 
     /**

@@ -7,6 +7,7 @@ import io.minikafka.broker.log.producer.TransactionGuard;
 import io.minikafka.broker.log.producer.TransactionMarker;
 import io.minikafka.broker.log.segment.AbortedEntry;
 import io.minikafka.broker.log.segment.LogConfig;
+import io.minikafka.broker.log.segment.LogErrors;
 import io.minikafka.broker.log.segment.LogView;
 import io.minikafka.broker.log.segment.OpenTransactions;
 import io.minikafka.broker.log.segment.Segment;
@@ -14,6 +15,7 @@ import io.minikafka.broker.log.segment.SegmentAppender;
 import io.minikafka.broker.log.segment.SegmentChangedException;
 import io.minikafka.broker.log.segment.SegmentFiles;
 import io.minikafka.broker.log.segment.TransactionIndex;
+import io.minikafka.broker.log.sync.LogDurability;
 import io.minikafka.broker.storage.DiskUse;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.error.BrokerException;
@@ -43,10 +45,14 @@ final class LogWriter {
     /** What a flush has to write, as it was at one moment. */
     record Unflushed(LogView view, List<ProducerSnapshots.Taken> snapshots, List<Segment> transactionIndexes) {}
 
+    interface Change<E extends Exception> {
+        void run() throws E;
+    }
+
     private final TopicPartition partition;
     private final Path folder;
     private final LogContext context;
-    private final SegmentSync sync;
+    private final LogDurability durability;
     private final Runnable onRoll;
     private final ReentrantLock appendLock = new ReentrantLock(); // guards all fields below
     private final LogProducers producers;
@@ -67,7 +73,7 @@ final class LogWriter {
             LogConfig config,
             LogContext context,
             OpenedLog opened,
-            SegmentSync sync,
+            LogDurability durability,
             Runnable onRoll) {
         this.partition = partition;
         this.folder = folder;
@@ -76,7 +82,7 @@ final class LogWriter {
         this.producers = opened.producers();
         this.epochs = opened.epochs();
         this.appender = opened.appender();
-        this.sync = sync;
+        this.durability = durability;
         this.onRoll = onRoll;
         this.view = new LogView(
                 opened.segments().toArray(new Segment[0]),
@@ -198,9 +204,9 @@ final class LogWriter {
             }
             appender.write(batches.duplicate(), nowMs);
         } catch (IOException e) {
-            sync.appendFailed(view.logEndOffset());
+            durability.appendFailed(view.logEndOffset());
             reportIfChanged(e);
-            throw PartitionLog.storageError(
+            throw LogErrors.storageError(
                     "append of " + batches.remaining() + " bytes to " + partition + " at offset " + view.logEndOffset()
                             + " in " + folder,
                     e);
@@ -220,7 +226,7 @@ final class LogWriter {
     /** Takes the log out of service if something else changed a segment. Does not wait for that, nor for an fsync. */
     void reportIfChanged(Throwable failure) {
         if (failure instanceof SegmentChangedException changed) {
-            context.onStorageThread(partition, () -> sync.reportFailure(changed));
+            context.onStorageThread(partition, () -> durability.reportFailure(changed));
         }
     }
 
@@ -251,7 +257,7 @@ final class LogWriter {
         if (highWatermark != null) {
             return producers.states().open(highWatermark.getAsLong());
         }
-        return producers.states().open(config.flush().syncsCommits() ? sync.durableOffset() : endOffset);
+        return producers.states().open(config.flush().syncsCommits() ? durability.durableOffset() : endOffset);
     }
 
     /** Begins a new segment. If that fails, the old one stays in use. */
@@ -281,7 +287,7 @@ final class LogWriter {
         }
         producers.rolled(baseOffset);
         appender = new SegmentAppender(next, config, nowMs);
-        sync.folderChanged(); // before the new segment is published
+        durability.folderChanged(); // before the new segment is published
         view = restarts ? view.restartedIn(next) : view.withSegment(next);
         onRoll.run();
     }
@@ -374,7 +380,7 @@ final class LogWriter {
     }
 
     /** Makes a change under the lock, if the log is mirrored and this broker still leads it in {@code leaderEpoch}. */
-    <E extends Exception> void asMirror(int leaderEpoch, MirroredLog.Change<E> change) throws E {
+    <E extends Exception> void asMirror(int leaderEpoch, Change<E> change) throws E {
         appendLock.lock();
         try {
             requireLeader();
@@ -443,7 +449,7 @@ final class LogWriter {
                 return Optional.empty();
             }
             List<ProducerSnapshots.Taken> snapshots = producers.take(view);
-            for (int i = LogFlusher.firstToFlush(view, recoveryPoint); i < view.segmentCount(); i++) {
+            for (int i = firstToFlush(view, recoveryPoint); i < view.segmentCount(); i++) {
                 if (view.segment(i).isIndexUsable()) { // otherwise the storage thread rebuilds it
                     view.segment(i).flushIndexes();
                 }
@@ -452,6 +458,14 @@ final class LogWriter {
         } finally {
             appendLock.unlock();
         }
+    }
+
+    /**
+     * The first segment that may have something to flush. If the recovery point is the end of a segment, the last entries
+     * of that segment's indexes may be missing on the disk.
+     */
+    static int firstToFlush(LogView view, long recoveryPoint) {
+        return view.indexOf(recoveryPoint - 1);
     }
 
     /**
@@ -477,9 +491,9 @@ final class LogWriter {
 
     private void requireOpen() {
         if (closed) {
-            throw PartitionLog.closedException(partition);
+            throw LogErrors.closed(partition);
         }
-        sync.requireInService();
+        durability.requireInService();
     }
 
     private void requireLeader() {

@@ -81,7 +81,8 @@ final class LoggedFlushes {
         } catch (IOException e) {
             if (log.isClosed()) { // deleted or truncated meanwhile
                 failing.remove(log.partition());
-            } else if (failing.add(log.partition()) && log.outOfService().isEmpty()) {
+            } else if (failing.add(log.partition())
+                    && log.durability().outOfService().isEmpty()) {
                 LOG.warn(
                         "{}: fsync in {} failed, recovery would begin at offset {}: {}",
                         log.partition(),

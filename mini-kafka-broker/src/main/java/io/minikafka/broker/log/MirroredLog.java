@@ -5,8 +5,10 @@ import io.minikafka.broker.log.producer.ProducerState;
 import io.minikafka.broker.log.producer.ProducerStates;
 import io.minikafka.broker.log.producer.TransactionMarker;
 import io.minikafka.broker.log.segment.BatchWalker;
+import io.minikafka.broker.log.segment.LogErrors;
 import io.minikafka.broker.log.segment.LogView;
 import io.minikafka.broker.log.segment.Segment;
+import io.minikafka.broker.log.sync.LogDurability;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
@@ -30,22 +32,18 @@ public final class MirroredLog {
     private final PartitionLog log;
     private final TopicPartition partition;
     private final LogWriter writer;
-    private final FlushScheduler scheduler;
+    private final LogDurability durability;
     private final LogTrim trim;
     private final int leaderEpoch;
     private long appendedFrom = Long.MAX_VALUE; // all later batches came through this object
     private boolean hasAppendedProducerId;
 
-    interface Change<E extends Exception> {
-        void run() throws E;
-    }
-
-    MirroredLog(PartitionLog log, LogWriter writer, FlushScheduler scheduler, LogTrim trim, int leaderEpoch) {
+    MirroredLog(PartitionLog log, LogWriter writer, LogDurability durability, LogTrim trim, int leaderEpoch) {
         this.trim = trim;
         this.log = log;
         this.partition = log.partition();
         this.writer = writer;
-        this.scheduler = scheduler;
+        this.durability = durability;
         this.leaderEpoch = leaderEpoch;
     }
 
@@ -92,7 +90,7 @@ public final class MirroredLog {
     private void append(ReplicaBatches checked) {
         log.replica().allowGaps(checked);
         writer.asMirror(leaderEpoch, () -> writer.append(checked));
-        scheduler.appended(checked.endOffset());
+        durability.appended(checked.endOffset());
     }
 
     /**
@@ -141,7 +139,7 @@ public final class MirroredLog {
             moveStart(offset); // no offset is left out, so the markers of open transactions still come
         } else {
             trim.restartAt(offset, () -> writer.asMirror(leaderEpoch, () -> writer.restartAt(offset)));
-            scheduler.appended(offset);
+            durability.appended(offset);
         }
     }
 
@@ -161,7 +159,7 @@ public final class MirroredLog {
                     .at(view.logEndOffset() - 1, view.bytesOf(index))
                     .map(BatchWalker::header));
         } catch (IOException e) {
-            throw PartitionLog.storageError("reading the last batch of " + partition, e);
+            throw LogErrors.storageError("reading the last batch of " + partition, e);
         }
     }
 
@@ -185,7 +183,7 @@ public final class MirroredLog {
             append(check(emptyBatch(1, RecordBatch.CONTROL_BIT)));
         }
         writer.asMirror(leaderEpoch, () -> {});
-        return scheduler.syncNow();
+        return durability.syncNow();
     }
 
     /** A replica may find producers in the batches that this log has forgotten by now. */
@@ -208,7 +206,7 @@ public final class MirroredLog {
             }
             return false;
         } catch (IOException e) {
-            throw PartitionLog.storageError("searching " + partition + " for producer ids", e);
+            throw LogErrors.storageError("searching " + partition + " for producer ids", e);
         }
     }
 

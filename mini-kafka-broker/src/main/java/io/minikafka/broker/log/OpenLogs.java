@@ -1,6 +1,7 @@
 package io.minikafka.broker.log;
 
 import io.minikafka.broker.health.FailureLog;
+import io.minikafka.broker.log.sync.FlushProgress;
 import io.minikafka.broker.storage.DataFolder;
 import io.minikafka.broker.storage.RecoveryPoints;
 import io.minikafka.common.TopicPartition;

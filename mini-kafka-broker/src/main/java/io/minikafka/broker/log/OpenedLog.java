@@ -2,6 +2,7 @@ package io.minikafka.broker.log;
 
 import io.minikafka.broker.log.segment.Segment;
 import io.minikafka.broker.log.segment.SegmentAppender;
+import io.minikafka.broker.log.sync.FlushProgress;
 import java.util.List;
 import java.util.Optional;
 

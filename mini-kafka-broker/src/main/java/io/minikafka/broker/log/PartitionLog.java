@@ -6,16 +6,18 @@ import io.minikafka.broker.log.producer.LastWrite;
 import io.minikafka.broker.log.producer.ProducerStates;
 import io.minikafka.broker.log.producer.TransactionGuard;
 import io.minikafka.broker.log.segment.LogConfig;
+import io.minikafka.broker.log.segment.LogErrors;
 import io.minikafka.broker.log.segment.LogFiles;
 import io.minikafka.broker.log.segment.LogView;
 import io.minikafka.broker.log.segment.SegmentAppender;
 import io.minikafka.broker.log.segment.TimestampOffset;
+import io.minikafka.broker.log.sync.LogDurability;
+import io.minikafka.broker.log.sync.OutOfService;
 import io.minikafka.broker.storage.FileSystem;
 import io.minikafka.broker.storage.FolderListing;
 import io.minikafka.common.IsolationLevel;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.error.BrokerException;
-import io.minikafka.common.error.ErrorCode;
 import io.minikafka.common.record.InflateBudget;
 import io.minikafka.common.record.RecordBatch;
 import java.io.IOException;
@@ -24,7 +26,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -33,7 +34,7 @@ import java.util.function.UnaryOperator;
 /**
  * The records of one partition, in segments in a folder of its own.
  *
- * <p>{@link LogWriter} appends and {@link LogReader} reads. {@link FlushScheduler} syncs batches as the flush policy says,
+ * <p>{@link LogWriter} appends and {@link LogReader} reads. {@link LogDurability} syncs batches as the flush policy says,
  * {@link LogFlusher} flushes the whole log at checkpoints, and {@link LogTrim} deletes old records.
  *
  * <p>Threads: appending and reading from any thread. {@link #flush} waits for the disk and belongs on the storage thread.
@@ -44,10 +45,9 @@ public final class PartitionLog implements AutoCloseable {
     private final LogFiles files;
     final LogContext context;
     private final LogProducers producers;
-    final SegmentSync sync;
+    private final LogDurability durability;
     private final LogWriter writer;
     private final LogReader reader;
-    final FlushScheduler scheduler;
     final LogFlusher flusher;
     final LogTrim trim;
     private final LogTransactions transactions;
@@ -67,19 +67,22 @@ public final class PartitionLog implements AutoCloseable {
             OpenedLog opened,
             MissingOffsets missing) {
         this.missing = missing;
-        boolean mayBeNew = opened.endOffset() == 0; // then the folder's name may not be on the disk yet
         this.partition = partition;
         this.files = new LogFiles(folder);
         this.context = context;
         this.producers = opened.producers();
-        this.sync = new SegmentSync(partition, folder, context, opened.progress(), mayBeNew, this::view);
-        this.writer = new LogWriter(partition, folder, config, context, opened, sync, this::flushSoon);
+        this.durability = new LogDurability(
+                new LogDurability.Opened(partition, folder, opened.progress(), opened.endOffset() == 0),
+                config.flush(),
+                context.forSyncs(),
+                context.sharedSyncs(),
+                this::view);
+        this.writer = new LogWriter(partition, folder, config, context, opened, durability, this::flushSoon);
         this.reader =
                 new LogReader(partition, folder, writer::view, new IndexRebuild(partition, context, writer)::schedule);
-        this.scheduler = new FlushScheduler(partition, config.flush(), context.flush(), sync, writer::view);
-        this.flusher = new LogFlusher(partition, files, context, writer, opened, sync);
+        this.flusher = new LogFlusher(partition, files, context, writer, opened, durability);
         this.trim = new LogTrim(this, flusher, context);
-        this.transactions = new LogTransactions(partition, writer, scheduler, context.ageClock());
+        this.transactions = new LogTransactions(partition, writer, durability, context.ageClock());
         this.epochs = new LogEpochs(writer);
         this.recoveredBytes = opened.recoveredBytes();
         this.lostRecords = opened.lostRecords();
@@ -115,7 +118,7 @@ public final class PartitionLog implements AutoCloseable {
             LogLoader loader = new LogLoader(partition, listing, config, context);
             OpenedLog opened = loader.load(lastStop, checkpoints);
             PartitionLog log = new PartitionLog(partition, folder, config, context, opened, loader.missing());
-            opened.outOfService().ifPresent(log.sync::takeOutOfService);
+            opened.outOfService().ifPresent(log.durability::takeOutOfService);
             try {
                 log.start(checkpoints, listing);
             } catch (IOException e) {
@@ -124,18 +127,14 @@ public final class PartitionLog implements AutoCloseable {
             }
             return log;
         } catch (IOException e) {
-            throw storageError("opening " + partition + " in " + folder, e);
+            throw LogErrors.storageError("opening " + partition + " in " + folder, e);
         }
     }
 
     private void start(LogCheckpoints checkpoints, FolderListing listing) throws IOException {
         damage.setReplicated(checkpoints.replicated());
         writer.completeProducers();
-        sync.onSync(scheduler::completeWaiting);
-        sync.opened(view(), config().flush());
-        if (sync.durableOffset() < logEndOffset()) {
-            scheduler.appended(logEndOffset()); // the flush policy applies to what recovery found, too
-        }
+        durability.start();
         damage.open(missing, listing);
     }
 
@@ -181,7 +180,7 @@ public final class PartitionLog implements AutoCloseable {
      */
     public void reconfigure(LogConfig next) {
         writer.reconfigure(next);
-        scheduler.reconfigure(next.flush());
+        durability.reconfigure(next.flush());
     }
 
     /** The number of segments, the active one included. */
@@ -214,19 +213,6 @@ public final class PartitionLog implements AutoCloseable {
     /** The offset after the last record. */
     public long logEndOffset() {
         return view().logEndOffset();
-    }
-
-    /** All records below this offset are on the disk. It may be higher than the recovery point. */
-    public long durableOffset() {
-        return sync.durableOffset();
-    }
-
-    /**
-     * The records below this offset are as safe as the {@code FlushConfig} demands, so they may be committed. It is the log's
-     * end, unless an append waits for its fsync.
-     */
-    public long storedOffset() {
-        return scheduler.storedOffset();
     }
 
     /** The offset at which recovery would begin after a crash. */
@@ -269,9 +255,14 @@ public final class PartitionLog implements AutoCloseable {
     public AppendResult append(ByteBuffer batches, int leaderEpoch, List<TransactionGuard> guards) {
         AppendResult result = writer.append(batches, leaderEpoch, guards);
         if (!result.duplicate()) {
-            scheduler.appended(result.lastOffset() + 1);
+            durability.appended(result.lastOffset() + 1);
         }
         return result;
+    }
+
+    /** How far the batches are on the disk, and whether the log is in service. */
+    public LogDurability durability() {
+        return durability;
     }
 
     /** The transactions, and the producers that are known. */
@@ -289,12 +280,12 @@ public final class PartitionLog implements AutoCloseable {
     }
 
     public MirroredLog mirror(int leaderEpoch) {
-        return new MirroredLog(this, writer, scheduler, trim, leaderEpoch);
+        return new MirroredLog(this, writer, durability, trim, leaderEpoch);
     }
 
     /** What a replica in a cluster does with its log. It is not in a field, because a single broker does not need it. */
     public ReplicatedLog replica() {
-        return new ReplicatedLog(partition, writer, context, scheduler, trim.removed);
+        return new ReplicatedLog(partition, writer, context, durability, trim.removed);
     }
 
     /**
@@ -329,7 +320,7 @@ public final class PartitionLog implements AutoCloseable {
     }
 
     private LogRegion inService(Supplier<LogRegion> read) {
-        sync.requireInService();
+        durability.requireInService();
         try {
             return read.get();
         } catch (BrokerException e) {
@@ -354,7 +345,7 @@ public final class PartitionLog implements AutoCloseable {
      * @throws BrokerException MESSAGE_TOO_LARGE if {@code budget} does not suffice
      */
     public Optional<TimestampOffset> offsetForTimestamp(long timestamp, long upToOffset, InflateBudget budget) {
-        sync.requireInService();
+        durability.requireInService();
         damage.requireNonePendingFrom(logStartOffset());
         return reader.offsetForTimestamp(timestamp, upToOffset, budget);
     }
@@ -365,7 +356,7 @@ public final class PartitionLog implements AutoCloseable {
      * @throws BrokerException as {@link #offsetForTimestamp}
      */
     public Optional<TimestampOffset> latestRecord(long upToOffset, InflateBudget budget) {
-        sync.requireInService();
+        durability.requireInService();
         damage.requireNonePendingFrom(logStartOffset());
         return reader.latestRecord(activeTimestamp(), upToOffset, budget);
     }
@@ -444,7 +435,7 @@ public final class PartitionLog implements AutoCloseable {
 
     /**
      * Flushes everything appended so far and moves the recovery point to its end. If this fails, the recovery point stays. If
-     * an fsync of batches failed, the log is {@link #outOfService}.
+     * an fsync of batches failed, the log is {@link OutOfService}.
      */
     public void flush() throws IOException {
         flusher.flush();
@@ -462,85 +453,11 @@ public final class PartitionLog implements AutoCloseable {
     }
 
     /**
-     * Completes when the records below {@code offset} are on the disk, on the thread that synced them. Fails with a
-     * {@link BrokerException}: KAFKA_STORAGE_ERROR, or NOT_LEADER_OR_FOLLOWER if the log is closed first. The flush policy
-     * decides when the sync begins.
-     */
-    public CompletableFuture<Void> whenDurable(long offset) {
-        return scheduler.whenDurable(offset);
-    }
-
-    /** Syncs all records that are appended, whatever the flush policy. Completes as {@link #whenDurable} does. */
-    public CompletableFuture<Void> syncNow() {
-        return scheduler.syncNow();
-    }
-
-    /** Like {@link #whenDurable}, but completes when {@link #storedOffset} has reached {@code offset}, the end of an append. */
-    public CompletableFuture<Void> whenStored(long offset) {
-        return scheduler.whenStored(offset);
-    }
-
-    /**
-     * To be called before an append of a request that writes to so many {@code logs}, so that they share one fsync. If it returns true
-     * for any of them, call {@link #startGatheredSyncs} on that one after the last append. Otherwise they wait some milliseconds.
-     */
-    public boolean gatherSyncs(int logs) {
-        return scheduler.gather(logs);
-    }
-
-    public void startGatheredSyncs() {
-        scheduler.endGathering();
-    }
-
-    /** Has to succeed before a segment is cut or replaced, or a replay of the journal would undo that. Waits for the disk. */
-    public void leaveJournal() throws IOException {
-        Optional<JournaledLog> journaled = scheduler.journaled();
-        if (journaled.isPresent()) {
-            journaled.get().leave();
-        }
-    }
-
-    /** Runs {@code listener} after each sync, and when the log goes out of service. Set once, before the first append. */
-    public void onSync(Runnable listener) {
-        sync.onSync(() -> {
-            scheduler.completeWaiting();
-            listener.run();
-        });
-    }
-
-    /** Why the log can neither be read nor written until it is opened again; empty if it can. */
-    public Optional<OutOfService> outOfService() {
-        return sync.outOfService();
-    }
-
-    /**
-     * Refuses a log that is {@link #outOfService}.
-     *
-     * @throws BrokerException KAFKA_STORAGE_ERROR
-     */
-    public void requireInService() {
-        sync.requireInService();
-    }
-
-    /** See {@link SegmentSync#reportFailure}. */
-    public IOException reportFailure(IOException failure) {
-        return sync.reportFailure(failure);
-    }
-
-    static BrokerException closedException(TopicPartition partition) {
-        return new BrokerException(ErrorCode.NOT_LEADER_OR_FOLLOWER, "the log of " + partition + " is closed");
-    }
-
-    static BrokerException storageError(String what, IOException e) {
-        return new BrokerException(ErrorCode.KAFKA_STORAGE_ERROR, what + ": " + e.getMessage(), e);
-    }
-
-    /**
      * Refuses further changes, and fails who waits for a sync. Returns the last view, whose segments stay open until
      * {@link #close}.
      */
     LogView stop() throws IOException {
-        scheduler.close();
+        durability.stop();
         files.close();
         SegmentSwap.requireNone(context.files(), folder());
         return writer.stop();
@@ -552,7 +469,6 @@ public final class PartitionLog implements AutoCloseable {
         files.close();
         writer.close();
         producers.close();
-        sync.close();
-        scheduler.close();
+        durability.close();
     }
 }

@@ -1,6 +1,7 @@
 package io.minikafka.broker.log;
 
 import io.minikafka.broker.log.segment.AbortedEntry;
+import io.minikafka.broker.log.segment.LogErrors;
 import io.minikafka.broker.log.segment.LogView;
 import io.minikafka.broker.log.segment.Segment;
 import io.minikafka.broker.log.segment.TransactionIndex;
@@ -46,7 +47,7 @@ public final class PinnedSegments implements AutoCloseable {
             }
             release(view, count); // a segment was removed meanwhile, so the log has a newer view
         }
-        throw PartitionLog.closedException(log.partition());
+        throw LogErrors.closed(log.partition());
     }
 
     private static void release(LogView view, int count) {
@@ -133,13 +134,13 @@ public final class PinnedSegments implements AutoCloseable {
             return result;
         } catch (IOException e) {
             requireOpen();
-            throw PartitionLog.storageError("read of " + log.partition() + " at offset " + offset, e);
+            throw LogErrors.storageError("read of " + log.partition() + " at offset " + offset, e);
         }
     }
 
     private void requireOpen() {
         if (log.isClosed()) {
-            throw PartitionLog.closedException(log.partition());
+            throw LogErrors.closed(log.partition());
         }
     }
 

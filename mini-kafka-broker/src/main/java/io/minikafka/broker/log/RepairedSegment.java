@@ -1,5 +1,6 @@
 package io.minikafka.broker.log;
 
+import io.minikafka.broker.log.segment.LogErrors;
 import io.minikafka.broker.log.segment.SegmentFiles;
 import io.minikafka.broker.storage.FileSystem;
 import io.minikafka.common.record.RecordBatch;
@@ -63,7 +64,7 @@ public final class RepairedSegment implements AutoCloseable {
                     baseOffset, RecordBatch.at(batches, batches.position()).baseOffset());
             endOffset = baseOffset;
             if (!log.whileOpen(this::create)) {
-                throw PartitionLog.closedException(log.partition());
+                throw LogErrors.closed(log.partition());
             }
         }
         endOffset = ReplicaBatches.check(log.partition(), batches, endOffset, RecordBatch.NO_LEADER_EPOCH)
@@ -104,7 +105,7 @@ public final class RepairedSegment implements AutoCloseable {
                     try {
                         log.flush();
                     } catch (IOException e) {
-                        throw PartitionLog.storageError("flush of " + log.partition(), e);
+                        throw LogErrors.storageError("flush of " + log.partition(), e);
                     }
                 },
                 log.storage());

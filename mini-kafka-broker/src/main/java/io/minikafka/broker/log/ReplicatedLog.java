@@ -1,5 +1,7 @@
 package io.minikafka.broker.log;
 
+import io.minikafka.broker.log.segment.LogErrors;
+import io.minikafka.broker.log.sync.LogDurability;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.error.BrokerException;
 import java.io.IOException;
@@ -15,19 +17,19 @@ public final class ReplicatedLog {
     private final TopicPartition partition;
     private final LogWriter writer;
     private final LogContext context;
-    private final FlushScheduler scheduler;
+    private final LogDurability durability;
     private final RemovedRecords removed;
 
     ReplicatedLog(
             TopicPartition partition,
             LogWriter writer,
             LogContext context,
-            FlushScheduler scheduler,
+            LogDurability durability,
             RemovedRecords removed) {
         this.partition = partition;
         this.writer = writer;
         this.context = context;
-        this.scheduler = scheduler;
+        this.durability = durability;
         this.removed = removed;
     }
 
@@ -70,7 +72,7 @@ public final class ReplicatedLog {
             try {
                 context.gaps().allowUpTo(partition, checked.endOffset()); // or recovery would cut the log there
             } catch (IOException e) {
-                throw PartitionLog.storageError("append to the replica of " + partition, e);
+                throw LogErrors.storageError("append to the replica of " + partition, e);
             }
         }
     }
@@ -99,6 +101,6 @@ public final class ReplicatedLog {
 
     private void append(ReplicaBatches checked) {
         writer.append(checked);
-        scheduler.appended(checked.endOffset());
+        durability.appended(checked.endOffset());
     }
 }

@@ -1,6 +1,7 @@
 package io.minikafka.broker.log;
 
 import io.minikafka.broker.log.segment.BatchWalker;
+import io.minikafka.broker.log.segment.LogErrors;
 import io.minikafka.broker.log.segment.LogView;
 import io.minikafka.broker.log.segment.Segment;
 import io.minikafka.broker.storage.FileSystem;
@@ -34,7 +35,7 @@ public final class StateLogReader {
      * @throws io.minikafka.common.error.BrokerException KAFKA_STORAGE_ERROR
      */
     public boolean read(Consumer<RecordBatch> batches) {
-        log.requireInService(); // a log that could not be opened looks empty
+        log.durability().requireInService(); // a log that could not be opened looks empty
         LogView view = log.view();
         nextOffset = Math.max(nextOffset, view.logStartOffset());
         if (nextOffset >= view.logEndOffset()) {
@@ -44,14 +45,15 @@ public final class StateLogReader {
         int index = view.indexOf(nextOffset);
         if (!view.segment(index).tryRetain()) {
             if (log.isClosed()) {
-                throw PartitionLog.closedException(log.partition());
+                throw LogErrors.closed(log.partition());
             }
             return true; // the next view has the segment that replaces it
         }
         try {
             read(view, index, batches);
         } catch (IOException e) {
-            throw PartitionLog.storageError("loading " + log.partition(), log.reportFailure(e));
+            throw LogErrors.storageError(
+                    "loading " + log.partition(), log.durability().reportFailure(e));
         } finally {
             view.segment(index).release();
         }

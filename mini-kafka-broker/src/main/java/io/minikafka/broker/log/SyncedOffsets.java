@@ -1,5 +1,6 @@
 package io.minikafka.broker.log;
 
+import io.minikafka.broker.log.sync.FlushProgress;
 import io.minikafka.broker.storage.CheckpointText;
 import io.minikafka.broker.storage.DataFolder;
 import io.minikafka.common.TopicPartition;

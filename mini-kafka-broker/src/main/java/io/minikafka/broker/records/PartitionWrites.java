@@ -84,7 +84,7 @@ public final class PartitionWrites {
                 : writer.schemaCheck(client.access(), partition);
         interrupted = null;
         PartitionLog log = partition.log();
-        if (log.gatherSyncs(partitions)) {
+        if (log.durability().gatherSyncs(partitions)) {
             gathering = log;
         }
         try {
@@ -115,7 +115,7 @@ public final class PartitionWrites {
     /** To be called after the last {@link #append}. */
     public void end() {
         if (gathering != null) {
-            gathering.startGatheredSyncs();
+            gathering.durability().startGatheredSyncs();
         }
     }
 

@@ -7,6 +7,7 @@ import io.minikafka.broker.log.PartitionLog;
 import io.minikafka.broker.log.producer.AppendResult;
 import io.minikafka.broker.log.producer.TransactionGuard;
 import io.minikafka.broker.log.producer.TransactionMarker;
+import io.minikafka.broker.log.sync.LogDurability;
 import io.minikafka.broker.metadata.TopicIds;
 import io.minikafka.broker.metadata.TopicImage;
 import io.minikafka.broker.metadata.TopicMirror;
@@ -78,7 +79,7 @@ public final class Partition {
         this.owner = shared.owner;
         this.records = new PartitionRecords(this, shared.tier);
         this.role = new SingleReplica(this, waiters);
-        log.onSync(this::synced);
+        log.durability().onSync(this::synced);
     }
 
     public TopicPartition id() {
@@ -150,7 +151,7 @@ public final class Partition {
     public void replaceLog(PartitionLog next) {
         next.replica().committedBy(this::highWatermark);
         next.replica().follow();
-        next.onSync(this::synced);
+        next.durability().onSync(this::synced);
         records.forgetDeletions();
         log = next;
         next.reconfigure(config.log()); // the config may have changed meanwhile
@@ -328,14 +329,14 @@ public final class Partition {
         return role;
     }
 
-    /** See {@link PartitionLog#whenStored}. */
+    /** See {@link LogDurability#whenStored}. */
     public CompletableFuture<Void> whenStored(long offset) {
-        return log.whenStored(offset);
+        return log.durability().whenStored(offset);
     }
 
     /** Throws a {@link BrokerException} with KAFKA_STORAGE_ERROR if the partition {@link #isOutOfService}. */
     public void requireInService() {
-        log.requireInService();
+        log.durability().requireInService();
     }
 
     /**
@@ -343,7 +344,7 @@ public final class Partition {
      * else changed its files.
      */
     public boolean isOutOfService() {
-        return log.outOfService().isPresent();
+        return log.durability().outOfService().isPresent();
     }
 
     /** Whether this replica of a cluster cannot serve the partition now, so that others have to. */
@@ -392,7 +393,7 @@ public final class Partition {
 
     /**
      * Consumers read up to this offset. In a cluster, all replicas in sync have the records below it. Without one it is
-     * {@link PartitionLog#storedOffset}, so that no consumer sees a record that still waits for its fsync.
+     * {@link LogDurability#storedOffset}, so that no consumer sees a record that still waits for its fsync.
      */
     public long highWatermark() {
         return role.highWatermark();

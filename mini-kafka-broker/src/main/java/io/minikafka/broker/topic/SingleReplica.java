@@ -17,7 +17,7 @@ final class SingleReplica implements PartitionRole {
 
     @Override
     public long highWatermark() {
-        return partition.log().storedOffset();
+        return partition.log().durability().storedOffset();
     }
 
     @Override

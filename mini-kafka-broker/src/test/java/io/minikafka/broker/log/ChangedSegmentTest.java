@@ -66,7 +66,7 @@ final class ChangedSegmentTest {
         assertAppendIsRefused(
                 "something else changed " + segment + ", which has " + bytes / 2 + " bytes instead of " + bytes);
 
-        assertThat(test.log.outOfService()).isPresent();
+        assertThat(test.log.durability().outOfService()).isPresent();
         assertAppendIsRefused("orders-0 is out of service since 2023-11-14T22:13:20.001Z: something else changed ");
         assertThat(Files.size(segment)).isEqualTo(bytes / 2);
         assertThat(values(readAll(test.reopenAfterCrash(), 100))).containsExactly("a");
@@ -84,7 +84,7 @@ final class ChangedSegmentTest {
         assertAppendIsRefused("something else changed " + segment + ", which has other bytes before position "
                 + checkedBytes + " than the broker wrote");
 
-        assertThat(test.log.outOfService()).isPresent();
+        assertThat(test.log.durability().outOfService()).isPresent();
     }
 
     @Test
@@ -136,8 +136,8 @@ final class ChangedSegmentTest {
 
         assertThatThrownBy(() -> test.log.flush()).hasMessageContaining("has other bytes before position ");
 
-        assertThat(test.log.outOfService()).isPresent();
-        assertThat(test.log.durableOffset()).isEqualTo(2);
+        assertThat(test.log.durability().outOfService()).isPresent();
+        assertThat(test.log.durability().durableOffset()).isEqualTo(2);
     }
 
     @Test
@@ -164,7 +164,7 @@ final class ChangedSegmentTest {
                         BrokerException.class, e -> assertThat(e.code()).isEqualTo(ErrorCode.KAFKA_STORAGE_ERROR))
                 .hasMessageContaining("something else changed " + segment);
 
-        assertThat(test.log.outOfService()).isPresent();
+        assertThat(test.log.durability().outOfService()).isPresent();
     }
 
     @Test
@@ -181,11 +181,11 @@ final class ChangedSegmentTest {
         cut(10);
 
         assertAppendIsRefused("something else changed");
-        assertThat(test.log.outOfService()).isEmpty();
+        assertThat(test.log.durability().outOfService()).isEmpty();
         assertAppendIsRefused("something else changed");
         storageTasks.forEach(Runnable::run);
 
-        assertThat(test.log.outOfService()).isPresent();
+        assertThat(test.log.durability().outOfService()).isPresent();
     }
 
     @Test
@@ -199,7 +199,7 @@ final class ChangedSegmentTest {
                         + segment
                         + "; find out what did that, and bring back what is missing, then restart the broker");
 
-        assertThat(test.log.durableOffset()).isEqualTo(2);
+        assertThat(test.log.durability().durableOffset()).isEqualTo(2);
         assertAppendIsRefused("is out of service");
     }
 
@@ -211,6 +211,6 @@ final class ChangedSegmentTest {
         test.log.flush();
 
         assertThat(segment).doesNotExist();
-        assertThat(test.log.outOfService()).isEmpty();
+        assertThat(test.log.durability().outOfService()).isEmpty();
     }
 }

@@ -150,7 +150,7 @@ final class ClosedFilesTest {
         test.log.flush();
 
         assertThat(disk.takeForced()).anyMatch(name -> name.endsWith(".log"));
-        assertThat(test.log.durableOffset()).isEqualTo(1);
+        assertThat(test.log.durability().durableOffset()).isEqualTo(1);
     }
 
     @Test
@@ -166,8 +166,8 @@ final class ClosedFilesTest {
 
         assertThatThrownBy(test.log::flush).hasMessageContaining("it does not have what was written");
 
-        assertThat(test.log.outOfService()).isPresent();
-        assertThat(test.log.durableOffset()).isEqualTo(1);
+        assertThat(test.log.durability().outOfService()).isPresent();
+        assertThat(test.log.durability().durableOffset()).isEqualTo(1);
     }
 
     @Test
@@ -179,7 +179,7 @@ final class ClosedFilesTest {
 
         assertThatThrownBy(() -> test.log.append(batch(100, "b"), 0)).hasMessageContaining("deleted or moved");
 
-        assertThat(test.log.outOfService()).isPresent();
+        assertThat(test.log.durability().outOfService()).isPresent();
     }
 
     @Test
@@ -256,6 +256,6 @@ final class ClosedFilesTest {
             closer.join();
         }
 
-        assertThat(log.durableOffset()).isEqualTo(3001);
+        assertThat(log.durability().durableOffset()).isEqualTo(3001);
     }
 }

@@ -167,7 +167,7 @@ final class DamagedFilesTest {
                 FolderBroker broker = FolderBroker.start(data, disk)) {
             assertThat(broker.values("other")).as(what).containsExactly("a", "b");
             PartitionLog log = broker.log("orders");
-            assertThat(log.outOfService()).as(what).isEmpty();
+            assertThat(log.durability().outOfService()).as(what).isEmpty();
             NavigableMap<Long, ByteBuffer> left = readable(log);
             Optional<Long> firstLost = batches.keySet().stream()
                     .filter(offset -> !batches.get(offset).equals(left.get(offset)))

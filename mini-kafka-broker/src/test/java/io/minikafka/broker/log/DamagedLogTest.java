@@ -275,7 +275,7 @@ final class DamagedLogTest {
             test.disk.makeRoom();
             assertThatThrownBy(() -> test.log.flush()).hasMessageContaining("out of service");
             test.reopenAfterCrash();
-            assertThat(test.log.outOfService()).isEmpty();
+            assertThat(test.log.durability().outOfService()).isEmpty();
             assertThat(test.log.append(batch(7, "more"), 4).baseOffset()).isEqualTo(damaged == atTheEnd ? 8 : 10);
             test.log.close();
         }

@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.InstanceOfAssertFactories.PATH;
 
 import io.minikafka.broker.log.segment.LogConfig;
+import io.minikafka.broker.log.sync.OutOfService;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import io.minikafka.common.record.RecordBatch;
@@ -126,7 +127,9 @@ final class DiskFailureTest {
             assertThatThrownBy(() -> test.log.flush()).hasMessage(why);
             assertThat(said.messages()).containsExactly(why);
         }
-        assertThat(test.log.outOfService()).map(OutOfService::durableOffset).contains(2L);
+        assertThat(test.log.durability().outOfService())
+                .map(OutOfService::durableOffset)
+                .contains(2L);
         assertThat(test.log.recoveryPoint()).isEqualTo(2);
         assertThat(test.folder.resolve("out-of-service")).hasContent(why);
 
@@ -136,13 +139,13 @@ final class DiskFailureTest {
         assertThat(test.disk.takeForced())
                 .as("what the disk may not have got is written and synced again")
                 .contains("00000000000000000000.log");
-        assertThat(test.log.durableOffset()).isEqualTo(3);
+        assertThat(test.log.durability().durableOffset()).isEqualTo(3);
         assertThat(test.folder.resolve("out-of-service")).doesNotExist();
 
         assertThat(test.log.append(batch(300, "d"), 0).baseOffset()).isEqualTo(3);
         test.log.flush();
         assertThat(test.log.recoveryPoint()).isEqualTo(4);
-        assertThat(test.log.outOfService()).isEmpty();
+        assertThat(test.log.durability().outOfService()).isEmpty();
     }
 
     @Test
@@ -152,7 +155,9 @@ final class DiskFailureTest {
 
         test.reopenAfterCrash();
 
-        assertThat(test.log.outOfService()).map(OutOfService::durableOffset).contains(0L);
+        assertThat(test.log.durability().outOfService())
+                .map(OutOfService::durableOffset)
+                .contains(0L);
         assertThat(test.folder.resolve("out-of-service")).exists();
     }
 
@@ -162,7 +167,9 @@ final class DiskFailureTest {
 
         assertThatThrownBy(() -> test.log.flush()).hasMessageContaining("fsync of " + test.folder + " failed");
 
-        assertThat(test.log.outOfService()).map(OutOfService::durableOffset).contains(0L);
+        assertThat(test.log.durability().outOfService())
+                .map(OutOfService::durableOffset)
+                .contains(0L);
     }
 
     @Test
@@ -171,7 +178,7 @@ final class DiskFailureTest {
 
         assertThatThrownBy(() -> test.log.deleteRecordsBefore(1)).hasMessageContaining("orders-0 is out of service");
 
-        assertThat(test.log.outOfService()).isPresent();
+        assertThat(test.log.durability().outOfService()).isPresent();
     }
 
     @Test
@@ -194,7 +201,7 @@ final class DiskFailureTest {
 
         assertThatThrownBy(() -> test.log.flush()).hasMessage("Input/output error");
 
-        assertThat(test.log.durableOffset()).isEqualTo(4);
+        assertThat(test.log.durability().durableOffset()).isEqualTo(4);
         assertThat(test.log.recoveryPoint()).isZero();
         assertThat(test.log.append(batch(300, "c"), 0).baseOffset()).isEqualTo(4);
         test.disk.failForce(false);

@@ -104,7 +104,7 @@ public final class DiskLog implements SimulatedLog {
     }
 
     private long highWatermark() {
-        return config.flush().policy() == FlushPolicy.COMMIT ? log.durableOffset() : log.logEndOffset();
+        return config.flush().policy() == FlushPolicy.COMMIT ? log.durability().durableOffset() : log.logEndOffset();
     }
 
     @Override
@@ -131,7 +131,7 @@ public final class DiskLog implements SimulatedLog {
 
     @Override
     public long durableOffset() {
-        return log.durableOffset();
+        return log.durability().durableOffset();
     }
 
     @Override

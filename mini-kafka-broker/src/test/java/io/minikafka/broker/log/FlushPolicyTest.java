@@ -47,7 +47,7 @@ final class FlushPolicyTest {
     }
 
     private CompletableFuture<Void> append(String value) {
-        return log.whenDurable(log.append(batch(1, value), 0).lastOffset() + 1);
+        return log.durability().whenDurable(log.append(batch(1, value), 0).lastOffset() + 1);
     }
 
     private static BrokerException failure(CompletableFuture<Void> future) {
@@ -69,10 +69,10 @@ final class FlushPolicyTest {
         assertThat(test.flushThreads.timers()).isZero();
         assertThat(test.disk.takeForced()).isEmpty();
         assertThat(durable).isNotDone();
-        assertThat(log.durableOffset()).isZero();
+        assertThat(log.durability().durableOffset()).isZero();
         log.flush();
         assertThat(durable).isCompleted();
-        assertThat(log.durableOffset()).isEqualTo(1);
+        assertThat(log.durability().durableOffset()).isEqualTo(1);
     }
 
     @Test
@@ -90,7 +90,7 @@ final class FlushPolicyTest {
         assertThat(test.disk.takeForced())
                 .as("the names of the first segment and of the folder, and the batches")
                 .containsExactly("orders-0", data.getFileName().toString(), SEGMENT);
-        assertThat(log.durableOffset()).isEqualTo(2);
+        assertThat(log.durability().durableOffset()).isEqualTo(2);
         assertThat(log.recoveryPoint()).isZero();
         assertThat(append("c")).isNotDone();
         test.flushThreads.run();
@@ -120,24 +120,24 @@ final class FlushPolicyTest {
         assertThat(before).isCompleted();
         assertThat(meanwhile).allMatch(CompletableFuture::isDone);
         assertThat(test.disk.takeForced()).containsExactly(SEGMENT, SEGMENT);
-        assertThat(log.durableOffset()).isEqualTo(4);
+        assertThat(log.durability().durableOffset()).isEqualTo(4);
     }
 
     @Test
     void aRetriedBatchWaitsForTheFsyncOfTheFirstAttempt() {
         open(COMMIT);
-        CompletableFuture<Void> first =
-                log.whenDurable(log.append(batch(7, (short) 0, 0, 1, "a"), 0).lastOffset() + 1);
+        CompletableFuture<Void> first = log.durability()
+                .whenDurable(log.append(batch(7, (short) 0, 0, 1, "a"), 0).lastOffset() + 1);
 
         AppendResult again = log.append(batch(7, (short) 0, 0, 1, "a"), 0);
-        CompletableFuture<Void> second = log.whenDurable(again.lastOffset() + 1);
+        CompletableFuture<Void> second = log.durability().whenDurable(again.lastOffset() + 1);
 
         assertThat(again.duplicate()).isTrue();
         assertThat(second).isNotDone();
         test.flushThreads.run();
         assertThat(first).isCompleted();
         assertThat(second).isCompleted();
-        assertThat(log.whenDurable(again.lastOffset() + 1)).isCompleted();
+        assertThat(log.durability().whenDurable(again.lastOffset() + 1)).isCompleted();
     }
 
     @Test
@@ -165,7 +165,7 @@ final class FlushPolicyTest {
 
         log = test.reopenAfterCrash();
 
-        assertThat(log.durableOffset()).isEqualTo(1);
+        assertThat(log.durability().durableOffset()).isEqualTo(1);
         assertThat(test.disk.takeForced()).contains(SEGMENT);
     }
 
@@ -177,7 +177,7 @@ final class FlushPolicyTest {
         CompletableFuture<Void> b = append("b");
         CompletableFuture<Void> c = append("c");
         int[] told = new int[1];
-        log.onSync(() -> told[0]++);
+        log.durability().onSync(() -> told[0]++);
         test.disk.failForce(true);
         try (CapturedLog said = new CapturedLog()) {
             test.flushThreads.run();
@@ -188,8 +188,9 @@ final class FlushPolicyTest {
         assertThat(failure(b).code()).isEqualTo(ErrorCode.KAFKA_STORAGE_ERROR);
         assertThat(failure(b)).hasMessageContaining("records below offset 1 are on the disk");
         assertThat(failure(c)).hasMessage(failure(b).getMessage());
-        assertThat(failure(log.whenDurable(3))).hasMessage(failure(b).getMessage());
-        assertThat(log.whenDurable(1)).isCompleted();
+        assertThat(failure(log.durability().whenDurable(3)))
+                .hasMessage(failure(b).getMessage());
+        assertThat(log.durability().whenDurable(1)).isCompleted();
         assertThat(told[0]).as("waiting fetches hear of it").isEqualTo(1);
         assertThat(test.flushThreads.run()).as("and nothing is tried again").isZero();
     }
@@ -229,11 +230,11 @@ final class FlushPolicyTest {
         }
         test.disk.failOpen(path -> false);
 
-        CompletableFuture<Void> again = log.whenDurable(1);
+        CompletableFuture<Void> again = log.durability().whenDurable(1);
 
         test.flushThreads.run();
         assertThat(again).isCompleted();
-        assertThat(log.durableOffset()).isEqualTo(2);
+        assertThat(log.durability().durableOffset()).isEqualTo(2);
     }
 
     @Test
@@ -244,7 +245,7 @@ final class FlushPolicyTest {
         log.close();
 
         assertThat(failure(a).code()).isEqualTo(ErrorCode.NOT_LEADER_OR_FOLLOWER);
-        assertThat(failure(log.whenDurable(1)).code()).isEqualTo(ErrorCode.NOT_LEADER_OR_FOLLOWER);
+        assertThat(failure(log.durability().whenDurable(1)).code()).isEqualTo(ErrorCode.NOT_LEADER_OR_FOLLOWER);
         test.flushThreads.run();
     }
 
@@ -261,12 +262,12 @@ final class FlushPolicyTest {
         test.flushThreads.run();
 
         assertThat(a).isCompleted();
-        assertThat(log.durableOffset()).isEqualTo(2);
+        assertThat(log.durability().durableOffset()).isEqualTo(2);
         assertThat(test.flushThreads.timers()).isZero();
         append("c");
         test.flushThreads.pass(1000);
         test.flushThreads.run();
-        assertThat(log.durableOffset()).isEqualTo(3);
+        assertThat(log.durability().durableOffset()).isEqualTo(3);
     }
 
     @Test
@@ -278,7 +279,7 @@ final class FlushPolicyTest {
         log.append(batch(1, "c"), 0);
 
         assertThat(test.flushThreads.run()).isEqualTo(1);
-        assertThat(log.durableOffset()).isEqualTo(3);
+        assertThat(log.durability().durableOffset()).isEqualTo(3);
         test.flushThreads.pass(1000);
         assertThat(test.flushThreads.run()).as("the timer finds nothing to do").isZero();
         log.append(batch(1, "d"), 0);
@@ -300,7 +301,7 @@ final class FlushPolicyTest {
         test.flushThreads.pass(1000);
         test.flushThreads.run();
 
-        assertThat(log.durableOffset()).isEqualTo(1);
+        assertThat(log.durability().durableOffset()).isEqualTo(1);
     }
 
     @Test
@@ -308,31 +309,31 @@ final class FlushPolicyTest {
         open(new FlushConfig(FlushPolicy.INTERVAL, 1000, Long.MAX_VALUE));
         append("a");
         log = test.reopenAfterCrash();
-        assertThat(log.durableOffset()).isZero();
+        assertThat(log.durability().durableOffset()).isZero();
 
         test.flushThreads.pass(1000);
         test.flushThreads.run();
 
-        assertThat(log.durableOffset()).isEqualTo(1);
+        assertThat(log.durability().durableOffset()).isEqualTo(1);
     }
 
     @Test
     void theAppendThatReachesFlushMessagesIsStoredOnlyAfterItsSync() {
         open(new FlushConfig(FlushPolicy.OS, FlushConfig.NO_LIMIT, 3));
         log.append(batch(1, "a", "b"), 0);
-        assertThat(log.storedOffset()).isEqualTo(2);
-        assertThat(log.whenStored(2)).isCompleted();
+        assertThat(log.durability().storedOffset()).isEqualTo(2);
+        assertThat(log.durability().whenStored(2)).isCompleted();
         assertThat(test.flushThreads.run()).isZero();
 
         log.append(batch(1, "c"), 0);
-        CompletableFuture<Void> stored = log.whenStored(3);
+        CompletableFuture<Void> stored = log.durability().whenStored(3);
 
         assertThat(stored).isNotDone();
-        assertThat(log.storedOffset()).isEqualTo(2);
+        assertThat(log.durability().storedOffset()).isEqualTo(2);
         assertThat(test.disk.takeForced()).as("by the thread that appends").isEmpty();
         test.flushThreads.run();
         assertThat(stored).isCompleted();
-        assertThat(log.durableOffset()).isEqualTo(3);
+        assertThat(log.durability().durableOffset()).isEqualTo(3);
         assertThat(test.flushThreads.timers()).isZero();
     }
 
@@ -342,21 +343,24 @@ final class FlushPolicyTest {
         Random random = new Random(seed);
         int messages = 1 + random.nextInt(8);
         open(new FlushConfig(FlushPolicy.OS, FlushConfig.NO_LIMIT, messages));
-        Map<Long, CompletableFuture<Void>> appends = new HashMap<>(Map.of(0L, log.whenStored(0))); // by their ends
+        Map<Long, CompletableFuture<Void>> appends =
+                new HashMap<>(Map.of(0L, log.durability().whenStored(0))); // by their ends
         long before = 0;
 
         for (int i = 0; i < 100; i++) {
             String[] values = Collections.nCopies(1 + random.nextInt(3), "x").toArray(String[]::new);
             long end = log.append(batch(1, values), 0).lastOffset() + 1;
-            appends.put(end, log.whenStored(end));
+            appends.put(end, log.durability().whenStored(end));
             if (random.nextInt(3) == 0) {
                 test.flushThreads.run();
                 assertThat(appends.values()).as("seed " + seed).allMatch(CompletableFuture::isDone);
-                assertThat(log.storedOffset()).as("seed " + seed).isEqualTo(end);
+                assertThat(log.durability().storedOffset()).as("seed " + seed).isEqualTo(end);
             }
 
-            long stored = log.storedOffset();
-            assertThat(stored).as("seed " + seed).isBetween(before, log.durableOffset() + messages - 1);
+            long stored = log.durability().storedOffset();
+            assertThat(stored)
+                    .as("seed " + seed)
+                    .isBetween(before, log.durability().durableOffset() + messages - 1);
             assertThat(appends)
                     .as("seed " + seed)
                     .containsKey(stored)
@@ -369,12 +373,12 @@ final class FlushPolicyTest {
     void flushMsAppliesWithoutAPolicyAndMayBeZero() {
         open(new FlushConfig(FlushPolicy.OS, 0, FlushConfig.NO_LIMIT));
         append("a");
-        assertThat(log.storedOffset()).isEqualTo(1);
+        assertThat(log.durability().storedOffset()).isEqualTo(1);
 
         test.flushThreads.pass(0);
         test.flushThreads.run();
 
-        assertThat(log.durableOffset()).isEqualTo(1);
+        assertThat(log.durability().durableOffset()).isEqualTo(1);
     }
 
     @Test
@@ -393,7 +397,7 @@ final class FlushPolicyTest {
         assertThat(test.flushThreads.run()).isZero();
         test.flushThreads.pass(1000);
         test.flushThreads.run();
-        assertThat(log.durableOffset()).isEqualTo(1);
+        assertThat(log.durability().durableOffset()).isEqualTo(1);
     }
 
     @Test

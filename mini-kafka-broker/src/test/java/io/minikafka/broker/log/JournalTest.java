@@ -48,11 +48,11 @@ final class JournalTest {
         logs.filled().disk.takeForced();
 
         for (TopicPartition partition : List.of(A, B)) {
-            assertThat(logs.log(partition).gatherSyncs(2)).isTrue();
+            assertThat(logs.log(partition).durability().gatherSyncs(2)).isTrue();
             logs.append(partition, 10);
             assertThat(logs.threads.run()).isZero();
         }
-        logs.log(B).startGatheredSyncs();
+        logs.log(B).durability().startGatheredSyncs();
         logs.threads.run();
 
         assertThat(forced()).containsExactly("journal");
@@ -62,7 +62,7 @@ final class JournalTest {
 
     @Test
     void aRequestThatNeverEndsDelaysSyncsOnlyBriefly() {
-        logs.filled().log(A).gatherSyncs(2);
+        logs.filled().log(A).durability().gatherSyncs(2);
         logs.append(B, 10);
 
         logs.threads.pass(20);
@@ -117,7 +117,7 @@ final class JournalTest {
         logs.write();
 
         assertThat(logs.acknowledged.get(A)).hasSize(4);
-        assertThat(logs.log(A).outOfService()).isPresent();
+        assertThat(logs.log(A).durability().outOfService()).isPresent();
         assertThat(logs.acknowledged.get(B)).hasSize(5);
     }
 
@@ -130,7 +130,8 @@ final class JournalTest {
         logs.write();
 
         assertThat(logs.acknowledged.get(A)).hasSize(4);
-        assertThat(logs.log(A).outOfService().orElseThrow().message()).contains("has other bytes before position");
+        assertThat(logs.log(A).durability().outOfService().orElseThrow().message())
+                .contains("has other bytes before position");
     }
 
     @Test
@@ -222,7 +223,7 @@ final class JournalTest {
         logs.close();
         logs.power.breakSync(file -> file.endsWith(Path.of(A.toString(), SEGMENT)));
         logs.open();
-        assertThat(logs.log(A).outOfService()).isPresent();
+        assertThat(logs.log(A).durability().outOfService()).isPresent();
         logs.close();
         logs.power.breakSync(file -> false);
 
@@ -242,7 +243,7 @@ final class JournalTest {
         Files.move(link, other.resolve("unmounted"));
         Files.createSymbolicLink(link, other.resolve("mounted"));
         logs.open();
-        assertThat(logs.log(A).outOfService()).isPresent();
+        assertThat(logs.log(A).durability().outOfService()).isPresent();
         logs.close();
 
         Files.move(other.resolve("unmounted"), other.resolve("mounted"));
@@ -258,7 +259,7 @@ final class JournalTest {
 
         logs.filled();
 
-        assertThat(logs.log(A).gatherSyncs(2)).isFalse();
+        assertThat(logs.log(A).durability().gatherSyncs(2)).isFalse();
         assertThat(logs.folder.format()).isEqualTo(1);
         assertNoTraceOfAJournal();
     }
@@ -282,7 +283,8 @@ final class JournalTest {
         logs.disk.failWrite(file -> file.endsWith(Path.of(A.toString(), SEGMENT)));
 
         logs.open();
-        assertThat(logs.log(A).outOfService().orElseThrow().message()).contains("replaying the journal into a-0");
+        assertThat(logs.log(A).durability().outOfService().orElseThrow().message())
+                .contains("replaying the journal into a-0");
         logs.manager.cutTo(B, 1);
         logs.manager.closeCleanly();
         logs.loseUnsyncedWrites();

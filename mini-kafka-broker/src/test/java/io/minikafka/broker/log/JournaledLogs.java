@@ -10,6 +10,7 @@ import io.minikafka.broker.log.segment.CompactionConfig;
 import io.minikafka.broker.log.segment.FlushConfig;
 import io.minikafka.broker.log.segment.FlushPolicy;
 import io.minikafka.broker.log.segment.LogConfig;
+import io.minikafka.broker.log.sync.JournalConfig;
 import io.minikafka.broker.storage.DataFolder;
 import io.minikafka.broker.storage.FileSystem;
 import io.minikafka.common.TopicPartition;
@@ -20,6 +21,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.Executor;
 
@@ -38,7 +40,7 @@ public final class JournaledLogs implements AutoCloseable {
     ManualFlushThreads threads;
     DataFolder folder;
     LogManager manager;
-    int fileBytes = Journal.FILE_BYTES;
+    int fileBytes = JournalConfig.NONE.fileBytes();
     Executor storage = Runnable::run;
     BrokerClock clock = BrokerClock.system();
     private int written;
@@ -76,8 +78,11 @@ public final class JournaledLogs implements AutoCloseable {
     void open() {
         threads = new ManualFlushThreads();
         folder = DataFolder.open(data(), 1, disk);
-        manager = LogManager.open(folder, new LogContext(disk, clock, storage, Duration.ofDays(1), threads));
-        manager.useJournalFrom(2, fileBytes);
+        manager = LogManager.open(
+                folder,
+                new LogContext(disk, clock, storage, Duration.ofDays(1), threads),
+                new JournalConfig(2, fileBytes),
+                Optional.empty());
         specs.forEach((partition, spec) -> manager.openLogs(Map.of(partition, spec))); // in a fixed order
     }
 
@@ -95,7 +100,7 @@ public final class JournaledLogs implements AutoCloseable {
         String record = "k=" + written++ + "v".repeat(bytes);
         long offset = log(partition).append(Keyed.batch(1, record), 0).baseOffset();
         Map<Long, String> records = acknowledged.get(partition);
-        log(partition).whenStored(offset + 1).thenRun(() -> records.put(offset, record));
+        log(partition).durability().whenStored(offset + 1).thenRun(() -> records.put(offset, record));
     }
 
     Map<Long, String> read(TopicPartition partition) {

@@ -92,7 +92,8 @@ final class KeptFoldersTest {
         disk.deleteFolder(data.resolve("orders-0"));
 
         try (FolderBroker broker = FolderBroker.start(data, ignoringCase)) {
-            assertThatThrownBy(broker.log("orders")::requireInService).hasMessageContaining("this disk ignores case");
+            assertThatThrownBy(broker.log("orders").durability()::requireInService)
+                    .hasMessageContaining("this disk ignores case");
             broker.delete("orders");
         }
 

@@ -42,7 +42,7 @@ final class LatePowerCutTest {
                 .hasMessageContaining("No space left");
         disk.makeRoom();
         test.log.append(batchOf(2000, 4), 0);
-        CompletableFuture<Void> durable = test.log.whenDurable(2);
+        CompletableFuture<Void> durable = test.log.durability().whenDurable(2);
         test.flushThreads.run();
         assertThat(durable).isCompleted();
 

@@ -11,6 +11,7 @@ import io.minikafka.broker.clock.TestClock;
 import io.minikafka.broker.disk.FaultyDisk;
 import io.minikafka.broker.log.segment.LogConfig;
 import io.minikafka.broker.log.segment.SegmentFiles;
+import io.minikafka.broker.log.sync.SharedSyncs;
 import io.minikafka.broker.overload.Budget;
 import io.minikafka.broker.storage.DataFolder;
 import io.minikafka.common.TopicPartition;
@@ -90,7 +91,8 @@ final class LogManagerTest {
                         usual.stats(),
                         usual.gaps(),
                         new Budget(100),
-                        new ReadCheckBudget()));
+                        new ReadCheckBudget(),
+                        SharedSyncs.none()));
         PartitionLog oldest = logs.openLog(ORDERS, SPEC);
         PartitionLog older = logs.openLog(EVENTS, SPEC);
         write(oldest, 50);
@@ -359,7 +361,7 @@ final class LogManagerTest {
         Map<TopicPartition, PartitionLog> opened = logs.openLogs(Map.of(ORDERS, SPEC, other, SPEC));
 
         disk.makeRoom();
-        assertThat(opened.get(ORDERS).outOfService()).isPresent();
+        assertThat(opened.get(ORDERS).durability().outOfService()).isPresent();
         assertThat(values(readAll(opened.get(other), 100))).containsExactly("a");
         assertThat(segment).hasBinaryContent(content);
     }
@@ -376,7 +378,7 @@ final class LogManagerTest {
         crash();
         disk.failOpen(path -> path.toString().contains("many-17/"));
         start();
-        assertThat(logs.openLogs(configs).values().stream().flatMap(log -> log.outOfService().stream()))
+        assertThat(logs.openLogs(configs).values().stream().flatMap(log -> log.durability().outOfService().stream()))
                 .singleElement()
                 .satisfies(state -> assertThat(state.reason()).startsWith("opening many-17 in "));
         disk.failOpen(path -> false);

@@ -378,10 +378,14 @@ final class LogTransactionsTest {
         test.log.flush();
         test.end(7, 1, true);
 
-        assertThat(test.log.transactions().lastStableOffset(test.log.durableOffset()))
+        assertThat(test.log
+                        .transactions()
+                        .lastStableOffset(test.log.durability().durableOffset()))
                 .isZero();
         test.log.flush();
-        assertThat(test.log.transactions().lastStableOffset(test.log.durableOffset()))
+        assertThat(test.log
+                        .transactions()
+                        .lastStableOffset(test.log.durability().durableOffset()))
                 .isEqualTo(2);
         test.log.append(batch(5, "plain"), 0);
         assertThat(test.log.view().open()).isSameAs(OpenTransactions.NONE);

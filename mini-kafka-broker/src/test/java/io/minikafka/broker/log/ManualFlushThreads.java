@@ -1,5 +1,6 @@
 package io.minikafka.broker.log;
 
+import io.minikafka.broker.log.sync.FlushThreads;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;

@@ -77,7 +77,7 @@ final class MirroredLogTest {
         CompletableFuture<Void> sealed = mirror().seal(reset);
         test.flushThreads.run();
         assertThat(sealed).isCompleted();
-        assertThat(test.log.durableOffset()).isEqualTo(test.log.logEndOffset());
+        assertThat(test.log.durability().durableOffset()).isEqualTo(test.log.logEndOffset());
         test.log.refuseClients(Optional.empty());
     }
 

@@ -16,6 +16,7 @@ import io.minikafka.broker.log.producer.AppendResult;
 import io.minikafka.broker.log.segment.FlushConfig;
 import io.minikafka.broker.log.segment.LogConfig;
 import io.minikafka.broker.log.segment.TimestampOffset;
+import io.minikafka.broker.log.sync.SharedSyncs;
 import io.minikafka.broker.overload.Budget;
 import io.minikafka.broker.stats.DiskStats;
 import io.minikafka.broker.storage.OpenFiles;
@@ -129,7 +130,8 @@ final class PartitionLogTest {
                     new DiskStats(),
                     (partition, offset) -> {},
                     room,
-                    new ReadCheckBudget());
+                    new ReadCheckBudget(),
+                    SharedSyncs.none());
             int failures = 0;
             for (int changes = 0; changes < 10; changes++) {
                 test.disk.stopAfter(changes);

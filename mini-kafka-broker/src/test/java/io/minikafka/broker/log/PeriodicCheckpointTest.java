@@ -97,7 +97,7 @@ final class PeriodicCheckpointTest {
 
         logs.periodicCheckpoint();
 
-        assertThat(all).allMatch(log -> log.durableOffset() == 3);
+        assertThat(all).allMatch(log -> log.durability().durableOffset() == 3);
         assertThat(disk.takeForced())
                 .as("segments, indexes of two logs, two checkpoint files")
                 .hasSize(24 + 4 + 4);

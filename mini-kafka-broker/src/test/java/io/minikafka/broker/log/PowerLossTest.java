@@ -105,7 +105,7 @@ final class PowerLossTest {
             }
             batches.add(appended);
             long end = log.logEndOffset();
-            log.whenDurable(end).thenRun(() -> promised = Math.max(promised, end));
+            log.durability().whenDurable(end).thenRun(() -> promised = Math.max(promised, end));
         }
 
         void follow() {
@@ -119,13 +119,13 @@ final class PowerLossTest {
             log.replica().append(sent);
             batches.add(sent);
             long end = offset;
-            log.whenDurable(end).thenRun(() -> promised = Math.max(promised, end));
+            log.durability().whenDurable(end).thenRun(() -> promised = Math.max(promised, end));
         }
 
         /** From when this begins, the log may have less, but no gaps; from when it ends, the removed records may not return. */
         void cut() {
             long offset = log.logEndOffset() - random.nextLong(Math.min(20, log.logEndOffset() - start) + 1);
-            promised = Math.min(Math.max(promised, Math.min(log.durableOffset(), recordsEnd)), offset);
+            promised = Math.min(Math.max(promised, Math.min(log.durability().durableOffset(), recordsEnd)), offset);
             log = null; // if the power fails now, the old one does not know what is left
             log = logs.cutTo(partition, offset);
             ByteBuffer all = Batches.together(batches.toArray(ByteBuffer[]::new));
@@ -278,7 +278,8 @@ final class PowerLossTest {
             }
         } finally {
             models.stream().filter(model -> model.log != null).forEach(model -> {
-                model.promised = Math.max(model.promised, Math.min(model.log.durableOffset(), model.recordsEnd));
+                model.promised =
+                        Math.max(model.promised, Math.min(model.log.durability().durableOffset(), model.recordsEnd));
                 model.log = null;
             });
             storageTasks.clear();

@@ -37,7 +37,7 @@ final class ReconfigureTest {
     }
 
     private CompletableFuture<Void> append(String value) {
-        return log.whenDurable(log.append(batch(1, value), 0).lastOffset() + 1);
+        return log.durability().whenDurable(log.append(batch(1, value), 0).lastOffset() + 1);
     }
 
     private static LogConfig segmentsOf(int bytes, long ms, int indexInterval) {
@@ -110,7 +110,7 @@ final class ReconfigureTest {
         assertThat(test.flushThreads.run()).isPositive();
         assertThat(before).isCompleted();
         assertThat(after).isCompleted();
-        assertThat(log.durableOffset()).isEqualTo(2);
+        assertThat(log.durability().durableOffset()).isEqualTo(2);
     }
 
     @Test
@@ -124,7 +124,7 @@ final class ReconfigureTest {
         assertThat(before).isCompleted();
         append("b");
         assertThat(test.flushThreads.tasks()).isZero();
-        assertThat(log.durableOffset()).isEqualTo(1);
+        assertThat(log.durability().durableOffset()).isEqualTo(1);
     }
 
     @Test
@@ -136,11 +136,11 @@ final class ReconfigureTest {
         log.reconfigure(TestLog.SMALL.with(new FlushConfig(FlushPolicy.INTERVAL, 100, Long.MAX_VALUE)));
 
         test.flushThreads.run();
-        assertThat(log.durableOffset()).isEqualTo(1);
+        assertThat(log.durability().durableOffset()).isEqualTo(1);
         append("b");
         test.flushThreads.pass(100);
         test.flushThreads.run();
-        assertThat(log.durableOffset()).isEqualTo(2);
+        assertThat(log.durability().durableOffset()).isEqualTo(2);
     }
 
     @Test

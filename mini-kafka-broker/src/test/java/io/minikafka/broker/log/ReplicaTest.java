@@ -206,7 +206,7 @@ final class ReplicaTest {
         test.log.reconfigure(CONFIG.with(new FlushConfig(FlushPolicy.COMMIT, 1, 1000)));
         append(0, 0, "a");
         append(1, 0, "b");
-        CompletableFuture<Void> removed = test.log.whenDurable(2);
+        CompletableFuture<Void> removed = test.log.durability().whenDurable(2);
 
         test.cutTo(1);
         test.flushThreads.run();
@@ -218,7 +218,7 @@ final class ReplicaTest {
                 .withCauseInstanceOf(BrokerException.class)
                 .withMessageContaining("is closed");
         append(1, 1, "c");
-        assertThat(test.log.durableOffset()).isLessThanOrEqualTo(1);
+        assertThat(test.log.durability().durableOffset()).isLessThanOrEqualTo(1);
     }
 
     @ParameterizedTest

@@ -102,7 +102,7 @@ final class StateLogReaderTest {
                 assertThat(load()).as("byte %s", at).isEqualTo(ALL);
             } catch (BrokerException e) {
                 assertThat(e).hasMessageContainingAll(middle.toString(), "accept-loss " + test.folder);
-                assertThat(test.log.outOfService()).isPresent();
+                assertThat(test.log.durability().outOfService()).isPresent();
                 List<Long> others = new ArrayList<>(ALL);
                 others.remove(3 + at / batchBytes);
                 assertThat(repairAndLoad()).as("byte %s", at).isIn(ALL, others);

@@ -11,6 +11,7 @@ import io.minikafka.broker.log.producer.TransactionGuard;
 import io.minikafka.broker.log.producer.TransactionMarker;
 import io.minikafka.broker.log.segment.CompactionConfig;
 import io.minikafka.broker.log.segment.LogConfig;
+import io.minikafka.broker.log.sync.SharedSyncs;
 import io.minikafka.broker.storage.FileSystem;
 import io.minikafka.common.IsolationLevel;
 import io.minikafka.common.TopicPartition;
@@ -63,7 +64,7 @@ public final class TestLog implements AutoCloseable {
         LogContext context = new LogContext(
                         files, clock, task -> storage.execute(task), producerIdExpiration, flushThreads)
                 .withAgeClock(ageClock)
-                .with(() -> {}, (partition, offset) -> gapsUpTo = offset);
+                .with(() -> {}, (partition, offset) -> gapsUpTo = offset, SharedSyncs.none());
         log = PartitionLog.open(
                 PARTITION,
                 folder,

@@ -2,6 +2,7 @@ package io.minikafka.broker.log;
 
 import io.minikafka.broker.clock.BrokerClock;
 import io.minikafka.broker.log.segment.LogConfig;
+import io.minikafka.broker.log.sync.FlushThreads;
 import io.minikafka.broker.storage.FileSystem;
 import java.time.Duration;
 import java.util.concurrent.Executor;

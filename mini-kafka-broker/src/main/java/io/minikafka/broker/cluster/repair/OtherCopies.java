@@ -93,7 +93,7 @@ public record OtherCopies(int brokerId, MetadataStore metadata, TopicRegistry re
                 .orElseThrow(() -> new BrokerException(
                         ErrorCode.NOT_LEADER_OR_FOLLOWER, "broker " + brokerId + " has no replica of " + id))
                 .log();
-        log.requireInService();
+        log.durability().requireInService();
         boolean isDeleted = request.endOffset <= log.logStartOffset();
         if (log.logEndOffset() < request.endOffset
                 || (!isDeleted

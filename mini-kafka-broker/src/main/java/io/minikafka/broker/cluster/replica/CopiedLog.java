@@ -18,7 +18,7 @@ record CopiedLog(Partition partition) implements ReplicaLog {
 
     @Override
     public long storedOffset() {
-        return partition.log().storedOffset();
+        return partition.log().durability().storedOffset();
     }
 
     @Override

@@ -244,7 +244,8 @@ final class ReplicaFetcher implements AutoCloseable {
                 if (copy != null && copy.namedIn <= number) {
                     PartitionLog log = copy.role.log();
                     if (element.size > 0
-                            && log.gatherSyncs(reply.result().partitions.size())) {
+                            && log.durability()
+                                    .gatherSyncs(reply.result().partitions.size())) {
                         gathering = log;
                     }
                     try {
@@ -256,7 +257,7 @@ final class ReplicaFetcher implements AutoCloseable {
                 position += element.size;
             }
             if (gathering != null) {
-                gathering.startGatheredSyncs();
+                gathering.durability().startGatheredSyncs();
             }
         }
         fetch();

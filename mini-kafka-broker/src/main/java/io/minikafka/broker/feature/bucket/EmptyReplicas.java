@@ -4,7 +4,7 @@ import io.minikafka.broker.feature.FeatureContext;
 import io.minikafka.broker.feature.bucket.core.Catalog;
 import io.minikafka.broker.feature.bucket.core.Follower;
 import io.minikafka.broker.feature.bucket.tier.TieredPartitions;
-import io.minikafka.broker.log.OutOfService;
+import io.minikafka.broker.log.sync.OutOfService;
 import io.minikafka.broker.metadata.BrokerImage;
 import io.minikafka.broker.metadata.MetadataImage;
 import io.minikafka.broker.metadata.PartitionImage;
@@ -59,7 +59,7 @@ final class EmptyReplicas {
     /** Returns the reason and the remedy if this replica keeps its partition from being saved. They name this broker. */
     Optional<String> refusal(Partition replica, boolean isLed) {
         TopicPartition id = replica.id();
-        Optional<OutOfService> broken = replica.log().outOfService();
+        Optional<OutOfService> broken = replica.log().durability().outOfService();
         boolean isSuspect = broken.isPresent() || (!isLed && replica.log().logEndOffset() == 0);
         if (!isSuspect || !broker.metadata().isCluster() || !(isLed || isLeaderless(id))) {
             return Optional.empty();

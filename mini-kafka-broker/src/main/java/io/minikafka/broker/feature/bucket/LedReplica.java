@@ -89,7 +89,7 @@ final class LedReplica implements LocalBroker.LedPartition {
         if (refusal.isPresent()) {
             throw Failures.lasting(refusal.get());
         }
-        log.requireInService();
+        log.durability().requireInService();
         PartitionRole role = partition.role();
         long latest = role.latestOffset();
         role.requireWritable(false); // without a lease, another broker may have committed more
@@ -171,9 +171,9 @@ final class LedReplica implements LocalBroker.LedPartition {
                 return CompletableFuture.completedFuture(null);
             }
             CompletableFuture<Void> known = new BackedUpLog(log).whenInCheckpoint();
-            return partition.isReplicated() || log.durableOffset() >= offset
+            return partition.isReplicated() || log.durability().durableOffset() >= offset
                     ? known
-                    : CompletableFuture.allOf(known, log.syncNow());
+                    : CompletableFuture.allOf(known, log.durability().syncNow());
         }
 
         @Override

@@ -397,7 +397,7 @@ final class PartitionCopy {
                 highWatermark = Math.min(highWatermark, durableOffset(end));
             }
         } catch (IOException | BrokerException e) {
-            highWatermark = Math.min(highWatermark, partition.log().durableOffset());
+            highWatermark = Math.min(highWatermark, partition.log().durability().durableOffset());
             problem = "the log here fails: " + e.getMessage();
         }
         long sourceEnd = rules == null ? UNKNOWN : rules.sourceEnd();
@@ -429,10 +429,10 @@ final class PartitionCopy {
      * because records that a power cut destroys afterwards are not fetched again.
      */
     private long durableOffset(long end) throws IOException {
-        if (end == reportedEnd && partition.log().durableOffset() < end) {
+        if (end == reportedEnd && partition.log().durability().durableOffset() < end) {
             partition.log().flush();
         }
         reportedEnd = end;
-        return partition.log().durableOffset();
+        return partition.log().durability().durableOffset();
     }
 }

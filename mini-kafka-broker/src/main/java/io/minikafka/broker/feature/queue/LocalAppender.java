@@ -29,7 +29,7 @@ record LocalAppender(TopicRegistry registry, BatchWriter writer, ScheduledExecut
         role.requireWritable(true);
         long last = writer.writeDeadLetter(partition, batch).lastOffset();
         CompletableFuture<Void> committed = CompletableFuture.allOf(
-                role.whenCommitted(last + 1), partition.log().syncNow());
+                role.whenCommitted(last + 1), partition.log().durability().syncNow());
         Future<?> timer = timers.schedule(
                 () -> committed.completeExceptionally(BrokerException.ofElement(
                         ErrorCode.REQUEST_TIMED_OUT,

@@ -122,7 +122,7 @@ public final class BackgroundCheck {
         try {
             return Optional.of(new LogCheck(log).step(offset, STEP_BYTES));
         } catch (RuntimeException e) { // the other logs have to be checked
-            if (!log.isClosed() && log.outOfService().isEmpty()) {
+            if (!log.isClosed() && log.durability().outOfService().isEmpty()) {
                 LOG.warn("{} is not checked before the next pass: {}", log.partition(), e.toString());
             }
             return Optional.empty();

@@ -190,7 +190,7 @@ public final class LogCleaner {
     private boolean mayBeTried(PartitionLog log) {
         Long notBefore = failing.get(log);
         return !uncleanable.containsKey(log)
-                && log.outOfService().isEmpty()
+                && log.durability().outOfService().isEmpty()
                 && log.damage().cleanupLimit() == Long.MAX_VALUE
                 && (notBefore == null || clock.nanos() - notBefore >= 0)
                 && log.knowsAllProducers(); // because the last batch of each producer has to stay
@@ -257,9 +257,9 @@ public final class LogCleaner {
     /** Whether the log is out of service, because of this failure or an earlier one. */
     private static boolean isOutOfService(PartitionLog log, Throwable why) {
         if (why instanceof IOException failure && !log.isClosed()) {
-            log.reportFailure(failure);
+            log.durability().reportFailure(failure);
         }
-        return log.outOfService().isPresent();
+        return log.durability().outOfService().isPresent();
     }
 
     private void giveUp(PartitionLog log, Throwable why) {

@@ -23,7 +23,7 @@ final class ScarceRoom {
 
     static void reclaim(PartitionLog log) {
         long bytes = log.sizeInBytes();
-        if (bytes < MIN_BYTES || log.outOfService().isPresent()) {
+        if (bytes < MIN_BYTES || log.durability().outOfService().isPresent()) {
             return;
         }
         try {

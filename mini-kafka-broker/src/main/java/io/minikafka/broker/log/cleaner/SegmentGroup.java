@@ -125,7 +125,7 @@ final class SegmentGroup {
                 lastModifiedMs = Math.max(lastModifiedMs, log.files().lastModifiedMs(segment.path()));
             }
             cleaned.finish(lastModifiedMs, anyAborted);
-            log.leaveJournal();
+            log.durability().leaveJournal();
             log.whileOpen(this::swap);
             current = decided;
         }

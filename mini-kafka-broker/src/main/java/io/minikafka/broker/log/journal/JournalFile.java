@@ -26,6 +26,16 @@ public record JournalFile(Path folder, long id) {
         return files.list(folder).stream().flatMap(file -> of(file).stream()).toList();
     }
 
+    /** Makes the deletions in the folder durable, and deletes it if it is empty. */
+    public static void removeFolder(FileSystem files, Path folder) throws IOException {
+        if (files.exists(folder)) {
+            files.syncFolder(folder);
+            if (files.list(folder).isEmpty()) {
+                files.delete(folder);
+            }
+        }
+    }
+
     /** Empty for any other file. */
     public static Optional<JournalFile> of(Path file) {
         String name = file.getFileName().toString();

@@ -151,7 +151,7 @@ final class MirroredReplicasTest {
         cluster.kill(2);
 
         CompletableFuture<Void> sealed = on(1).mirror().seal(true);
-        on(1).log().whenDurable(5).join();
+        on(1).log().durability().whenDurable(5).join();
         assertThat(sealed).as("until the follower has it").isNotDone();
         assertRefusesClients(1, ErrorCode.LEADER_NOT_AVAILABLE);
         cluster.start(2);

@@ -390,9 +390,17 @@ final class ReplicationTest {
                 ReplicaClient client = new ReplicaClient(cluster.broker(1).port)) {
             for (int i = 1; i <= 20; i++) {
                 assertThat(client.produce(Produce.ACKS_ALL, 30_000, "x").error).isEmpty();
-                assertThat(cluster.broker(1).replica(PARTITION).log().durableOffset())
+                assertThat(cluster.broker(1)
+                                .replica(PARTITION)
+                                .log()
+                                .durability()
+                                .durableOffset())
                         .isGreaterThanOrEqualTo(i - unsynced);
-                assertThat(cluster.broker(2).replica(PARTITION).log().durableOffset())
+                assertThat(cluster.broker(2)
+                                .replica(PARTITION)
+                                .log()
+                                .durability()
+                                .durableOffset())
                         .isGreaterThanOrEqualTo(i - unsynced);
             }
         }

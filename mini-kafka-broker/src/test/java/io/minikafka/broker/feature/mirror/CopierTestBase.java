@@ -5,9 +5,9 @@ import static org.awaitility.Awaitility.await;
 
 import io.minikafka.broker.clock.BrokerClock;
 import io.minikafka.broker.feature.bucket.BucketFeature;
-import io.minikafka.broker.log.FlushThreads;
 import io.minikafka.broker.log.LogContext;
 import io.minikafka.broker.log.LogManager;
+import io.minikafka.broker.log.sync.FlushThreads;
 import io.minikafka.broker.metadata.LocalMetadata;
 import io.minikafka.broker.metadata.MetadataCommand;
 import io.minikafka.broker.metadata.MetadataImage;

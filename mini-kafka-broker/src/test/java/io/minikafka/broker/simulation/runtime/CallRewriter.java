@@ -27,7 +27,7 @@ final class CallRewriter extends ClassVisitor {
     private static final Set<String> REDIRECTED = Set.of(
             "io/minikafka/broker/cluster/replica/ReplicaThreads.newLoops",
             "io/minikafka/broker/health/Watchdog.start",
-            "io/minikafka/broker/log/FlushThreads.of",
+            "io/minikafka/broker/log/sync/FlushThreads.of",
             "io/minikafka/broker/metrics/Sampler.runAlways",
             "io/minikafka/broker/network/NetworkServer.newLoops",
             "io/minikafka/broker/network/NetworkServer.requireFreePort",

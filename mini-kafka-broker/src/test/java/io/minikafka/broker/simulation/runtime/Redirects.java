@@ -1,7 +1,7 @@
 package io.minikafka.broker.simulation.runtime;
 
 import io.minikafka.broker.health.Watchdog;
-import io.minikafka.broker.log.FlushThreads;
+import io.minikafka.broker.log.sync.FlushThreads;
 import io.minikafka.broker.metrics.Sampler;
 import io.minikafka.broker.network.NetworkConfig;
 import io.netty.bootstrap.AbstractBootstrap;

@@ -62,7 +62,7 @@ final class RestoredLog {
             log.replica().append(batches.slice(from, batches.limit() - from));
         }
         if (batches.remaining() >= EARLY_SYNC_BYTES) {
-            earlySync = log.syncNow(); // it covers the earlier ones
+            earlySync = log.durability().syncNow(); // it covers the earlier ones
         }
     }
 

@@ -6,7 +6,6 @@ import io.minikafka.broker.feature.bucket.core.Download;
 import io.minikafka.broker.feature.bucket.core.Failures;
 import io.minikafka.broker.feature.bucket.core.LostRange;
 import io.minikafka.broker.feature.bucket.core.PartitionId;
-import io.minikafka.broker.log.FlushThreads;
 import io.minikafka.broker.log.LogCheck;
 import io.minikafka.broker.log.LogContext;
 import io.minikafka.broker.log.LogManager;
@@ -14,6 +13,7 @@ import io.minikafka.broker.log.LogSpec;
 import io.minikafka.broker.log.PartitionLog;
 import io.minikafka.broker.log.segment.FlushConfig;
 import io.minikafka.broker.log.segment.LogConfig;
+import io.minikafka.broker.log.sync.FlushThreads;
 import io.minikafka.broker.metadata.BrokerConfigs;
 import io.minikafka.broker.storage.DataFolder;
 import io.minikafka.broker.topic.config.TopicDefaults;
@@ -134,7 +134,7 @@ final class RestoredLogs implements Download.Target, AutoCloseable {
         }
         if (log.sizeInBytes() == 0
                 || log.hasLostRecords()
-                || log.outOfService().isPresent()
+                || log.durability().outOfService().isPresent()
                 || withLosses.contains(partition.toString())
                 || !isIntact(log, plan.chain().catalog().partition(id).range().startOffset())) {
             return Optional.empty();

@@ -1,10 +1,10 @@
-package io.minikafka.broker.log;
+package io.minikafka.broker.log.sync;
 
 import io.minikafka.broker.health.FailureLog;
-import io.minikafka.broker.log.JournaledLog.Tail;
 import io.minikafka.broker.log.journal.Frame;
 import io.minikafka.broker.log.journal.JournalFile;
 import io.minikafka.broker.log.journal.JournalWriter;
+import io.minikafka.broker.log.sync.JournaledLog.Tail;
 import io.minikafka.broker.storage.DataFolder;
 import io.minikafka.broker.storage.FileSystem;
 import io.minikafka.broker.storage.FolderFeature;
@@ -31,7 +31,6 @@ import org.slf4j.LoggerFactory;
  */
 final class Journal {
     private static final Logger LOG = LoggerFactory.getLogger(Journal.class);
-    static final int FILE_BYTES = 128 << 20;
     private static final int MAX_FILES = 4;
 
     /** A file, and the offset at which the entries of each log in it end. */
@@ -40,7 +39,7 @@ final class Journal {
     private final DataFolder data;
     private final Path folder;
     private final FileSystem files;
-    private final LogContext context;
+    private final SyncContext context;
     private final int fileBytes;
     private final FailureLog writes = new FailureLog();
     private final Queue<Contents> sealed = new ConcurrentLinkedQueue<>();
@@ -53,7 +52,7 @@ final class Journal {
     private boolean isPaused; // from a failure until the next checkpoint
     private boolean isClosed;
 
-    Journal(DataFolder data, LogContext context, int fileBytes) {
+    Journal(DataFolder data, SyncContext context, int fileBytes) {
         this.data = data;
         this.folder = data.path().resolve(JournalFile.FOLDER);
         this.files = context.files();
@@ -245,17 +244,7 @@ final class Journal {
     /** After {@link #close}: deletes the files that no log needs, and returns whether that was all of them. */
     boolean remove() throws IOException {
         release();
-        removeFolder(files, folder);
+        JournalFile.removeFolder(files, folder);
         return sealed.isEmpty();
-    }
-
-    /** Makes the deletions in the folder durable, and deletes it if it is empty. */
-    static void removeFolder(FileSystem files, Path folder) throws IOException {
-        if (files.exists(folder)) {
-            files.syncFolder(folder);
-            if (files.list(folder).isEmpty()) {
-                files.delete(folder);
-            }
-        }
     }
 }

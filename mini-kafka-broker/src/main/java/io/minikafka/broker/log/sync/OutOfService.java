@@ -1,4 +1,4 @@
-package io.minikafka.broker.log;
+package io.minikafka.broker.log.sync;
 
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.error.BrokerException;

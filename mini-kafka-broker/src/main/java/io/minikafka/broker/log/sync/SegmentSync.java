@@ -1,4 +1,4 @@
-package io.minikafka.broker.log;
+package io.minikafka.broker.log.sync;
 
 import io.minikafka.broker.log.segment.BatchScanner;
 import io.minikafka.broker.log.segment.FlushConfig;
@@ -23,7 +23,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Fsyncs the segments of a log and the names of their files. Everything else in a log can be rebuilt from the batches,
- * and waits for {@link LogFlusher}.
+ * and waits for {@code LogFlusher}.
  *
  * <p>After a failed fsync nothing is synced any more, see {@link OutOfService}.
  *
@@ -54,7 +54,7 @@ final class SegmentSync {
     SegmentSync(
             TopicPartition partition,
             Path folder,
-            LogContext context,
+            SyncContext context,
             FlushProgress opened,
             boolean folderMayBeNew,
             Supplier<LogView> newestView) {
@@ -80,17 +80,27 @@ final class SegmentSync {
         return true;
     }
 
+    TopicPartition partition() {
+        return partition;
+    }
+
+    Path folder() {
+        return folder;
+    }
+
+    FileSystem files() {
+        return files;
+    }
+
     /** Runs {@code listener} after each sync, and when the log goes out of service. */
     void onSync(Runnable newListener) {
         listener = newListener;
     }
 
-    /** All records below this offset are on the disk, in the segments or in the journal. */
     long durableOffset() {
         return Math.max(syncedOffset, journaledOffset);
     }
 
-    /** The segments have all records below this offset on the disk. */
     long syncedOffset() {
         return syncedOffset;
     }
@@ -168,11 +178,7 @@ final class SegmentSync {
         }
     }
 
-    /**
-     * Fsyncs the batches of {@code view} and the names of their files.
-     *
-     * @throws IOException if an fsync failed, and the log is {@link #outOfService}; or if a file could not be opened
-     */
+    /** See {@link LogDurability#syncSegments}. */
     void sync(LogView view) throws IOException {
         boolean changed = true;
         syncLock.lock();
@@ -277,16 +283,11 @@ final class SegmentSync {
         }
     }
 
-    /**
-     * Takes the log out of service if {@code failure} is a failed fsync, a changed segment or damaged state. Whoever changes files of
-     * the log reports its failures here, because the operating system reports a failed fsync only once.
-     *
-     * @return the exception to throw
-     */
+    /** See {@link LogDurability#reportFailure}. */
     IOException reportFailure(IOException failure) {
         boolean isLasting = failure instanceof SyncFailedException
                 || failure instanceof SegmentChangedException
-                || failure instanceof DamagedStateException;
+                || failure instanceof UnusableLogException;
         if (!isLasting || closed) {
             return failure;
         }
@@ -326,7 +327,7 @@ final class SegmentSync {
     }
 
     private String reason(IOException e) {
-        if (e instanceof DamagedStateException) {
+        if (e instanceof UnusableLogException) {
             return e.getMessage();
         }
         return e instanceof SyncFailedException

@@ -1,11 +1,11 @@
-package io.minikafka.broker.log;
+package io.minikafka.broker.log.sync;
 
-import io.minikafka.broker.log.JournaledLog.Tail;
+import io.minikafka.broker.log.sync.JournaledLog.Tail;
 import java.util.ArrayDeque;
-import java.util.LinkedHashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Queue;
-import java.util.Set;
 import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 
@@ -23,7 +23,7 @@ final class GroupCommit {
     private final FlushThreads threads;
     private final int minLogs;
     private final Object lock = new Object();
-    private Set<JournaledLog> waiting = new LinkedHashSet<>(); // each log at most once
+    private Map<JournaledLog, SyncRequest> waiting = new LinkedHashMap<>();
     private boolean isRunning;
     private boolean isDue; // whether the next round begins although a request is still appending
     private volatile Future<?> gathering; // the timer that ends it; null if no request is appending
@@ -34,10 +34,10 @@ final class GroupCommit {
         this.minLogs = minLogs;
     }
 
-    /** Leads to one call of the log's {@link FlushScheduler#sync} or {@link FlushScheduler#syncLater}. */
-    void add(JournaledLog log) {
+    /** A log has at most one request at a time. */
+    void add(JournaledLog log, SyncRequest request) {
         synchronized (lock) {
-            waiting.add(log);
+            waiting.put(log, request);
             isDue |= gathering == null;
         }
         startIfDue();
@@ -80,16 +80,16 @@ final class GroupCommit {
         try {
             threads.execute(this::runRound);
         } catch (RejectedExecutionException | OutOfMemoryError e) {
-            Set<JournaledLog> logs = take();
+            Map<JournaledLog, SyncRequest> logs = take();
             endRound();
-            logs.forEach(log -> log.scheduler.syncLater(log::syncSegments)); // fails those who wait, if need be
+            logs.forEach((log, request) -> request.syncLater(log::syncSegments)); // fails those who wait, if need be
         }
     }
 
-    private Set<JournaledLog> take() {
+    private Map<JournaledLog, SyncRequest> take() {
         synchronized (lock) {
-            Set<JournaledLog> taken = waiting;
-            waiting = new LinkedHashSet<>();
+            Map<JournaledLog, SyncRequest> taken = waiting;
+            waiting = new LinkedHashMap<>();
             isDue = false;
             return taken;
         }
@@ -104,7 +104,7 @@ final class GroupCommit {
     }
 
     private void runRound() {
-        Set<JournaledLog> logs = Set.of();
+        Map<JournaledLog, SyncRequest> logs = Map.of();
         try {
             logs = take();
             if (areMany(logs) && journal.prepare()) {
@@ -116,42 +116,40 @@ final class GroupCommit {
         }
     }
 
-    private boolean areMany(Set<JournaledLog> logs) {
+    private boolean areMany(Map<JournaledLog, SyncRequest> logs) {
         return logs.size() >= minLogs
-                && logs.stream().filter(log -> !log.isDurable()).count() >= minLogs;
+                && logs.keySet().stream().filter(log -> !log.isDurable()).count() >= minLogs;
     }
 
     /** Removes the logs that it has dealt with. */
-    private void writeJournal(Set<JournaledLog> logs) {
+    private void writeJournal(Map<JournaledLog, SyncRequest> logs) {
         Queue<Tail> tails = new ArrayDeque<>();
-        for (JournaledLog log : List.copyOf(logs)) {
+        for (JournaledLog log : List.copyOf(logs.keySet())) {
             if (!log.isDurable()) {
-                log.tail().ifPresentOrElse(tails::add, () -> {
-                    logs.remove(log);
-                    log.scheduler.syncLater(log::join);
-                });
+                log.tail().ifPresentOrElse(tails::add, () -> logs.remove(log).syncLater(log::join));
             }
         }
         while (!tails.isEmpty()) {
             for (Tail tail : journal.write(tails)) {
                 JournaledLog log = tail.owner();
-                logs.remove(log);
-                log.scheduler.sync(() -> log.journaled(tail.view()));
+                logs.remove(log).sync(() -> log.journaled(tail.view()));
             }
         }
     }
 
     /** This thread syncs the last log itself, so a single log costs no further hand-off. */
-    private static void syncSeparately(Set<JournaledLog> logs) {
+    private static void syncSeparately(Map<JournaledLog, SyncRequest> logs) {
         int left = logs.size();
-        for (JournaledLog log : logs) {
+        for (Map.Entry<JournaledLog, SyncRequest> entry : logs.entrySet()) {
+            JournaledLog log = entry.getKey();
+            SyncRequest request = entry.getValue();
             left--;
             if (log.isDurable()) {
-                log.scheduler.sync(() -> {});
+                request.sync(() -> {});
             } else if (left > 0) {
-                log.scheduler.syncLater(log::syncSegments);
+                request.syncLater(log::syncSegments);
             } else {
-                log.scheduler.sync(log::syncSegments);
+                request.sync(log::syncSegments);
             }
         }
     }

@@ -1,4 +1,4 @@
-package io.minikafka.broker.log;
+package io.minikafka.broker.log.sync;
 
 import io.minikafka.broker.health.PeriodicTasks;
 import java.util.concurrent.Future;

@@ -1,4 +1,4 @@
-package io.minikafka.broker.log;
+package io.minikafka.broker.log.sync;
 
 /**
  * How far a log is on the disk.
@@ -7,19 +7,19 @@ package io.minikafka.broker.log;
  * @param syncedOffset the batches before it are on the disk, so a log that ends earlier has lost records. It is at least the recovery
  *     point
  */
-record FlushProgress(long recoveryPoint, long syncedOffset) {
-    static final FlushProgress NONE = new FlushProgress(0, 0);
+public record FlushProgress(long recoveryPoint, long syncedOffset) {
+    public static final FlushProgress NONE = new FlushProgress(0, 0);
 
-    FlushProgress {
+    public FlushProgress {
         syncedOffset = Math.max(recoveryPoint, syncedOffset);
     }
 
     /** What is left when the log ends at {@code offset}. */
-    FlushProgress upTo(long offset) {
+    public FlushProgress upTo(long offset) {
         return new FlushProgress(Math.min(recoveryPoint, offset), Math.min(syncedOffset, offset));
     }
 
-    boolean isBehind(FlushProgress other) {
+    public boolean isBehind(FlushProgress other) {
         return recoveryPoint < other.recoveryPoint || syncedOffset < other.syncedOffset;
     }
 }

@@ -1,7 +1,8 @@
-package io.minikafka.broker.log;
+package io.minikafka.broker.log.sync;
 
 import io.minikafka.broker.health.FailureLog;
 import io.minikafka.broker.log.segment.FlushConfig;
+import io.minikafka.broker.log.segment.LogErrors;
 import io.minikafka.broker.log.segment.LogView;
 import io.minikafka.broker.storage.FileSystem;
 import io.minikafka.common.TopicPartition;
@@ -30,7 +31,7 @@ import org.slf4j.LoggerFactory;
  * <p>Threads: any. One flush thread at a time syncs. The monitor of {@code waiting} guards that queue and
  * {@code closed}, and is never held during a callback.
  */
-final class FlushScheduler {
+final class FlushScheduler implements SyncRequest {
     private static final Logger LOG = LoggerFactory.getLogger(FlushScheduler.class);
     private static final CompletableFuture<Void> DONE = CompletableFuture.completedFuture(null);
 
@@ -51,6 +52,7 @@ final class FlushScheduler {
     private final FlushThreads threads;
     private final SegmentSync segments;
     private final Supplier<LogView> view;
+    private final SharedSyncs shared;
     private volatile FlushConfig config; // written by reconfigure
     private final AtomicReference<State> state = new AtomicReference<>(State.IDLE);
     private final AtomicBoolean timed = new AtomicBoolean(); // whether a timer is set
@@ -59,8 +61,6 @@ final class FlushScheduler {
     private volatile Future<?> timer = DONE; // written by the thread that set timed
     private final FailureLog syncs = new FailureLog();
     private volatile boolean closed; // written under the monitor
-    private volatile PartitionLog log; // written once by share, like the next; null without a journal
-    private volatile SharedSyncs shared;
     private volatile JournaledLog journaled; // null before the first shared sync; written by whoever submits
 
     FlushScheduler(
@@ -68,27 +68,27 @@ final class FlushScheduler {
             FlushConfig config,
             FlushThreads threads,
             SegmentSync segments,
-            Supplier<LogView> view) {
+            Supplier<LogView> view,
+            SharedSyncs shared) {
         this.partition = partition;
         this.config = config;
         this.threads = threads;
         this.segments = segments;
         this.view = view;
+        this.shared = shared;
     }
 
-    /** Lets the commits of {@code own} share their fsyncs with other logs. */
-    void share(PartitionLog own, SharedSyncs with) {
-        log = own;
-        shared = with;
+    FlushConfig config() {
+        return config;
     }
 
     Optional<JournaledLog> journaled() {
         return Optional.ofNullable(journaled);
     }
 
-    /** See {@link PartitionLog#gatherSyncs}. */
+    /** See {@link LogDurability#gatherSyncs}. */
     boolean gather(int logs) {
-        boolean gathers = config.syncsCommits() && shared != null && shared.areEnough(logs);
+        boolean gathers = config.syncsCommits() && shared.areEnough(logs);
         if (gathers) {
             shared.commits().gather();
         }
@@ -99,7 +99,6 @@ final class FlushScheduler {
         shared.commits().endGathering();
     }
 
-    /** Applies a new policy. What still waits under the old one is synced now. */
     void reconfigure(FlushConfig next) {
         if (next.equals(config)) {
             return;
@@ -133,19 +132,19 @@ final class FlushScheduler {
         releasedOffset.accumulateAndGet(offset, Math::max);
     }
 
-    /** See {@link PartitionLog#storedOffset}. */
+    /** See {@link LogDurability#storedOffset}. */
     long storedOffset() {
         return config.syncsCommits()
                 ? Math.max(releasedOffset.get(), segments.durableOffset())
                 : view.get().logEndOffset();
     }
 
-    /** See {@link PartitionLog#whenStored}. */
+    /** See {@link LogDurability#whenStored}. */
     CompletableFuture<Void> whenStored(long offset) {
         return whenDurable(offset - (config.messages() - 1)).thenRun(() -> release(offset));
     }
 
-    /** See {@link PartitionLog#whenDurable}. */
+    /** See {@link LogDurability#whenDurable}. */
     CompletableFuture<Void> whenDurable(long offset) {
         if (segments.durableOffset() >= offset) {
             return DONE;
@@ -153,7 +152,7 @@ final class FlushScheduler {
         CompletableFuture<Void> synced = new CompletableFuture<>();
         synchronized (waiting) {
             if (closed) {
-                return CompletableFuture.failedFuture(PartitionLog.closedException(partition));
+                return CompletableFuture.failedFuture(LogErrors.closed(partition));
             }
             waiting.add(new Waiting(offset, synced));
         }
@@ -201,8 +200,8 @@ final class FlushScheduler {
 
     private void submit() {
         try {
-            if (shared != null && config.syncsCommits()) {
-                shared.commits().add(journaledLog());
+            if (shared.hasJournal() && config.syncsCommits()) {
+                shared.commits().add(journaledLog(), this);
             } else {
                 syncLater(() -> segments.sync(view.get()));
             }
@@ -213,13 +212,13 @@ final class FlushScheduler {
 
     private JournaledLog journaledLog() {
         if (journaled == null) {
-            journaled = new JournaledLog(log, this);
+            journaled = new JournaledLog(segments, view, () -> closed);
         }
         return journaled;
     }
 
-    /** Runs {@link #sync} on a flush thread. */
-    void syncLater(FileSystem.Change how) {
+    @Override
+    public void syncLater(FileSystem.Change how) {
         try {
             threads.execute(() -> sync(how));
         } catch (RejectedExecutionException | OutOfMemoryError e) {
@@ -232,8 +231,8 @@ final class FlushScheduler {
         failWaiting(failure);
     }
 
-    /** Ends the sync that was requested, after {@code how} has made the records durable. */
-    void sync(FileSystem.Change how) {
+    @Override
+    public void sync(FileSystem.Change how) {
         Throwable failure = null;
         try {
             how.run();
@@ -316,7 +315,7 @@ final class FlushScheduler {
         }
         timer.cancel(false);
         for (Waiting one : takeWaiting()) {
-            one.synced().completeExceptionally(PartitionLog.closedException(partition));
+            one.synced().completeExceptionally(LogErrors.closed(partition));
         }
     }
 }

@@ -1,4 +1,4 @@
-package io.minikafka.broker.log;
+package io.minikafka.broker.log.sync;
 
 import io.minikafka.broker.log.journal.JournalEntry;
 import io.minikafka.broker.log.journal.JournalMark;
@@ -9,6 +9,8 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Optional;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 
 /**
  * A log's part in the {@link Journal}. The journal only extends a segment that is on the disk together with a {@link JournalMark}, so
@@ -38,22 +40,24 @@ final class JournaledLog {
         }
     }
 
-    final FlushScheduler scheduler;
-    private final PartitionLog log;
+    private final SegmentSync segments;
+    private final Supplier<LogView> newestView;
+    private final BooleanSupplier isStopped;
     private final String name;
     private final ReentrantLock lock = new ReentrantLock();
     private State state = State.OUTSIDE;
     private JournalMark mark; // null while OUTSIDE
     private volatile boolean isDeleted;
 
-    JournaledLog(PartitionLog log, FlushScheduler scheduler) {
-        this.log = log;
-        this.scheduler = scheduler;
-        this.name = log.partition().toString();
+    JournaledLog(SegmentSync segments, Supplier<LogView> newestView, BooleanSupplier isStopped) {
+        this.segments = segments;
+        this.newestView = newestView;
+        this.isStopped = isStopped;
+        this.name = segments.partition().toString();
     }
 
     boolean isDurable() {
-        return log.durableOffset() >= log.logEndOffset();
+        return segments.durableOffset() >= newestView.get().logEndOffset();
     }
 
     /** Empty if the segments have to be synced instead. */
@@ -63,8 +67,8 @@ final class JournaledLog {
             if (state != State.JOINED) {
                 return Optional.empty();
             }
-            LogView view = log.view();
-            return log.sync.durableView().flatMap(durable -> between(durable, view));
+            LogView view = newestView.get();
+            return segments.durableView().flatMap(durable -> between(durable, view));
         } finally {
             lock.unlock();
         }
@@ -82,11 +86,11 @@ final class JournaledLog {
 
     /** The journal has the tail of {@code view} on the disk. */
     void journaled(LogView view) {
-        log.sync.journaled(view);
+        segments.journaled(view);
     }
 
     void syncSegments() throws IOException {
-        log.sync.sync(log.view());
+        segments.sync(newestView.get());
     }
 
     /** Syncs the segments, and lets later syncs use the journal. */
@@ -99,11 +103,13 @@ final class JournaledLog {
     private Optional<JournalMark> createMark() {
         lock.lock();
         try {
-            if (state == State.OUTSIDE && !log.isClosed() && log.outOfService().isEmpty()) {
+            if (state == State.OUTSIDE
+                    && !isStopped.getAsBoolean()
+                    && segments.outOfService().isEmpty()) {
                 JournalMark next =
-                        new JournalMark(log.folder(), RandomIds.next().getLeastSignificantBits());
-                next.create(log.files());
-                log.sync.folderChanged();
+                        new JournalMark(segments.folder(), RandomIds.next().getLeastSignificantBits());
+                next.create(segments.files());
+                segments.folderChanged();
                 mark = next;
                 state = State.JOINING;
             }
@@ -121,10 +127,10 @@ final class JournaledLog {
         if (left.isPresent()) {
             syncSegments();
             try {
-                log.files().delete(left.get().path());
-                log.files().syncFolder(log.folder());
+                segments.files().delete(left.get().path());
+                segments.files().syncFolder(segments.folder());
             } catch (IOException e) {
-                throw log.reportFailure(e);
+                throw segments.reportFailure(e);
             }
             advance(left.get(), State.LEAVING, State.OUTSIDE);
         }
@@ -134,7 +140,7 @@ final class JournaledLog {
     void deleteMark() throws IOException {
         Optional<JournalMark> left = beginLeaving();
         if (left.isPresent()) {
-            log.files().delete(left.get().path());
+            segments.files().delete(left.get().path());
         }
     }
 
@@ -167,7 +173,7 @@ final class JournaledLog {
 
     /** Whether the journal has the only durable copy of a record before {@code offset}. */
     boolean needsEntriesBefore(long offset) {
-        return !isDeleted && log.sync.syncedOffset() < offset;
+        return !isDeleted && segments.syncedOffset() < offset;
     }
 
     private static Segment activeSegment(LogView view) {

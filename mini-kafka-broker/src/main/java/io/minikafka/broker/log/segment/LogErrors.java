@@ -1,0 +1,19 @@
+package io.minikafka.broker.log.segment;
+
+import io.minikafka.common.TopicPartition;
+import io.minikafka.common.error.BrokerException;
+import io.minikafka.common.error.ErrorCode;
+import java.io.IOException;
+
+/** The errors with which a log answers its clients. */
+public final class LogErrors {
+    private LogErrors() {}
+
+    public static BrokerException closed(TopicPartition partition) {
+        return new BrokerException(ErrorCode.NOT_LEADER_OR_FOLLOWER, "the log of " + partition + " is closed");
+    }
+
+    public static BrokerException storageError(String what, IOException e) {
+        return new BrokerException(ErrorCode.KAFKA_STORAGE_ERROR, what + ": " + e.getMessage(), e);
+    }
+}

@@ -1,0 +1,188 @@
+package io.minikafka.broker.log.sync;
+
+import io.minikafka.broker.log.segment.FlushConfig;
+import io.minikafka.broker.log.segment.LogView;
+import io.minikafka.common.TopicPartition;
+import io.minikafka.common.error.BrokerException;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+
+/**
+ * How far the batches of one log are on the disk. It owns the log's flush policy, the fsyncs of its segments and its part in the
+ * journal. The description of this package explains the offsets.
+ *
+ * <p>Threads: any. Only the methods that say so wait for the disk.
+ */
+public final class LogDurability {
+    /**
+     * A log that has just been recovered.
+     *
+     * @param progress how far it is on the disk
+     * @param isEmpty then the name of its folder may not be on the disk yet
+     */
+    public record Opened(TopicPartition partition, Path folder, FlushProgress progress, boolean isEmpty) {}
+
+    private final Supplier<LogView> view;
+    private final SegmentSync segments;
+    private final FlushScheduler scheduler;
+
+    /** @param view the newest view of the log; not called before {@link #start} */
+    public LogDurability(
+            Opened log, FlushConfig config, SyncContext context, SharedSyncs shared, Supplier<LogView> view) {
+        this.view = view;
+        this.segments = new SegmentSync(log.partition(), log.folder(), context, log.progress(), log.isEmpty(), view);
+        this.scheduler = new FlushScheduler(log.partition(), config, context.threads(), segments, view, shared);
+    }
+
+    /** Applies the flush policy to what recovery has found, see {@link SegmentSync#opened}. Waits for the disk. */
+    public void start() throws IOException {
+        segments.onSync(scheduler::completeWaiting);
+        segments.opened(view.get(), scheduler.config());
+        long endOffset = view.get().logEndOffset();
+        if (durableOffset() < endOffset) {
+            appended(endOffset);
+        }
+    }
+
+    /** Runs {@code listener} after each sync, and when the log goes out of service. Set once, before the first append. */
+    public void onSync(Runnable listener) {
+        segments.onSync(() -> {
+            scheduler.completeWaiting();
+            listener.run();
+        });
+    }
+
+    /** The segments have all records below this offset on the disk. */
+    public long syncedOffset() {
+        return segments.syncedOffset();
+    }
+
+    /** All records below this offset are on the disk, in the segments or in the journal. */
+    public long durableOffset() {
+        return segments.durableOffset();
+    }
+
+    /**
+     * The records below this offset are as safe as the {@link FlushConfig} demands, so they may be committed. It is the log's
+     * end, unless an append waits for its fsync.
+     */
+    public long storedOffset() {
+        return scheduler.storedOffset();
+    }
+
+    /**
+     * Completes when the records below {@code offset} are on the disk, on the thread that synced them. Fails with a
+     * {@link BrokerException}: KAFKA_STORAGE_ERROR, or NOT_LEADER_OR_FOLLOWER if the log is closed first. The flush policy
+     * decides when the sync begins.
+     */
+    public CompletableFuture<Void> whenDurable(long offset) {
+        return scheduler.whenDurable(offset);
+    }
+
+    /** Like {@link #whenDurable}, but completes when {@link #storedOffset} has reached {@code offset}, the end of an append. */
+    public CompletableFuture<Void> whenStored(long offset) {
+        return scheduler.whenStored(offset);
+    }
+
+    /** Syncs all records that are appended, whatever the flush policy. Completes as {@link #whenDurable} does. */
+    public CompletableFuture<Void> syncNow() {
+        return scheduler.syncNow();
+    }
+
+    /**
+     * Fsyncs the batches of {@code settled} and the names of their files, without the journal. Waits for the disk.
+     *
+     * @throws IOException if an fsync failed, and the log is {@link #outOfService}; or if a file could not be opened
+     */
+    public void syncSegments(LogView settled) throws IOException {
+        segments.sync(settled);
+    }
+
+    /**
+     * To be called before an append of a request that writes to so many {@code logs}, so that they share one fsync. If it returns true
+     * for any of them, call {@link #startGatheredSyncs} on that one after the last append. Otherwise they wait some milliseconds.
+     */
+    public boolean gatherSyncs(int logs) {
+        return scheduler.gather(logs);
+    }
+
+    public void startGatheredSyncs() {
+        scheduler.endGathering();
+    }
+
+    /** The log has published the records up to {@code endOffset}. Not under its append lock. */
+    public void appended(long endOffset) {
+        scheduler.appended(endOffset);
+    }
+
+    /** What an append has left at {@code offset} is cut off. Under the log's append lock. */
+    public void appendFailed(long offset) {
+        segments.appendFailed(offset);
+    }
+
+    /** A segment was created. To be called before it is published. */
+    public void folderChanged() {
+        segments.folderChanged();
+    }
+
+    /** Applies a new policy. What still waits under the old one is synced now. */
+    public void reconfigure(FlushConfig next) {
+        scheduler.reconfigure(next);
+    }
+
+    /** Has to succeed before a segment is cut or replaced, or a replay of the journal would undo that. Waits for the disk. */
+    public void leaveJournal() throws IOException {
+        Optional<JournaledLog> journaled = journaled();
+        if (journaled.isPresent()) {
+            journaled.get().leave();
+        }
+    }
+
+    /** Empty if the log has never waited for a shared sync. */
+    Optional<JournaledLog> journaled() {
+        return scheduler.journaled();
+    }
+
+    /** Why the log can neither be read nor written until it is opened again; empty if it can. */
+    public Optional<OutOfService> outOfService() {
+        return segments.outOfService();
+    }
+
+    /**
+     * Refuses a log that is {@link #outOfService}.
+     *
+     * @throws BrokerException KAFKA_STORAGE_ERROR
+     */
+    public void requireInService() {
+        segments.requireInService();
+    }
+
+    /**
+     * Takes the log out of service if {@code failure} is a failed fsync, a changed segment or an {@link UnusableLogException}. Whoever
+     * changes files of the log reports its failures here, because the operating system reports a failed fsync only once. Waits for the disk.
+     *
+     * @return the exception to throw
+     */
+    public IOException reportFailure(IOException failure) {
+        return segments.reportFailure(failure);
+    }
+
+    /** @param reason what happened, and what to do before a restart */
+    public void takeOutOfService(String reason) {
+        segments.takeOutOfService(reason);
+    }
+
+    /** Requests no further sync, and fails the futures that wait for one. */
+    public void stop() {
+        scheduler.close();
+    }
+
+    /** Stops. From now on missing files are no failure, because the folder of a closed log may be renamed. */
+    public void close() {
+        segments.close();
+        stop();
+    }
+}

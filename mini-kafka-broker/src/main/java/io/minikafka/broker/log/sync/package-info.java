@@ -1,0 +1,39 @@
+/**
+ * Decides when the batches of a log are on the disk. Each log has one {@link io.minikafka.broker.log.sync.LogDurability},
+ * and the logs of a data directory have one {@link io.minikafka.broker.log.sync.SharedSyncs}, which owns their journal.
+ *
+ * <h2>Offsets</h2>
+ *
+ * <pre>
+ * recovery point ≤ synced ≤ durable ≤ stored ≤ log end
+ *
+ * recovery point  Batches, indexes and epochs are on the disk. Recovery begins here.      LogFlusher
+ * synced          The segments have the batches on the disk.                              SegmentSync
+ * durable         The segments or the journal have them, so they survive a power cut.     SegmentSync
+ * stored          They are as safe as the flush policy demands, and may be committed.     FlushScheduler
+ * log end         They are in the page cache, and followers can read them.                LogWriter
+ * </pre>
+ *
+ * While a log is open, these offsets only grow, except that a stricter flush policy lowers the stored offset. A truncation closes
+ * the log and opens it again. The start offset has no place in this order, because records can be deleted before they are synced.
+ * A checkpoint stores the first two offsets as a {@link io.minikafka.broker.log.sync.FlushProgress}.
+ *
+ * <p>After an append, {@code FlushScheduler} requests a sync. {@code GroupCommit} gathers the logs that wait. If they are many, it copies
+ * their new batches into the {@code Journal} and syncs that; otherwise each {@code SegmentSync} syncs its own segments. A failed fsync
+ * of a segment takes the log {@link io.minikafka.broker.log.sync.OutOfService}.
+ *
+ * <h2>Locks</h2>
+ *
+ * A thread that holds a lock takes only locks on later lines. Only those with a star are held during an fsync, so appends take none of them.
+ *
+ * <pre>
+ * LogFlusher.flushLock *
+ * LogFiles.lock *
+ * SegmentSync.syncLock *    Journal.lock *    JournaledLog.lock     (never two of these)
+ * LogWriter.appendLock
+ * FlushScheduler.waiting    GroupCommit.lock    SharedSyncs.creating
+ * </pre>
+ *
+ * Futures complete, and listeners run, on the thread that synced, after it has released the locks of this package.
+ */
+package io.minikafka.broker.log.sync;
