@@ -2,7 +2,6 @@ package io.minikafka.broker.log;
 
 import io.minikafka.broker.log.LogLoader.LastStop;
 import io.minikafka.broker.log.journal.JournalFile;
-import io.minikafka.broker.log.producer.ProducerSweep;
 import io.minikafka.broker.log.segment.LogConfig;
 import io.minikafka.broker.log.segment.LogErrors;
 import io.minikafka.broker.log.sync.FlushProgress;
@@ -22,14 +21,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Opens, flushes, checkpoints and deletes the logs of a data folder.
+ * Opens, truncates and deletes the logs of a data folder. Its {@link Checkpointer} flushes them.
  *
  * <p>Threads: any. Methods that wait for the disk,
  * such as {@link #checkpoint}, belong on the storage thread, or on the thread that starts or stops the broker.
@@ -40,11 +36,9 @@ public final class LogManager {
     private final DataFolder folder;
     private final LogContext context;
     private final LogFolders folders;
-    private final AtomicBoolean storePending = new AtomicBoolean();
-    private final LoggedFlushes flushes = new LoggedFlushes();
-    private final FlushRotation rotation = new FlushRotation();
     private final OpenLogs logs;
     private final SharedSyncs syncs;
+    private final Checkpointer checkpointer;
     private final UnreplayedLogs unreplayed = new UnreplayedLogs();
     private final Set<TopicPartition> truncated = ConcurrentHashMap.newKeySet(); // since the start
     private final Set<TopicPartition> prepared = new HashSet<>(); // only for the thread that creates logs
@@ -59,9 +53,10 @@ public final class LogManager {
         this.wasInCluster = folder.isInCluster();
         this.cleanerOffsets = CleanerOffsets.load(folder);
         this.syncs = new SharedSyncs(folder, context.forSyncs(), journal);
-        this.context = context.with(this::storeSoon, cleanerOffsets, syncs);
         this.folders = new LogFolders(folder, context.storage());
         this.logs = new OpenLogs(folder);
+        this.checkpointer = new Checkpointer(logs, syncs, context);
+        this.context = context.with(checkpointer::storeSoon, cleanerOffsets, syncs);
     }
 
     /** Replays the journal, but opens no log yet. Folders that an earlier broker had to delete are deleted on the storage thread. */
@@ -306,7 +301,7 @@ public final class LogManager {
     /** Makes a repaired segment part of a follower's log, and returns the log to use from now on. Fails as {@link #cutTo} does. */
     public PartitionLog install(RepairedSegment segment) {
         PartitionLog log = segment.log();
-        flushes.flush(log); // or recovery would set aside what follows other damage in the synced batches
+        checkpointer.flush(log); // or recovery would set aside what follows other damage in the synced batches
         return change(log, Long.MAX_VALUE, cut -> {
             log.stop(); // first, so that no compaction stores its offset any more
             cleanerOffsets.makeDirtyFrom(log.partition(), segment.baseOffset());
@@ -450,46 +445,16 @@ public final class LogManager {
         unreplayed.deleted(partition);
     }
 
-    /**
-     * Flushes the logs and writes their recovery points to the checkpoint file. If a flush fails, the log keeps its old
-     * recovery point, and the next checkpoint tries again.
-     *
-     * @return whether everything was flushed
-     */
+    /** Runs a {@link Checkpointer#full} checkpoint, and returns whether everything was flushed. */
     public boolean checkpoint() {
-        return checkpoint(log -> true);
-    }
-
-    /** The same, but it flushes only the logs that {@link FlushRotation} chooses. The batches of all logs are synced. */
-    public boolean periodicCheckpoint() {
-        return checkpoint(rotation.next(openLogs())::contains);
-    }
-
-    private boolean checkpoint(Predicate<PartitionLog> isDue) {
         folders.deleteAgain();
-        List<ProducerSweep.Log> producers = openLogs().stream()
-                .<ProducerSweep.Log>map(log -> log.transactions()::makeRoom)
-                .toList();
-        ProducerSweep.run(producers, context.producerBudget());
-        syncs.beforeCheckpoint();
-        // Without the lock: a truncation does not wait for that.
-        boolean complete = flushes.flushChanged(openLogs(), isDue);
-        syncs.afterCheckpoint();
-        return logs.storeRecoveryPoints() && complete;
+        return checkpointer.full();
     }
 
-    /** Writes the checkpoint file after the flushes that are queued already, once for all of them. */
-    private void storeSoon() {
-        if (storePending.compareAndSet(false, true)) {
-            try {
-                context.storage().execute(() -> {
-                    storePending.set(false);
-                    logs.storeRecoveryPoints();
-                });
-            } catch (RejectedExecutionException e) {
-                LOG.debug("the last checkpoint writes the recovery points of {}", folder.path(), e);
-            }
-        }
+    /** Runs a {@link Checkpointer#periodic} checkpoint, and returns whether everything was synced. */
+    public boolean periodicCheckpoint() {
+        folders.deleteAgain();
+        return checkpointer.periodic();
     }
 
     /**
@@ -498,8 +463,7 @@ public final class LogManager {
      */
     public void closeCleanly() {
         folders.deleteAgain();
-        boolean complete = flushes.flushAll(openLogs());
-        complete &= logs.storeRecoveryPoints();
+        boolean complete = checkpointer.last();
         closeAll();
         complete &= syncs.removeJournal(
                 openLogs().stream().map(PartitionLog::durability).toList());
