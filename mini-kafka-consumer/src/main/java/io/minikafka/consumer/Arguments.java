@@ -5,7 +5,7 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.Set;
 
-/** Checks the arguments for which Kafka's consumers throw an {@link IllegalArgumentException}. */
+/** Checks the arguments of the consumers. Wrong ones cause an {@link IllegalArgumentException}. */
 final class Arguments {
     private Arguments() {}
 
@@ -16,11 +16,9 @@ final class Arguments {
         return value;
     }
 
+    /** Unlike Kafka, this accepts a negative timeout, such as the time that is left until a missed deadline. */
     static Duration timeout(Duration timeout) {
-        if (timeout.isNegative()) {
-            throw new IllegalArgumentException("the timeout is " + timeout + "; allowed: 0 and more");
-        }
-        return timeout;
+        return timeout.isNegative() ? Duration.ZERO : timeout;
     }
 
     static void topics(Collection<String> topics) {

@@ -41,6 +41,7 @@ final class CompletedFetch implements AutoCloseable {
     private TimestampType timestampType;
     private int batchEpoch;
     private int readOfBatch;
+    private boolean isAtUnreadable; // the cursor stays at a record that a deserializer has refused
     private int abortMarkers;
     private Runnable onClose = () -> {};
 
@@ -67,6 +68,16 @@ final class CompletedFetch implements AutoCloseable {
     /** The offset after the last record that was read or skipped. */
     long nextOffset() {
         return nextOffset;
+    }
+
+    /** Whether the last read has ended at a record that could not be deserialized. */
+    boolean isAtUnreadable() {
+        return isAtUnreadable;
+    }
+
+    /** Later reads leave out the records before {@code offset}. */
+    void skipTo(long offset) {
+        nextOffset = Math.max(nextOffset, offset);
     }
 
     /** Whether the end of the last batch is known, so that the next fetch can start there. */
@@ -127,7 +138,10 @@ final class CompletedFetch implements AutoCloseable {
         } catch (BrokerException e) {
             closeBatch();
             throw unreadable(e);
-        } catch (RuntimeException | Error e) { // thrown by a deserializer
+        } catch (RecordDeserializationException e) {
+            isAtUnreadable = true;
+            throw e;
+        } catch (RuntimeException | Error e) {
             closeBatch();
             batch = null; // opened again for the next read
             throw e;
@@ -137,10 +151,13 @@ final class CompletedFetch implements AutoCloseable {
     private <K, V> boolean readBatch(List<ConsumerRecord<K, V>> out, int full, RecordParser<K, V> parser) {
         RecordCursor records = cursor;
         while (out.size() < full) {
-            if (!records.next()) {
+            if (isAtUnreadable) {
+                isAtUnreadable = false;
+            } else if (records.next()) {
+                readOfBatch++;
+            } else {
                 return false;
             }
-            readOfBatch++;
             long offset = records.offset();
             if (offset >= nextOffset) {
                 out.add(parser.parse(partition, records, timestampType).inEpoch(batchEpoch));

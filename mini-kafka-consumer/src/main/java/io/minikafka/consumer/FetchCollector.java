@@ -6,6 +6,7 @@ import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,6 +20,8 @@ import java.util.Set;
 final class FetchCollector<K, V> {
     /** The longest initial capacity of a list of records. */
     private static final int MAX_INITIAL_RECORDS = 1024;
+    /** Smaller shares would hold too few batches of the usual size. */
+    private static final int MIN_SHARE_BYTES = 64 << 10;
 
     private final Partitions partitions;
     private final PositionResolver positions;
@@ -26,12 +29,14 @@ final class FetchCollector<K, V> {
     private final RecordParser<K, V> parser;
     private final int maxPollRecords;
     private final int maxPartitionBytes;
+    private final long minShareBytes;
     private final boolean checkCrcs;
     final PollPace pace = new PollPace();
     private final PrefetchMemory memory;
     private final FetchMetrics metrics;
-    private final boolean reportsSkips; // not in a search, which would end nearly every poll without a record
+    private final Set<PartitionState> skipped = new HashSet<>(); // moved by this poll without a record
     private long lastResponseBytes;
+    private boolean hasResumed;
 
     FetchCollector(
             Partitions partitions,
@@ -46,10 +51,10 @@ final class FetchCollector<K, V> {
         this.parser = parser;
         this.maxPollRecords = config.maxPollRecords;
         this.maxPartitionBytes = config.maxPartitionFetchBytes;
+        this.minShareBytes = Math.max(MIN_SHARE_BYTES, 2L * config.fetchMinBytes);
         this.checkCrcs = config.checkCrcs;
         this.memory = inbox.memory;
         this.metrics = inbox.metrics;
-        this.reportsSkips = config.search.isEmpty();
     }
 
     /** Takes ownership of the results. */
@@ -74,8 +79,8 @@ final class FetchCollector<K, V> {
             lastResponseBytes += records.remainingBytes();
             state.add(records);
             partitions.enqueue(state);
-        } else if (state.firstRecords() != null) {
-            return; // a fetch ahead of buffered records: it is repeated after they are used up
+        } else if (state.firstRecords() != null || state.isPaused()) {
+            return; // the fetch is repeated after the buffered records are used up, or after a resume
         } else if (answer.diverging.isPresent()) {
             positions.diverged(state, answer.diverging.get());
         } else if (Fetcher.isTopicReplaced(answer.error.get().code)) {
@@ -98,16 +103,18 @@ final class FetchCollector<K, V> {
         }
         partitions.fetchesDue = false;
         List<FetchTarget> targets = new ArrayList<>();
+        int partitionBytes = partitionBytes();
         for (PartitionState state : partitions.states()) {
-            if (state.wantsFetch(maxPartitionBytes)) {
-                int bytes = Math.max(1, maxPartitionBytes - state.bufferedBytes());
+            if (state.wantsFetch(partitionBytes)) {
+                int bytes = Math.max(1, partitionBytes - state.bufferedBytes());
                 state.awaited = new FetchTarget(state, bytes);
                 targets.add(state.awaited);
             }
         }
-        if (targets.isEmpty()) {
+        if (targets.isEmpty() && !hasResumed) {
             return;
         }
+        hasResumed = false;
         Runnable fetch = () -> network.fetcher().fetch(targets);
         if (pace.isDirect()) {
             network.runDirectly(fetch, pace.returnsQuickly());
@@ -116,24 +123,53 @@ final class FetchCollector<K, V> {
         }
     }
 
+    /** Paused partitions keep their records. With equal shares of the memory, {@link #makeRoom} rarely has to drop them. */
+    private int partitionBytes() {
+        if (!partitions.usesPause) {
+            return maxPartitionBytes;
+        }
+        int sharing = 0;
+        for (PartitionState state : partitions.states()) {
+            sharing += state.mayHaveRecords() ? 1 : 0;
+        }
+        return (int) Math.min(maxPartitionBytes, Math.max(minShareBytes, memory.shareBytes(sharing)));
+    }
+
     /**
      * For a poll that has found no records. If paused partitions hold the memory that others wait for, this drops their
      * records, which are fetched again after a resume.
      */
     void makeRoom() {
-        if (memory.allowsRequests() || partitions.states().stream().noneMatch(state -> state.awaited != null)) {
+        if (memory.allowsRequests()
+                || partitions.states().stream().noneMatch(state -> state.awaited != null && !state.isPaused())) {
             return;
         }
         for (PartitionState state : partitions.states()) {
             if (!state.isReadable() && state.firstRecords() != null && !memory.allowsRequests()) {
                 state.dropRecords();
+                forget(List.of(state.partition()));
             }
         }
+    }
+
+    /** The next {@link #sendFetches} continues the partition's fetch. */
+    void resume(PartitionState state) {
+        hasResumed |= state.isPaused() && state.awaited != null;
+        state.pause(false);
     }
 
     /** Ignores the fetches of these partitions. */
     void forget(List<TopicPartition> forgotten) {
         network.run(() -> network.fetcher().forget(forgotten));
+    }
+
+    void pollBegins() {
+        skipped.clear();
+    }
+
+    /** The result of a poll without records: the positions that it has moved past markers, aborted or filtered records. */
+    ConsumerRecords<K, V> withoutRecords() {
+        return skipped.isEmpty() ? ConsumerRecords.empty() : new ConsumerRecords<>(Map.of(), positionsOf(Set.of()));
     }
 
     /**
@@ -149,24 +185,30 @@ final class FetchCollector<K, V> {
         try {
             collectInto(records);
         } catch (Error e) { // by a deserializer: no record may be lost
-            records.values().removeIf(List::isEmpty);
             undo(new ConsumerRecords<>(records));
             throw e;
         }
-        Map<TopicPartition, OffsetAndMetadata> nextOffsets = positionsOf(records.keySet());
-        records.values().removeIf(List::isEmpty);
-        return new ConsumerRecords<>(records, nextOffsets);
+        return records.isEmpty()
+                ? ConsumerRecords.empty()
+                : new ConsumerRecords<>(records, positionsOf(records.keySet()));
     }
 
+    /** Includes the skipped partitions, unless they were revoked or reset while the poll waited. */
     private Map<TopicPartition, OffsetAndMetadata> positionsOf(Set<TopicPartition> collected) {
         Map<TopicPartition, OffsetAndMetadata> positions = new HashMap<>();
         for (TopicPartition partition : collected) {
             positions.put(partition, partitions.get(partition).positionWithEpoch());
         }
+        for (PartitionState state : skipped) {
+            if (state.hasPosition()
+                    && !state.topicReplaced
+                    && partitions.find(state.partition()).orElse(null) == state) {
+                positions.put(state.partition(), state.positionWithEpoch());
+            }
+        }
         return positions;
     }
 
-    /** A partition whose position has moved without a record gets an empty list. */
     private void collectInto(Map<TopicPartition, List<ConsumerRecord<K, V>>> records) {
         int left = maxPollRecords;
         PartitionState state = partitions.firstReady();
@@ -182,8 +224,10 @@ final class FetchCollector<K, V> {
                 long from = state.position();
                 RuntimeException failure = read(state, list, left);
                 left -= list.size() - before;
-                if (!list.isEmpty() || (reportsSkips && state.position() != from)) {
+                if (!list.isEmpty()) {
                     records.put(state.partition(), list);
+                } else if (state.position() != from) {
+                    skipped.add(state);
                 }
                 if (failure != null) {
                     throwOrKeep(state, failure, left == maxPollRecords);

@@ -11,7 +11,7 @@ final class FetchInFlight {
     /** When the broker answers even without records. */
     final long endNanos;
 
-    /** How much of the response is likely to be filled, because its partitions are known to have more records. */
+    /** How much of the response is likely to be filled, because its partitions have more records, or may have. */
     final long expectedBytes;
     /** Whether it repeats a fetch whose response was dropped. */
     final boolean isRepeated;
@@ -21,7 +21,8 @@ final class FetchInFlight {
         this.startNanos = startNanos;
         this.endNanos = startNanos + TimeUnit.MILLISECONDS.toNanos(request.maxWaitMs);
         this.isRepeated = isRepeated;
-        long bytes = 0;
+        long bytes =
+                request.maxWaitMs == 0 && targets.stream().anyMatch(FetchTarget::hasUnknownEnd) ? request.maxBytes : 0;
         for (FetchTarget target : targets) {
             bytes += target.offset < target.progress.endOffset ? target.maxBytes : 0;
         }

@@ -20,6 +20,8 @@ final class FetchTarget {
     final int maxBytes;
     /** Gets the bounds of the log from each response, also from an empty one. */
     final PartitionProgress progress;
+    /** No request is sent while this is set, but one that is in flight still counts. Written by the polling thread. */
+    volatile boolean paused;
 
     /** On the polling thread. */
     FetchTarget(PartitionState state, int maxBytes) {
@@ -29,6 +31,10 @@ final class FetchTarget {
         this.lastEpoch = state.lastEpoch();
         this.maxBytes = maxBytes;
         this.progress = state.progress;
+    }
+
+    boolean hasUnknownEnd() {
+        return progress.endOffset == PartitionProgress.UNKNOWN;
     }
 
     Fetch.Partition inRequest() {

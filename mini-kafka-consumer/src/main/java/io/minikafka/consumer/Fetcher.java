@@ -30,6 +30,9 @@ import java.util.concurrent.TimeUnit;
  * records. To merge these requests again, a later one waits only as long as the earlier ones, and partitions whose
  * empty results come within {@link #MERGE_MS} are fetched together.
  *
+ * <p>New partitions get their positions one by one, and each may have a backlog. So their further requests count as full,
+ * which limits how many are in flight, and do not wait for records, so that idle partitions hold up no others.
+ *
  * <p>Threads: the event loop owns everything and calls every method. The inbox takes ownership of the results.
  */
 final class Fetcher {
@@ -95,6 +98,9 @@ final class Fetcher {
         Map<Integer, List<FetchSlot>> byBroker = new LinkedHashMap<>();
         List<TopicPartition> unknown = new ArrayList<>();
         for (FetchSlot slot : slots.due) {
+            if (slot.target.paused) {
+                continue;
+            }
             OptionalInt broker = brokerFor(slot);
             if (broker.isEmpty()) {
                 unknown.add(slot.partition);
@@ -163,7 +169,9 @@ final class Fetcher {
         if (expectedBytes / MAX_EXPECTED_RESPONSES >= maxResponseBytes()) {
             return; // until the next response
         }
-        if (othersWaitMs > MERGE_MS) {
+        if (!waiting.isEmpty() && ready.stream().anyMatch(slot -> slot.target.hasUnknownEnd())) {
+            send(broker, waiting, ready, 0);
+        } else if (othersWaitMs > MERGE_MS) {
             send(broker, waiting, ready, (int) Math.min(limits.maxWaitMs, othersWaitMs));
         } else if (othersWaitMs > -MERGE_MS && ready.stream().allMatch(slot -> slot.idle)) {
             mergeIn(othersWaitMs + MERGE_MS);

@@ -115,7 +115,6 @@ public final class MiniKafkaShareConsumer<K, V> implements ShareConsumer<K, V> {
 
     @Override
     public ConsumerRecords<K, V> poll(Duration timeout) {
-        Arguments.timeout(timeout);
         return inside(() -> {
             requireSubscription();
             if (config.explicit) {
@@ -127,13 +126,12 @@ public final class MiniKafkaShareConsumer<K, V> implements ShareConsumer<K, V> {
                         }));
             }
             acceptImplicitly();
-            return pollLoop.poll(timeout);
+            return pollLoop.poll(Arguments.timeout(timeout));
         });
     }
 
     @Override
     public ConsumerRecords<K, V> acquire(int maxRecords, Duration timeout) {
-        Arguments.timeout(timeout);
         if (maxRecords < 0) {
             throw new IllegalArgumentException("maxRecords is " + maxRecords + "; allowed: 0 and above");
         }
@@ -141,7 +139,7 @@ public final class MiniKafkaShareConsumer<K, V> implements ShareConsumer<K, V> {
             requireExplicit("acquire");
             requireSubscription();
             commit(Acknowledger.LOST_IN_POLL);
-            return pollLoop.acquire(maxRecords, timeout);
+            return pollLoop.acquire(maxRecords, Arguments.timeout(timeout));
         });
     }
 
@@ -185,8 +183,8 @@ public final class MiniKafkaShareConsumer<K, V> implements ShareConsumer<K, V> {
 
     @Override
     public Map<TopicPartition, Optional<BrokerException>> commitSync(Duration timeout) {
-        Arguments.timeout(timeout);
-        return inside(() -> acknowledger.await(commit(Acknowledger.LOST_IN_COMMIT), timeout));
+        Duration limit = Arguments.timeout(timeout);
+        return inside(() -> acknowledger.await(commit(Acknowledger.LOST_IN_COMMIT), limit));
     }
 
     @Override
@@ -227,7 +225,9 @@ public final class MiniKafkaShareConsumer<K, V> implements ShareConsumer<K, V> {
 
     @Override
     public void close(Duration timeout) {
-        Arguments.timeout(timeout);
+        if (timeout.isNegative()) {
+            throw new IllegalArgumentException("the timeout is " + timeout + "; allowed: 0 and more");
+        }
         guard.enter();
         try {
             if (!closed) {

@@ -242,10 +242,28 @@ final class OffsetCommitter {
                 .commit(commit, deadlineNanos, () -> latencyMs.record((System.nanoTime() - startNanos) / 1e6));
     }
 
+    /** What auto commit sends. A position that was committed before keeps the metadata of that commit. */
     private Map<TopicPartition, OffsetAndMetadata> committable() {
         Map<TopicPartition, OffsetAndMetadata> offsets = positions();
         offsets.keySet().removeIf(partition -> partitions.get(partition).topicReplaced);
+        offsets.replaceAll((partition, position) -> {
+            OffsetAndMetadata last = lastCommit(partitions.get(partition));
+            return last != null && last.offset() == position.offset()
+                    ? new OffsetAndMetadata(position.offset(), position.leaderEpoch(), last.metadata())
+                    : position;
+        });
         return offsets;
+    }
+
+    /** Includes commits that are still on their way. Null without one. */
+    private OffsetAndMetadata lastCommit(PartitionState state) {
+        OffsetAndMetadata last = state.committed;
+        for (SentCommit sent : unreported) {
+            if (!sent.answer.isCompletedExceptionally()) {
+                last = sent.offsets.getOrDefault(state.partition(), last);
+            }
+        }
+        return last;
     }
 
     private Map<TopicPartition, OffsetAndMetadata> uncommitted() {

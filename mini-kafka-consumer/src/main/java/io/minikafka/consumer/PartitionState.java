@@ -114,6 +114,9 @@ final class PartitionState {
 
     void pause(boolean nowPaused) {
         paused = nowPaused;
+        if (awaited != null) {
+            awaited.paused = nowPaused;
+        }
     }
 
     /** Moves to an offset of the same topic. Drops buffered records and ignores requests in flight. */
@@ -131,6 +134,22 @@ final class PartitionState {
             lastEpoch = epoch;
             epochs.put(offset.offset() - 1, epoch);
         });
+    }
+
+    /**
+     * Moves forward from a record that could not be deserialized, and keeps the buffered records. Returns false, and does
+     * nothing, if the position is not at such a record or the offset is outside the buffer.
+     */
+    boolean skipUnreadable(long offset) {
+        if (buffered.isEmpty()
+                || !buffered.peekFirst().isAtUnreadable()
+                || offset < progress.position
+                || offset > fetchOffset()) {
+            return false;
+        }
+        buffered.forEach(records -> records.skipTo(offset));
+        progress.position = offset;
+        return true;
     }
 
     /** Goes back to fetch records again. Unlike {@link #seek}, it keeps the leader epochs of the records before. */
@@ -228,6 +247,11 @@ final class PartitionState {
             bytes += records.remainingBytes();
         }
         return bytes;
+    }
+
+    /** False if the consumer is known to have returned all records of the partition. */
+    boolean mayHaveRecords() {
+        return progress.lag().orElse(1) > 0;
     }
 
     /** Whether to fetch more, so that about {@code maxBytes} are buffered at most. */

@@ -26,6 +26,8 @@ final class Partitions {
     boolean fetchesDue;
     /** Whether a partition may need a position. */
     boolean positionsDue;
+    /** Whether the application has ever paused a partition. */
+    boolean usesPause;
 
     Partitions(ThreadGuard pollingThread, FetchMetrics metrics) {
         this.pollingThread = pollingThread;

@@ -32,13 +32,14 @@ final class PollLoop<K, V> {
         this.pace = source.pace;
     }
 
-    /** Returns as soon as a position has moved; returns nothing when the time is over. */
+    /** Returns as soon as there are records. Applications take an empty result to mean that the time is over. */
     ConsumerRecords<K, V> poll(Duration timeout) {
         waits.pollBegins();
         pace.pollBegins(waits.nowNanos(), waits.takeAwaitedCall());
+        source.pollBegins();
         ConsumerRecords<K, V> records = pollUntil(waits.deadline(timeout));
-        pace.pollEnds(waits.nowNanos(), records.hasProgress());
-        if (!records.hasProgress()) {
+        pace.pollEnds(waits.nowNanos(), !records.isEmpty());
+        if (records.isEmpty()) {
             mailbox.releaseLoop();
         }
         return records;
@@ -54,13 +55,13 @@ final class PollLoop<K, V> {
             commits.autoCommitIfDue();
             positions.resolve();
             ConsumerRecords<K, V> records = collectIfOwned();
-            if (records.hasProgress()) {
+            if (!records.isEmpty()) {
                 return records;
             }
             source.makeRoom();
             long left = deadline - waits.nowNanos();
             if (left <= 0) {
-                return records;
+                return subscriber.canReturnRecords() ? source.withoutRecords() : records;
             }
             long waitNanos = Math.min(left, commits.nanosToAutoCommit());
             if (pace.isDirect()) {
@@ -79,7 +80,7 @@ final class PollLoop<K, V> {
         }
         ConsumerRecords<K, V> records = source.collect();
         source.sendFetches();
-        if (!records.hasProgress() || subscriber.canReturnRecords()) {
+        if (records.isEmpty() || subscriber.canReturnRecords()) {
             return records;
         }
         source.undo(records);

@@ -12,7 +12,8 @@ import java.util.concurrent.atomic.AtomicLong;
  * <p>Requests reserve nothing, since those for idle partitions or a frozen broker would starve the others. Instead, one
  * response from each broker adds up to an eighth of the limit. Requests are sent below three eighths. A response that
  * arrives above five eighths is dropped, and fetched again later. That leaves an eighth each for the last response that
- * was kept, for repeated responses, which are always kept, and for those that are still being received.
+ * was kept, for repeated responses, which are always kept, and for those that are still being received. The {@link
+ * Fetcher} limits the requests that are likely to be filled, so a drop needs a burst in many idle partitions at once.
  *
  * <p>Threads: the event loop takes memory. Any thread may return it, or read the amount.
  */
@@ -33,6 +34,11 @@ final class PrefetchMemory {
 
     long maxResponseBytes(int brokers) {
         return eighth / Math.max(1, brokers);
+    }
+
+    /** How much each of so many partitions may hold, so that all have records and there is still room for requests. */
+    long shareBytes(long partitions) {
+        return eighth / Math.max(1, partitions);
     }
 
     boolean allowsRequests() {

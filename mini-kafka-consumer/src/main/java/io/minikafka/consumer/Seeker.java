@@ -23,8 +23,11 @@ final class Seeker {
     }
 
     void seek(TopicPartition partition, OffsetAndMetadata offset) {
-        partitions.get(partition).seek(offset);
-        moved(List.of(partition));
+        PartitionState state = partitions.get(partition);
+        if (offset.leaderEpoch().isPresent() || !state.skipUnreadable(offset.offset())) {
+            state.seek(offset);
+            moved(List.of(partition));
+        }
     }
 
     /**
@@ -68,19 +71,15 @@ final class Seeker {
 
     void pause(Collection<TopicPartition> chosen) {
         chosen.forEach(partition -> {
-            PartitionState state = partitions.get(partition);
-            state.pause(true);
-            if (state.awaited != null) {
-                state.awaited = null;
-                source.forget(List.of(partition));
-            }
+            partitions.get(partition).pause(true);
+            partitions.usesPause = true;
         });
     }
 
     void resume(Collection<TopicPartition> chosen) {
         chosen.forEach(partition -> {
             PartitionState state = partitions.get(partition);
-            state.pause(false);
+            source.resume(state);
             partitions.resume(state);
         });
     }

@@ -29,7 +29,6 @@ public interface ShareConsumer<K, V> extends AutoCloseable {
      *     acknowledged
      * @throws RecordDeserializationException or {@link CorruptRecordException} for a record that cannot be read. It is
      *     released, unless the application acknowledges it in another way. The next poll goes on after it
-     * @throws IllegalArgumentException if the timeout is negative
      * @throws InterruptException if the thread is interrupted before or during the call
      */
     ConsumerRecords<K, V> poll(Duration timeout);
@@ -85,7 +84,6 @@ public interface ShareConsumer<K, V> extends AutoCloseable {
      * @return for each partition nothing, or why its records may come again: INVALID_RECORD_STATE if a lock has ended,
      *     NOT_LEADER_OR_FOLLOWER if the locks were lost, NETWORK_EXCEPTION or REQUEST_TIMED_OUT if the outcome is unknown.
      *     A deleted topic has UNKNOWN_TOPIC_ID
-     * @throws IllegalArgumentException if the timeout is negative
      */
     Map<TopicPartition, Optional<BrokerException>> commitSync(Duration timeout);
 
@@ -118,6 +116,7 @@ public interface ShareConsumer<K, V> extends AutoCloseable {
      * As {@link #unsubscribe}, for at most {@code timeout} and {@code request.timeout.ms}; then ends the consumer. It accepts
      * nothing implicitly.
      *
+     * @throws IllegalArgumentException if the timeout is negative. The other methods treat that as zero
      * @throws InterruptException if the thread is interrupted. The consumer is closed, but acknowledgements may be lost
      */
     void close(Duration timeout);

@@ -94,19 +94,6 @@ final class DirectPollTest extends GroupTestBase {
     }
 
     @Test
-    void aPollThatOnlyPassesAMarkerDoesNotCountAsIdle() {
-        assignAndCatchUp();
-        broker.log("orders", 0, log -> {
-            log.appendTransaction(7, false, List.of("aborted"));
-            return null;
-        });
-
-        assertThat(consumer.poll(FOREVER)).isEmpty();
-
-        receiveDirectly();
-    }
-
-    @Test
     void thePollAfterASynchronousCommitLeavesTheLoopToItsOwnThread() {
         assignAndCatchUp();
         consumer.commitSync();

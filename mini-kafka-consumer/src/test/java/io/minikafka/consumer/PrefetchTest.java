@@ -6,10 +6,12 @@ import static org.awaitility.Awaitility.await;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.api.ApiMethod;
 import io.minikafka.common.api.Fetch;
+import io.minikafka.doubles.ScriptedServer.Verdict;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -78,10 +80,51 @@ final class PrefetchTest extends ConsumerTestBase {
     }
 
     @Test
+    void partitionsThatStartOneByOneWithABacklogAreFetchedOnce() {
+        appendToAll(VALUE);
+        consumer.pause(ALL);
+        ALL.forEach(consumer::position);
+        CompletableFuture<Verdict> allStarted = new CompletableFuture<>();
+        broker.script(request -> allStarted.join());
+
+        try {
+            for (TopicPartition partition : ALL) {
+                consumer.resume(List.of(partition));
+                consumer.poll(Duration.ZERO);
+            }
+        } finally {
+            allStarted.complete(Verdict.SERVE);
+        }
+        await().until(() -> metric(consumer, "prefetched-bytes") > LIMIT / 4.0);
+        readWithinTheLimit(PARTITIONS);
+
+        assertThat(metric(consumer, "fetch-size-avg") * metric(consumer, "fetch-total"))
+                .isLessThan(1.01 * PARTITIONS * VALUE.length());
+    }
+
+    @Test
+    void aResponseThatArrivesAfterAPauseIsKept() {
+        consumer.assign(List.of(partition(0)));
+        pollUntil(consumer, broker::hasWaitingFetch);
+        consumer.pause(List.of(partition(0)));
+
+        broker.append("orders", 0, VALUE);
+
+        await().until(() -> metric(consumer, "fetch-total") == 1);
+        assertThat(consumer.poll(SHORT)).isEmpty();
+        assertThat(broker.count(ApiMethod.FETCH)).isOne();
+        consumer.resume(List.of(partition(0)));
+        assertThat(consumer.poll(Duration.ZERO)).hasSize(1);
+    }
+
+    @Test
     void manyWaitingFetchesThatAreAllAnsweredStayWithinTheLimit() {
         consumer.pause(ALL);
         for (TopicPartition partition : ALL) {
             consumer.position(partition);
+            await().pollInSameThread()
+                    .pollInterval(Duration.ofMillis(1))
+                    .until(() -> consumer.currentLag(partition).isPresent()); // so it is known to be idle
             consumer.resume(List.of(partition));
             consumer.poll(Duration.ZERO);
         }

@@ -8,15 +8,11 @@ final class Durations {
 
     private Durations() {}
 
-    /** Throws an {@link IllegalArgumentException} for a negative timeout. */
-    static void checkTimeout(Duration timeout) {
-        if (timeout.isNegative()) {
-            throw new IllegalArgumentException("the timeout is " + timeout + "; allowed: zero or more");
-        }
-    }
-
-    /** At most about 73 years, which stand for all longer durations. */
+    /** At least 0 and at most about 73 years, which stand for all longer durations. */
     static long nanos(Duration duration) {
+        if (duration.isNegative()) {
+            return 0;
+        }
         return duration.compareTo(LONGEST) < 0 ? duration.toNanos() : LONGEST.toNanos();
     }
 }

@@ -193,7 +193,6 @@ public final class MiniKafkaProducer<K, V> implements Producer<K, V> {
 
     @Override
     public void close(Duration timeout) {
-        Durations.checkTimeout(timeout);
         closed.set(true);
         CompletableFuture<Void> settled = loop.close(timeout);
         if (loop.isCallersThread()) {

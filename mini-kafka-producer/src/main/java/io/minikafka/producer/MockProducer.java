@@ -309,7 +309,6 @@ public final class MockProducer<K, V> implements Producer<K, V> {
 
     @Override
     public void close(Duration timeout) {
-        Durations.checkTimeout(timeout);
         throwIfSet(closeException);
         lock.lock();
         try {

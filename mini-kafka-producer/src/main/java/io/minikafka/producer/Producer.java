@@ -26,8 +26,9 @@ public interface Producer<K, V> extends AutoCloseable {
 
     /**
      * Puts a record into the buffer and returns. The record is sent when its batch is full or {@code linger.ms} old. Waits
-     * at most {@code max.block.ms} for a topic or partition that is not known yet, and for memory in a full buffer. In a
-     * callback it does not wait, as {@link #sendAsync}.
+     * at most {@code max.block.ms} for a topic that is not known yet, and for memory in a full buffer. If the record names a
+     * partition that does not appear within two seconds, it fails with UNKNOWN_TOPIC_OR_PARTITION. In a callback this
+     * method does not wait, as {@link #sendAsync}.
      *
      * <p>Errors of the cluster fail the future with a {@link BrokerException}, and the callback gets the same one. Its code
      * is the broker's, or for example MESSAGE_TOO_LARGE for a record larger than {@code max.request.size}, or
@@ -120,9 +121,9 @@ public interface Producer<K, V> extends AutoCloseable {
     void flush();
 
     /**
-     * Returns the partitions of a topic from metadata that may be {@code metadata.max.age.ms} old. For a topic that is
-     * not known yet, it asks the broker and waits at most {@code max.block.ms}. The broker creates the
-     * topic if it does not exist and automatic creation is on.
+     * Asks the broker for the partitions of a topic, and waits at most {@code max.block.ms}. The broker creates the topic if
+     * it does not exist and automatic creation is on. For a topic that the producer knows, it returns the last known
+     * partitions after a second without an answer, and immediately in a callback. So it does not show that a broker is up.
      *
      * @throws BrokerException if the name is invalid, or there is no answer in time
      */
@@ -146,7 +147,7 @@ public interface Producer<K, V> extends AutoCloseable {
      *
      * <p>An open transaction is aborted. If another thread waits for a commit or abort, that may finish within the timeout.
      *
-     * @throws IllegalArgumentException if the timeout is negative; the producer stays open
+     * @param timeout a negative one counts as zero
      */
     void close(Duration timeout);
 }

@@ -4,16 +4,21 @@ import io.minikafka.common.TopicName;
 import io.minikafka.common.client.Cluster;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * Finds a topic for a thread of the application. Waits for the broker if the topic is not known yet.
+ * Finds a topic for a thread of the application. Each call waits at most {@code max.block.ms}.
  *
  * <p>Threads: any.
  */
 final class TopicLookup {
+    private static final long CACHE_AFTER_NANOS = TimeUnit.SECONDS.toNanos(1);
+    /** The broker that answers may not have heard of a new partition yet. */
+    private static final long NEW_PARTITION_NANOS = TimeUnit.SECONDS.toNanos(2);
+
     private final ProducerLoop loop;
     private final TopicMetadata metadata;
     private final long maxBlockMs;
@@ -31,12 +36,24 @@ final class TopicLookup {
                         + (count - 1));
     }
 
+    /** Asks the broker. The last metadata of the topic stands in for an answer that is late or cannot be awaited. */
     Cluster.Topic describe(String topic) {
         TopicName.check(topic);
-        return metadata.cached(topic).orElseGet(() -> await(topic, 0));
+        Optional<Cluster.Topic> cached = metadata.cached(topic);
+        if (cached.isEmpty()) {
+            return await(topic, 0);
+        }
+        if (loop.isCallersThread() || Thread.currentThread().isInterrupted()) {
+            return cached.get();
+        }
+        long startNanos = System.nanoTime();
+        return ask(topic, 0, Math.min(CACHE_AFTER_NANOS, leftNanos(startNanos)))
+                .or(() -> metadata.cached(topic))
+                .or(() -> ask(topic, 0, leftNanos(startNanos))) // the topic was deleted
+                .orElseThrow(() -> timedOut(topic));
     }
 
-    /** Asks the broker until the topic has the partition, which that broker may not have heard of yet. */
+    /** Asks the broker for a topic that must have the partition. */
     Cluster.Topic await(String topic, int partition) {
         if (loop.isCallersThread()) {
             metadata.requestUpdate(topic); // for the next attempt
@@ -46,24 +63,33 @@ final class TopicLookup {
                             + " has to be asked for, and a callback cannot wait for the thread that it runs on");
         }
         long startNanos = System.nanoTime();
+        Cluster.Topic answer = ask(topic, 0, leftNanos(startNanos)).orElseThrow(() -> timedOut(topic));
+        if (partition < answer.partitionCount()) {
+            return answer;
+        }
+        return ask(topic, partition, Math.min(NEW_PARTITION_NANOS, leftNanos(startNanos)))
+                .orElseThrow(() -> noSuchPartition(topic, partition, answer.partitionCount()));
+    }
+
+    /** Asks until the topic has the partition. Empty when the time is over. */
+    private Optional<Cluster.Topic> ask(String topic, int partition, long maxWaitNanos) {
+        long startNanos = System.nanoTime();
         CompletableFuture<Cluster.Topic> asked = metadata.await(topic, partition);
         try {
-            return Waiting.await(asked, TimeUnit.MILLISECONDS.toNanos(maxBlockMs), "the metadata of topic " + topic);
+            return Optional.of(Waiting.await(asked, maxWaitNanos, "the metadata of topic " + topic));
         } catch (TimeoutException e) {
-            throw timedOut(topic, partition);
+            return Optional.empty();
         } finally {
             asked.cancel(false); // this thread needs no answer any more
             loop.metrics().spent(ProducerMetrics.Call.METADATA, startNanos);
         }
     }
 
-    private BrokerException timedOut(String topic, int partition) {
-        String limit = maxBlockMs + " ms (max.block.ms)";
-        return metadata.cached(topic)
-                .filter(known -> partition >= known.partitionCount())
-                .map(known -> noSuchPartition(topic, partition, known.partitionCount()))
-                .map(cause -> new BrokerException(
-                        ErrorCode.REQUEST_TIMED_OUT, "after " + limit + ", " + cause.getMessage(), cause))
-                .orElseGet(() -> metadata.timedOut(topic, limit));
+    private long leftNanos(long startNanos) {
+        return TimeUnit.MILLISECONDS.toNanos(maxBlockMs) - (System.nanoTime() - startNanos);
+    }
+
+    private BrokerException timedOut(String topic) {
+        return metadata.timedOut(topic, maxBlockMs + " ms (max.block.ms)");
     }
 }

@@ -54,16 +54,15 @@ final class SendErrorTest extends ProducerTestBase {
     @Test
     void aPartitionThatTheTopicDoesNotHave() {
         broker.createTopic("orders", 3);
-        MiniKafkaProducer<String, String> producer = producer("max.block.ms", 100);
+        MiniKafkaProducer<String, String> producer = producer("max.block.ms", 1000);
 
         assertRefused(
                         ErrorCode.UNKNOWN_TOPIC_OR_PARTITION,
                         () -> get(producer.sendAsync(new ProducerRecord<>("orders", 3, "k", "v"))))
                 .hasMessageContainingAll("partition 3", "topic orders", "it has 3", "0 to 2");
         assertRefused(
-                        ErrorCode.REQUEST_TIMED_OUT,
+                        ErrorCode.UNKNOWN_TOPIC_OR_PARTITION,
                         () -> get(producer.send(new ProducerRecord<>("orders", 3, "k", "v"))))
-                .hasMessageContaining("100 ms (max.block.ms)")
                 .hasMessageContainingAll("partition 3", "topic orders", "it has 3", "0 to 2");
     }
 

@@ -12,7 +12,8 @@ import java.util.Set;
 
 /** Reads assigned partitions without a group: from their positions to given end offsets, or without an end. */
 public final class AssignedSource implements Source {
-    private static final Duration POLL = Duration.ofSeconds(1);
+    /** A poll takes all of it if only transaction markers are left before the end. */
+    private static final Duration POLL = Duration.ofMillis(100);
 
     private final MiniKafkaConsumer<byte[], byte[]> consumer;
     private final Map<TopicPartition, Long> ends;

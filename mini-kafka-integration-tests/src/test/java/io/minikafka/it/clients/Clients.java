@@ -2,6 +2,7 @@ package io.minikafka.it.clients;
 
 import io.minikafka.common.serialization.StringDeserializer;
 import io.minikafka.common.serialization.StringSerializer;
+import io.minikafka.consumer.Consumer;
 import io.minikafka.consumer.MiniKafkaConsumer;
 import io.minikafka.producer.MiniKafkaProducer;
 import java.util.HashMap;
@@ -24,6 +25,16 @@ public final class Clients {
         Map<String, String> all = new HashMap<>(Map.of("auto.offset.reset", "earliest"));
         all.putAll(settings(settings));
         return new MiniKafkaConsumer<>(all, new StringDeserializer(), new StringDeserializer());
+    }
+
+    /** The value of a metric that has no tag but the client id. */
+    static double metric(Consumer<?, ?> consumer, String name) {
+        return (Double) consumer.metrics().values().stream()
+                .filter(metric -> metric.metricName().name().equals(name)
+                        && metric.metricName().tags().size() == 1)
+                .findAny()
+                .orElseThrow()
+                .metricValue();
     }
 
     Map<String, String> settings(String... keysAndValues) {

@@ -10,7 +10,6 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.regex.Pattern;
-import org.apache.kafka.clients.consumer.CloseOptions;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.clients.consumer.SubscriptionPattern;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -27,7 +26,6 @@ final class ConsumerReadingContractTest extends ConsumerContract {
     void wrongArgumentsAreRefused() {
         var idle = consumer();
         var consumer = assigned();
-        Duration negative = Duration.ofMillis(-1);
 
         assertAllThrow(
                 IllegalArgumentException.class,
@@ -42,10 +40,7 @@ final class ConsumerReadingContractTest extends ConsumerContract {
                 () -> idle.assign(List.of(new TopicPartition("", 0))),
                 () -> consumer.seek(partition, -1),
                 () -> consumer.seekToBeginning(null),
-                () -> consumer.seekToEnd(null),
-                () -> consumer.poll(negative),
-                () -> consumer.position(partition, negative),
-                () -> consumer.close(CloseOptions.timeout(negative)));
+                () -> consumer.seekToEnd(null));
 
         assertThat(values(consumer, 3)).containsExactly("a", "b", "c");
     }
@@ -122,7 +117,10 @@ final class ConsumerReadingContractTest extends ConsumerContract {
         assertThat(consumer.currentLag(partition)).hasValue(0);
 
         producer.abortTransaction();
-        ConsumerRecords<String, String> records = consumer.poll(LONG);
+        ConsumerRecords<String, String> records = await().pollInSameThread()
+                .until(
+                        () -> consumer.poll(SHORT),
+                        polled -> !polled.nextOffsets().isEmpty());
 
         assertThat(records.isEmpty()).isTrue();
         assertThat(records.partitions()).isEmpty();

@@ -13,7 +13,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Future;
 import java.util.stream.IntStream;
-import org.apache.kafka.clients.admin.NewPartitions;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -133,21 +132,6 @@ final class ProducerContractTest extends ClientContract {
     }
 
     @Test
-    void sendWaitsForAPartitionThatDoesNotExistYet() throws Exception {
-        String topic = topic(1);
-        var record = new ProducerRecord<String, String>(topic, 1, null, "tea");
-        var patient = producer();
-        var sent = CompletableFuture.supplyAsync(() -> patient.send(record));
-        assertThatThrownBy(producer("max.block.ms", 200).send(record)::get).hasCauseInstanceOf(TimeoutException.class);
-
-        admin().createPartitions(Map.of(topic, NewPartitions.increaseTo(2)))
-                .all()
-                .get();
-
-        assertThat(sent.get().get().partition()).isEqualTo(1);
-    }
-
-    @Test
     void withoutABrokerOnlyCallsThatNeedMetadataOrMemoryTimeOut() {
         String topic = topic(2);
         var producer = producer(
@@ -181,9 +165,8 @@ final class ProducerContractTest extends ClientContract {
     }
 
     @Test
-    void closeRefusesANegativeTimeoutAndOtherwiseSendsWhatLingers() throws Exception {
+    void closeSendsWhatLingers() throws Exception {
         var producer = producer("linger.ms", LONG_LINGER_MS);
-        assertThatThrownBy(() -> producer.close(Duration.ofMillis(-1))).isInstanceOf(IllegalArgumentException.class);
         var sent = send(producer, topic(1));
 
         producer.close(Duration.ofMillis(Long.MAX_VALUE));

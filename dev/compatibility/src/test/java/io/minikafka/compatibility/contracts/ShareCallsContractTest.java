@@ -38,8 +38,6 @@ final class ShareCallsContractTest extends ShareContract {
         assertThatIllegalArgumentException().isThrownBy(() -> worker.subscribe(null));
         assertThatIllegalArgumentException().isThrownBy(() -> worker.subscribe(Arrays.asList("a", null)));
         assertThatIllegalArgumentException().isThrownBy(() -> worker.subscribe(List.of("")));
-        assertThatIllegalArgumentException().isThrownBy(() -> worker.poll(negative));
-        assertThatIllegalArgumentException().isThrownBy(() -> worker.commitSync(negative));
         assertThatIllegalArgumentException().isThrownBy(() -> worker.close(negative));
 
         assertThat(worker.subscription()).containsExactly(jobs);

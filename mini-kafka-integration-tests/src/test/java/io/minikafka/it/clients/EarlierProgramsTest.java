@@ -1,0 +1,204 @@
+package io.minikafka.it.clients;
+
+import static io.minikafka.it.clients.Clients.metric;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import io.minikafka.admin.MiniKafkaAdmin;
+import io.minikafka.common.OffsetAndMetadata;
+import io.minikafka.common.PartitionInfo;
+import io.minikafka.common.TopicPartition;
+import io.minikafka.common.error.BrokerException;
+import io.minikafka.common.error.ErrorCode;
+import io.minikafka.common.serialization.StringDeserializer;
+import io.minikafka.common.serialization.StringSerializer;
+import io.minikafka.consumer.ConsumerRecords;
+import io.minikafka.consumer.MiniKafkaShareConsumer;
+import io.minikafka.producer.MockProducer;
+import io.minikafka.producer.Producer;
+import io.minikafka.producer.ProducerRecord;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Ordinary programs for earlier releases, whose results must stay as they are even where Kafka's clients differ. */
+final class EarlierProgramsTest extends RunningBroker {
+    private static final TopicPartition FIRST = new TopicPartition("orders", 0);
+    private static final Duration LONG = Duration.ofSeconds(30);
+    private static final Duration MISSED = Duration.ofMillis(-5);
+
+    @BeforeEach
+    void createTopic() throws Exception {
+        admin.createTopic("orders", 2);
+    }
+
+    @Test
+    void aLoopThatEndsAtAnEmptyPollReadsPastAbortedRecords() {
+        try (var producer = transactional()) {
+            write(producer, 100, producer::commitTransaction);
+            write(producer, 3000, producer::abortTransaction);
+            write(producer, 100, producer::commitTransaction);
+        }
+
+        assertThat(readUntilEmpty(200, "isolation.level", "read_committed")).isEqualTo(200);
+    }
+
+    @Test
+    void aLoopThatEndsAtAnEmptyPollReadsPastMarkers() {
+        try (var producer = transactional()) {
+            for (int i = 0; i < 20; i++) {
+                write(producer, 5, producer::commitTransaction);
+            }
+        }
+
+        assertThat(readUntilEmpty(100, "max.poll.records", "5", "max.partition.fetch.bytes", "1"))
+                .isEqualTo(100);
+    }
+
+    @Test
+    void positionsThatMovedWithoutRecordsAreReportedWithOtherRecordsOrAtTheTimeout() {
+        try (var producer = transactional();
+                var consumer = clients.consumer("isolation.level", "read_committed")) {
+            write(producer, 1, producer::abortTransaction);
+            consumer.assign(List.of(FIRST));
+            await().pollInSameThread()
+                    .untilAsserted(() -> assertThat(
+                                    consumer.poll(Duration.ofMillis(100)).nextOffsets())
+                            .containsEntry(FIRST, new OffsetAndMetadata(2)));
+            assertThat(consumer.poll(Duration.ZERO).nextOffsets()).isEmpty();
+
+            TopicPartition second = new TopicPartition("orders", 1);
+            consumer.assign(List.of(FIRST, second));
+            write(producer, 1, producer::abortTransaction);
+            var polled = CompletableFuture.supplyAsync(() -> consumer.poll(LONG));
+            await().until(() -> metric(consumer, "aborted-transactions-total") == 2);
+            try (var plain = clients.producer()) {
+                plain.send(order(1));
+            }
+
+            assertThat(polled.join().nextOffsets())
+                    .isEqualTo(Map.of(FIRST, new OffsetAndMetadata(4), second, new OffsetAndMetadata(1)));
+        }
+    }
+
+    @Test
+    void partitionsForSeesNewPartitionsAndKeepsThemInACallbackAndWithoutABroker() {
+        try (var producer = clients.producer();
+                var other = new MiniKafkaAdmin(clients.settings())) {
+            assertThat(producer.partitionsFor("orders")).hasSize(2);
+
+            other.createPartitions("orders", 6).join();
+
+            assertThat(producer.partitionsFor("orders")).hasSize(6);
+            CompletableFuture<List<PartitionInfo>> inCallback = new CompletableFuture<>();
+            producer.send(order(0), (written, failure) -> inCallback.complete(producer.partitionsFor("orders")));
+            assertThat(inCallback).succeedsWithin(LONG).matches(partitions -> partitions.size() == 6);
+            broker.close();
+            assertThat(producer.partitionsFor("orders")).hasSize(6);
+        }
+    }
+
+    @Test
+    void theTimeUntilAMissedDeadlineCountsAsZero() {
+        var producer = clients.producer();
+        var consumer = clients.consumer("group.id", "billing");
+        consumer.assign(List.of(FIRST));
+        consumer.seek(FIRST, 0);
+
+        assertThat(consumer.poll(MISSED)).isEmpty();
+        assertThat(consumer.position(FIRST, MISSED)).isZero();
+        consumer.close(MISSED);
+        producer.close(MISSED);
+        new MockProducer<>(true, new StringSerializer(), new StringSerializer()).close(MISSED);
+        try (var worker = new MiniKafkaShareConsumer<>(
+                clients.settings("group.id", "mailers"), new StringDeserializer(), new StringDeserializer())) {
+            worker.subscribe(List.of("orders"));
+            assertThat(worker.poll(MISSED)).isEmpty();
+            assertThat(worker.commitSync(MISSED)).isEmpty();
+        }
+
+        assertThatThrownBy(consumer::assignment).hasMessageContaining("closed");
+        assertThatThrownBy(() -> producer.send(order(0))).hasMessageContaining("closed");
+    }
+
+    @Test
+    void aRecordForAMissingPartitionFailsWithoutATimeout() {
+        try (var producer = clients.producer("max.block.ms", "600000")) {
+            assertThat(List.of(producer.send(order(5)), producer.sendAsync(order(5))))
+                    .allSatisfy(sent -> assertThatThrownBy(sent::join)
+                            .cause()
+                            .isInstanceOfSatisfying(
+                                    BrokerException.class,
+                                    e -> assertThat(e.code()).isEqualTo(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION)));
+        }
+    }
+
+    @ParameterizedTest(name = "synchronous: {0}")
+    @ValueSource(booleans = {true, false})
+    void autoCommitKeepsTheMetadataOfAnUnchangedPosition(boolean synchronous) {
+        try (var producer = clients.producer();
+                var consumer = clients.consumer("group.id", "billing", "auto.commit.interval.ms", "1")) {
+            producer.send(order(0)).join();
+            consumer.assign(List.of(FIRST));
+            assertThat(consumer.poll(LONG)).hasSize(1);
+            var checkpoint = Map.of(FIRST, new OffsetAndMetadata(1, "checkpoint"));
+
+            if (synchronous) {
+                consumer.commitSync(checkpoint);
+            } else {
+                consumer.commitAsync(checkpoint, null);
+            }
+
+            double commits = metric(consumer, "commit-total");
+            await().pollInSameThread()
+                    .until(() -> consumer.poll(Duration.ofMillis(20)).isEmpty()
+                            && metric(consumer, "commit-total") > commits + 3);
+            assertThat(consumer.committed(Set.of(FIRST))).isEqualTo(checkpoint);
+            producer.send(order(0)).join();
+            assertThat(consumer.poll(LONG)).hasSize(1);
+        }
+        try (var next = clients.consumer("group.id", "billing")) {
+            assertThat(next.committed(Set.of(FIRST))).containsEntry(FIRST, new OffsetAndMetadata(2));
+        }
+    }
+
+    private Producer<String, String> transactional() {
+        Producer<String, String> producer = clients.producer("transactional.id", "writer");
+        producer.initTransactions();
+        return producer;
+    }
+
+    private static void write(Producer<String, String> producer, int records, Runnable end) {
+        producer.beginTransaction();
+        for (int i = 0; i < records; i++) {
+            producer.send(order(0));
+        }
+        producer.flush();
+        end.run();
+    }
+
+    private static ProducerRecord<String, String> order(int partition) {
+        return new ProducerRecord<>("orders", partition, null, "x".repeat(1000));
+    }
+
+    /** Saves the last poll, which would only wait for its timeout. */
+    private int readUntilEmpty(int expected, String... settings) {
+        try (var consumer = clients.consumer(settings)) {
+            consumer.assign(List.of(FIRST));
+            int read = 0;
+            ConsumerRecords<String, String> records;
+            do {
+                records = consumer.poll(LONG);
+                read += records.count();
+            } while (!records.isEmpty() && read < expected);
+            return read;
+        }
+    }
+}
