@@ -19,6 +19,9 @@ public final class Acknowledge {
     /** As {@code delayMs}: a released record waits for the backoff of its group. */
     public static final long BACKOFF = -1;
 
+    /** As {@code delayMs} of a range: a released record is available at once, and its delivery does not count. */
+    public static final long UNTRIED = -2;
+
     /** 366 days. */
     public static final long MAX_DELAY_MS = 366 * 24 * 3_600_000L;
 
@@ -48,7 +51,7 @@ public final class Acknowledge {
         public final long first;
         public final long last;
         public final Type type;
-        /** For a release: how long the records wait, or {@link #BACKOFF}. */
+        /** For a release: how long the records wait, {@link #BACKOFF} or {@link #UNTRIED}. */
         public final long delayMs;
         /** For a reject, or the release of a last allowed delivery: the message of the dead letters. It may be empty. */
         public final String reason;
@@ -67,7 +70,7 @@ public final class Acknowledge {
                     first,
                     in.int64("last", first, Long.MAX_VALUE - 1),
                     in.oneOf("type", Type.class),
-                    readDelay(in),
+                    in.bool("untried", false) ? UNTRIED : readDelay(in),
                     in.string("reason", ""));
         }
 
@@ -260,7 +263,9 @@ public final class Acknowledge {
     }
 
     private static void writeDetails(JsonGenerator out, long delayMs, String reason) throws IOException {
-        if (delayMs != BACKOFF) {
+        if (delayMs == UNTRIED) {
+            out.writeBooleanField("untried", true);
+        } else if (delayMs != BACKOFF) {
             out.writeNumberField("delayMs", delayMs);
         }
         if (!reason.isEmpty()) {

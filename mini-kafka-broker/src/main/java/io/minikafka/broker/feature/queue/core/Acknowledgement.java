@@ -9,12 +9,14 @@ import java.nio.charset.StandardCharsets;
  * What a worker says about the records from {@code first} to {@code last}, both included.
  *
  * @param holder as in the {@link Claim}
- * @param delayMs of a release: the wait before the next delivery; or {@link #BACKOFF} for that of the group
+ * @param delayMs of a release: the wait before the next delivery; {@link #BACKOFF} for that of the group; or {@link
+ *     #UNTRIED} if the delivery does not count
  * @param reason of a reject or release, which is kept only if the records die; may be empty, and is cut to {@value
  *     #MAX_REASON_BYTES} bytes of UTF-8
  */
 public record Acknowledgement(long first, long last, AcknowledgeType type, long holder, long delayMs, String reason) {
     public static final long BACKOFF = -1;
+    public static final long UNTRIED = -2;
     public static final int MAX_REASON_BYTES = 1024;
     public static final int MAX_IN_CALL = 10_000;
 

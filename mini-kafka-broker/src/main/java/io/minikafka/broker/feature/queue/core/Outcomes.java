@@ -52,11 +52,7 @@ final class Outcomes {
                 accepted += run.records;
                 finish(run);
             }
-            case RELEASE -> {
-                released += run.records;
-                String reason = said.reason().isEmpty() ? "the last allowed delivery was released" : said.reason();
-                fail(run, said.delayMs(), reason, settings, now);
-            }
+            case RELEASE -> release(run, said, settings, now);
             case REJECT -> {
                 rejected += run.records;
                 run.failures++;
@@ -111,6 +107,16 @@ final class Outcomes {
                 ErrorCode.INVALID_RECORD_STATE,
                 "the sender does not hold the record at offset " + offset
                         + ": its lock has ended, or it never had one");
+    }
+
+    private void release(LiveRun run, Acknowledgement said, QueueSettings settings, QueueTime now) {
+        released += run.records;
+        if (said.delayMs() == Acknowledgement.UNTRIED) {
+            runs.offer(run);
+        } else {
+            String reason = said.reason().isEmpty() ? "the last allowed delivery was released" : said.reason();
+            fail(run, said.delayMs(), reason, settings, now);
+        }
     }
 
     /** The worker has said nothing about the record, so another one that it held may be the cause. */
