@@ -2,11 +2,13 @@ package io.minikafka.consumer;
 
 import io.minikafka.common.ConsumerGroupMetadata;
 import io.minikafka.common.TopicPartition;
+import io.minikafka.consumer.ownership.PartitionOwner;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -24,6 +26,9 @@ final class AssignmentHandler {
     private final Network network;
     private final Network.Group group;
     private final Mailbox mailbox;
+
+    /** Still held, because their owner is not ready. They are revoked even if the group has assigned them again since. */
+    private final Set<TopicPartition> revoking = new HashSet<>();
 
     private GroupSnapshot applied = GroupSnapshot.OUTSIDE;
     private boolean subscriptionChanged;
@@ -71,7 +76,7 @@ final class AssignmentHandler {
         }
 
         GroupSnapshot latest = group.membership.snapshot();
-        if (latest.version != applied.version) {
+        if (latest.version != applied.version || !revoking.isEmpty()) {
             ListenerCalls calls = new ListenerCalls();
             if (latest.kind == GroupSnapshot.Kind.MEMBER) {
                 applyAssignment(latest, commits, commitTimeout, calls);
@@ -122,7 +127,13 @@ final class AssignmentHandler {
     private void applyAssignment(
             GroupSnapshot latest, OffsetCommitter commits, Duration commitTimeout, ListenerCalls calls) {
         long startNanos = System.nanoTime();
-        Set<TopicPartition> revoked = minus(partitions.assigned(), latest.assignment);
+        revoking.addAll(minus(partitions.assigned(), latest.assignment));
+        Set<TopicPartition> revoked = Set.copyOf(revoking);
+        if (!revoked.isEmpty()
+                && !owner().map(one -> one.isReadyToRevoke(revoked)).orElse(true)) {
+            applied = latest;
+            return;
+        }
         commits.autoCommitAndWait(commitTimeout);
         if (!revoked.isEmpty()) {
             calls.run(group.metrics.revokedMs, () -> subscription.listener().onPartitionsRevoked(revoked));
@@ -133,8 +144,15 @@ final class AssignmentHandler {
         Set<TopicPartition> added = minus(latest.assignment, partitions.assigned());
         partitions.add(added);
         partitions.restrictTo(subscription::includes);
+        owner().ifPresent(one -> added.forEach(each -> one.own(new OwnedState(partitions, partitions.get(each)))));
         calls.run(group.metrics.assignedMs, () -> subscription.listener().onPartitionsAssigned(added));
         group.metrics.rebalanced(startNanos);
+    }
+
+    private Optional<PartitionOwner> owner() {
+        return Optional.of(subscription.listener())
+                .filter(PartitionOwner.class::isInstance)
+                .map(PartitionOwner.class::cast);
     }
 
     private void loseAll(GroupSnapshot latest, ListenerCalls calls) {
@@ -157,6 +175,7 @@ final class AssignmentHandler {
     }
 
     private void release(Set<TopicPartition> given) {
+        revoking.removeAll(given);
         partitions.remove(given);
         network.run(() -> network.fetcher().forget(given));
     }

@@ -145,7 +145,7 @@ final class FetchCollector<K, V> {
             return;
         }
         for (PartitionState state : partitions.states()) {
-            if (!state.isReadable() && state.firstRecords() != null && !memory.allowsRequests()) {
+            if ((state.isPaused() || state.unsubscribed) && state.firstRecords() != null && !memory.allowsRequests()) {
                 state.dropRecords();
                 forget(List.of(state.partition()));
             }
@@ -210,7 +210,8 @@ final class FetchCollector<K, V> {
     }
 
     private void collectInto(Map<TopicPartition, List<ConsumerRecord<K, V>>> records) {
-        int left = maxPollRecords;
+        int limit = Math.min(maxPollRecords, partitions.allowedInPoll);
+        int left = limit;
         PartitionState state = partitions.firstReady();
         while (left > 0 && state != null) {
             if (!state.isReadable() || (state.failure == null && state.firstRecords() == null)) {
@@ -230,7 +231,7 @@ final class FetchCollector<K, V> {
                     skipped.add(state);
                 }
                 if (failure != null) {
-                    throwOrKeep(state, failure, left == maxPollRecords);
+                    throwOrKeep(state, failure, left == limit);
                     return;
                 }
             }
@@ -262,7 +263,7 @@ final class FetchCollector<K, V> {
         int abortsBefore = fetch.abortMarkers();
         int bytesBefore = fetch.remainingBytes();
         try {
-            boolean more = fetch.read(list, max, parser);
+            boolean more = fetch.read(list, (int) Math.min(max, state.allowedRecords), parser);
             state.advance(!more);
             if (!more) {
                 partitions.rotate();
@@ -279,6 +280,7 @@ final class FetchCollector<K, V> {
             state.rewind(state.position());
             throw e;
         } finally {
+            state.allowedRecords -= list.size() - recordsBefore;
             metrics.passedAborts(fetch.abortMarkers() - abortsBefore);
             metrics.consumed(state, list.size() - recordsBefore, Math.max(0, bytesBefore - fetch.remainingBytes()));
         }

@@ -91,7 +91,7 @@ final class FetchMetrics {
     }
 
     private void sample(PartitionState state) {
-        OptionalLong lag = state.progress.lag();
+        OptionalLong lag = state.progress.lagWithUnfinished();
         OptionalLong lead = state.progress.lead();
         if (lag.isPresent() && lead.isPresent()) {
             partitions
@@ -143,8 +143,8 @@ final class FetchMetrics {
                             GROUP, "topic", partition.topic(), "partition", String.valueOf(partition.partition()))
                     .add(
                             "records-lag",
-                            "Offsets from the position to the end of the partition",
-                            () -> toDouble(progress.lag()))
+                            "Offsets from the position to the end of the partition, plus a listener's unfinished records",
+                            () -> toDouble(progress.lagWithUnfinished()))
                     .addAvgAndMax("records-lag", "Lag of the partition", lag)
                     .add(
                             "records-lead",

@@ -300,7 +300,7 @@ final class GroupMembership {
                     failure.getMessage());
             end(State.LOST, GroupSnapshot.Kind.LOST, "the group has removed it: " + failure.getMessage(), null);
         } else if (unknown || failure.retriable()) {
-            failures++;
+            metrics.failed(++failures);
             if (failures == 1) {
                 LOG.warn("group {}: a heartbeat failed and is repeated: {}", coordinator.groupId(), failure.toString());
             }

@@ -8,6 +8,7 @@ import io.minikafka.common.metrics.Sensor;
 final class HeartbeatMetrics {
     private final LastEvent lastHeartbeat = new LastEvent();
     private final Sensor latencyMs;
+    private volatile int failuresInARow; // written by the event loop only
 
     /** Adds the metrics to {@code group}, which the caller registers. */
     HeartbeatMetrics(ClientMetrics metrics, MetricGroup group) {
@@ -17,11 +18,17 @@ final class HeartbeatMetrics {
                 .add(
                         "last-heartbeat-seconds-ago",
                         "Seconds since the last successful heartbeat, or -1",
-                        lastHeartbeat::secondsAgo);
+                        lastHeartbeat::secondsAgo)
+                .add("heartbeat-failures", "Failed heartbeats since the last successful one", () -> failuresInARow);
     }
 
     void answered(long latencyNanos) {
         lastHeartbeat.mark(System.nanoTime());
         latencyMs.record(latencyNanos / 1e6);
+        failuresInARow = 0;
+    }
+
+    void failed(int inARow) {
+        failuresInARow = inARow;
     }
 }

@@ -149,13 +149,13 @@ final class HeldRecords<K, V> {
     }
 
     /** Releases the records of these topics that are in these states, and have no final decision. */
-    void release(Predicate<String> topics, Set<State> states) {
+    void release(Predicate<String> topics, Set<State> states, boolean keepsUnreturned) {
         parts.forEach((partition, part) -> {
             if (topics.test(partition.topic())) {
                 part.deliveries.stream()
                         .filter(delivery -> states.contains(delivery.state))
                         .filter(delivery -> delivery.decision == null || delivery.decision == Acknowledge.Type.RENEW)
-                        .forEach(Delivery::giveBack);
+                        .forEach(delivery -> delivery.giveBack(keepsUnreturned));
             }
         });
     }

@@ -171,6 +171,14 @@ public final class MiniKafkaShareConsumer<K, V> implements ShareConsumer<K, V> {
         fail(record, AcknowledgeType.RELEASE, reason);
     }
 
+    /**
+     * Releases a record on which no work has begun. It is available again at once, and this delivery does not count. A broker of
+     * an earlier release counts it.
+     */
+    public void releaseUntried(ConsumerRecord<K, V> record) {
+        decide(record.topicPartition(), record.offset(), AcknowledgeType.RELEASE, Acknowledge.UNTRIED, "");
+    }
+
     @Override
     public void reject(ConsumerRecord<K, V> record, String reason) {
         fail(record, AcknowledgeType.REJECT, reason);

@@ -3,6 +3,7 @@ package io.minikafka.consumer;
 import io.minikafka.common.IsolationLevel;
 import io.minikafka.common.api.Fetch;
 import java.util.OptionalLong;
+import java.util.function.LongSupplier;
 
 /**
  * The position in a partition, and the last known bounds of what the consumer may read there.
@@ -16,6 +17,8 @@ final class PartitionProgress {
     volatile long position = UNKNOWN;
     volatile long startOffset = UNKNOWN;
     volatile long endOffset = UNKNOWN;
+    /** The records before the position on which a listener still works. The polling thread sets it. */
+    volatile LongSupplier unfinishedRecords = () -> 0;
 
     void learn(Fetch.Offsets offsets, IsolationLevel isolation) {
         if (offsets.highWatermark == UNKNOWN) {
@@ -27,6 +30,11 @@ final class PartitionProgress {
 
     OptionalLong lag() {
         return distance(position, endOffset);
+    }
+
+    OptionalLong lagWithUnfinished() {
+        OptionalLong unread = lag();
+        return unread.isPresent() ? OptionalLong.of(unread.getAsLong() + unfinishedRecords.getAsLong()) : unread;
     }
 
     OptionalLong lead() {

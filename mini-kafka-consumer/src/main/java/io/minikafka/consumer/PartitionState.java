@@ -54,6 +54,8 @@ final class PartitionState {
     boolean topicReplaced;
     /** Whether it is in the queue of partitions with records or a failure. */
     boolean queued;
+    /** How many more records polls may return. Only a listener limits that. */
+    long allowedRecords = Long.MAX_VALUE;
 
     PartitionState(TopicPartition partition) {
         this.partition = partition;
@@ -109,7 +111,7 @@ final class PartitionState {
 
     /** Whether a poll may return its records. */
     boolean isReadable() {
-        return !paused && !unsubscribed;
+        return !paused && !unsubscribed && allowedRecords > 0;
     }
 
     void pause(boolean nowPaused) {

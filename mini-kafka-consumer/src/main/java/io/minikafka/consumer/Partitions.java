@@ -22,6 +22,8 @@ final class Partitions {
     private final Deque<PartitionState> ready = new ArrayDeque<>();
     private volatile int count; // written by the polling thread only
 
+    /** How many records one poll may return. Only a listener limits that. */
+    int allowedInPoll = Integer.MAX_VALUE;
     /** Whether a partition may need a fetch. Saves checking all of them in each poll. */
     boolean fetchesDue;
     /** Whether a partition may need a position. */

@@ -111,7 +111,8 @@ final class ShareMembership {
             epoch = JOIN;
         }
         if (forgotten || failure.retriable()) {
-            loop.schedule(() -> heartbeat(of), backoff.delayMs(++failures), TimeUnit.MILLISECONDS);
+            metrics.heartbeats.failed(++failures);
+            loop.schedule(() -> heartbeat(of), backoff.delayMs(failures), TimeUnit.MILLISECONDS);
         } else if (!of.joined.completeExceptionally(failure)) {
             of.joined = CompletableFuture.failedFuture(failure);
         }

@@ -24,6 +24,7 @@ final class SharePollLoop<K, V> {
     private final HeldResponses<K, V> held = new HeldResponses<>();
     private List<String> topics = List.of();
     private boolean mayHoldUnwanted; // gaps, or new records of topics that are not subscribed
+    private boolean usesAcquire; // whose requests outlast the calls, and may bring records that nobody asks for
     private boolean endsPoll;
     private boolean fetching;
     private boolean isDirect; // whether the polling thread reads the response itself
@@ -93,6 +94,7 @@ final class SharePollLoop<K, V> {
 
     /** The caller has sent all decisions so far. */
     ConsumerRecords<K, V> acquire(int maxRecords, Duration timeout) {
+        usesAcquire = true;
         return repeat(() -> takeOrFetch(held::takeNew, Math.min(maxRecords, config.maxPollRecords)), timeout);
     }
 
@@ -187,7 +189,7 @@ final class SharePollLoop<K, V> {
     }
 
     private void releaseUnsubscribed(Set<State> states) {
-        held.forEach(records -> records.release(topic -> !topics.contains(topic), states));
+        held.forEach(records -> records.release(topic -> !topics.contains(topic), states, usesAcquire));
         acknowledger.send(held, Acknowledger.LOST_IN_COMMIT);
     }
 

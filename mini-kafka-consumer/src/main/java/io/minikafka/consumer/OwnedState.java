@@ -1,0 +1,53 @@
+package io.minikafka.consumer;
+
+import io.minikafka.common.OffsetAndMetadata;
+import io.minikafka.common.TopicPartition;
+import io.minikafka.consumer.ownership.OwnedPartition;
+import java.util.Optional;
+import java.util.function.LongSupplier;
+
+/** Shows a {@link PartitionState} to its owner. On the polling thread. */
+final class OwnedState implements OwnedPartition {
+    private final Partitions partitions;
+    private final PartitionState state;
+
+    OwnedState(Partitions partitions, PartitionState state) {
+        this.partitions = partitions;
+        this.state = state;
+    }
+
+    @Override
+    public TopicPartition partition() {
+        return state.partition();
+    }
+
+    @Override
+    public Optional<String> topicId() {
+        return state.topicId();
+    }
+
+    @Override
+    public Optional<OffsetAndMetadata> committed() {
+        return Optional.ofNullable(state.committed);
+    }
+
+    @Override
+    public Optional<Integer> leaderEpochAt(long offset) {
+        return state.epochBefore(offset + 1);
+    }
+
+    @Override
+    public void limit(int records, int recordsInPoll) {
+        boolean wasReadable = state.isReadable();
+        state.allowedRecords = records;
+        partitions.allowedInPoll = recordsInPoll;
+        if (!wasReadable && state.isReadable()) {
+            partitions.resume(state);
+        }
+    }
+
+    @Override
+    public void countAsLag(LongSupplier unfinishedRecords) {
+        state.progress.unfinishedRecords = unfinishedRecords;
+    }
+}
