@@ -9,6 +9,7 @@ import io.minikafka.common.api.ChangeMetadata;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import io.netty.util.concurrent.EventExecutor;
+import io.netty.util.concurrent.Future;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalInt;
@@ -16,6 +17,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
@@ -30,6 +32,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class QuorumMetadata implements MetadataStore {
     private static final Logger LOG = LoggerFactory.getLogger(QuorumMetadata.class);
+    private static final long TOPIC_WAIT_MS = 5_000;
 
     private record Waiting(Predicate<MetadataImage> condition, CompletableFuture<MetadataImage> reached) {}
 
@@ -183,6 +186,14 @@ public final class QuorumMetadata implements MetadataStore {
     public void onChange(BiConsumer<MetadataImage, MetadataImage> listener) {
         listeners.add(listener);
         execute(this::applyNewest);
+    }
+
+    @Override
+    public CompletableFuture<Void> whenApplied(String topic) {
+        CompletableFuture<MetadataImage> applied =
+                when(next -> next.topic(topic).isPresent());
+        Future<?> timer = owner.schedule(() -> applied.complete(image), TOPIC_WAIT_MS, TimeUnit.MILLISECONDS);
+        return applied.thenRun(() -> timer.cancel(false));
     }
 
     @Override

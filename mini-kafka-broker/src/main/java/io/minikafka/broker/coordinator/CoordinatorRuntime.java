@@ -186,7 +186,7 @@ public final class CoordinatorRuntime<S extends CoordinatorShard> {
     private void readNext() {
         do {
             Running next = loads.element();
-            boolean more = running.get(next.partition) == next && read(next);
+            boolean more = running.get(next.partition) == next && !next.isLoaded() && read(next);
             loads.remove();
             if (more) {
                 loads.add(next);
@@ -405,6 +405,7 @@ public final class CoordinatorRuntime<S extends CoordinatorShard> {
 
     private Running running(int partition) {
         requireLeader(partition);
+        loadIfNew(partition);
         if (notLoaded.containsKey(partition)) {
             throw notLoaded(partition);
         }
@@ -414,6 +415,15 @@ public final class CoordinatorRuntime<S extends CoordinatorShard> {
         }
         found.log.requireLease();
         return found;
+    }
+
+    /** A partition of a topic that has just been created has nothing to read, so its first requests need not be refused. */
+    private void loadIfNew(int partition) {
+        Running found = running.get(partition);
+        boolean isDue = (found == null || !found.isLoaded()) && !closed && topic.isNew(partition);
+        if (isDue && !loadOnOwner(partition, topic.leaderEpoch(partition)).isDone()) {
+            read(running.get(partition));
+        }
     }
 
     private BrokerException loading(int partition) {

@@ -15,6 +15,11 @@ public interface InternalTopic {
     /** The current epoch of the leader. */
     int leaderEpoch(int partition);
 
+    /** Whether nothing was ever written to a partition that this broker leads. */
+    default boolean isNew(int partition) {
+        return false;
+    }
+
     /** NOT_COORDINATOR for a partition that another broker of the cluster leads. Names that broker. */
     default Optional<BrokerException> refusal(int partition) {
         return Optional.empty();

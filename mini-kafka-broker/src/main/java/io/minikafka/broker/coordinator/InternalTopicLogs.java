@@ -72,6 +72,13 @@ public final class InternalTopicLogs implements InternalTopic {
     }
 
     @Override
+    public boolean isNew(int partition) {
+        return topics.find(Access.BROKER, AclOperation.READ, topic, partition)
+                .filter(led -> led.log().logEndOffset() == 0)
+                .isPresent();
+    }
+
+    @Override
     public Optional<BrokerException> refusal(int partition) {
         try {
             topics.partition(Access.BROKER, AclOperation.READ, topic, partition);

@@ -116,6 +116,12 @@ public final class LocalMetadata implements MetadataStore {
     }
 
     @Override
+    public CompletableFuture<Void> whenApplied(String topic) {
+        CompletableFuture<Void> applied = new CompletableFuture<>();
+        return onOwner(applied, () -> applied.complete(null)); // the listeners run in the task that changes the image
+    }
+
+    @Override
     public void requireRoom() {
         requireAllowed(partitions, 1);
     }
@@ -160,7 +166,7 @@ public final class LocalMetadata implements MetadataStore {
         });
     }
 
-    private CompletableFuture<MetadataImage> onOwner(CompletableFuture<MetadataImage> result, Runnable task) {
+    private <T> CompletableFuture<T> onOwner(CompletableFuture<T> result, Runnable task) {
         try {
             owner.execute(task);
         } catch (RejectedExecutionException e) {

@@ -107,6 +107,14 @@ public interface MetadataStore {
     void onChange(BiConsumer<MetadataImage, MetadataImage> listener);
 
     /**
+     * Completes when the listeners know a topic that has been created, maybe by another broker. {@link #image} shows it earlier.
+     * If this broker has lost its cluster, the future completes after some seconds without that.
+     */
+    default CompletableFuture<Void> whenApplied(String topic) {
+        return CompletableFuture.completedFuture(null);
+    }
+
+    /**
      * Says quickly whether there may be one more partition.
      *
      * @throws BrokerException INVALID_PARTITIONS if not

@@ -211,17 +211,21 @@ public final class Topics {
     }
 
     /**
-     * Creates an internal topic, unless it exists. Clients can read it when the future completes. In a cluster, -1 replicas follow the
-     * number of brokers up to three, or the default of other topics if that is more.
+     * Creates an internal topic, unless it exists. Clients can read it when the future completes, also if another request is
+     * creating it. In a cluster, -1 replicas follow the number of brokers up to three, or the default of other topics if that is more.
      */
     public CompletableFuture<Void> createInternal(Spec spec) {
-        if (metadata.image().topic(spec.name()).isPresent()) {
+        if (registry.partitionCount(spec.name()) > 0) {
             return CompletableFuture.completedFuture(null);
+        }
+        if (metadata.image().topic(spec.name()).isPresent()) {
+            return metadata.whenApplied(spec.name());
         }
         int replicas = spec.replicationFactor() == -1 ? settings.internalReplicationFactor() : spec.replicationFactor();
         TopicImage topic = image(spec, spec.partitions()).withReplicationFactor(metadata.isCluster() ? replicas : 1);
-        return unlessItExists(
-                metadata.submit(new MetadataCommand.CreateTopic(topic)).thenCompose(image -> checkServed(topic)));
+        return unlessItExists(metadata.submit(new MetadataCommand.CreateTopic(topic))
+                        .thenCompose(image -> checkServed(topic)))
+                .thenCompose(exists -> metadata.whenApplied(spec.name()));
     }
 
     /** Creates a topic with defaults on its first use. */
