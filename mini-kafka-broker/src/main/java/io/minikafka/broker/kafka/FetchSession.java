@@ -203,11 +203,14 @@ public final class FetchSession {
 
     /**
      * Runs {@code newWaiter}, on any thread, when the log of a partition changes. Check the due partitions after this
-     * call.
+     * call: each is watched from its check on, and the others are watched already.
      */
     public void listen(Runnable newWaiter) {
         waiter = Optional.of(newWaiter);
-        due.forEach(SessionPartition::watch);
+    }
+
+    boolean hasWaiter() {
+        return waiter.isPresent();
     }
 
     public void stopListening() {

@@ -156,7 +156,12 @@ public final class FetchedPartitions implements AutoCloseable {
     }
 
     public boolean isEnough(int minBytes) {
-        return reader.bytes() >= minBytes || reader.isFull() || failed || redirected || session.isEmpty();
+        return reader.isEnough(minBytes) || failed || redirected || session.isEmpty();
+    }
+
+    /** See {@link PartitionReader#availableOffsets}. */
+    public long availableOffsets() {
+        return reader.availableOffsets();
     }
 
     /** The response, whose records are the regions of {@link #send}. The session counts it as sent. */

@@ -45,12 +45,18 @@ final class SessionPartition implements Runnable {
         asked = request;
     }
 
-    /** The partition as it is now: since the last fetch its topic may have been deleted, or created. */
+    /**
+     * The partition as it is now: since the last fetch its topic may have been deleted, or created. If a fetch waits, the partition is
+     * watched from now on, so that no change after the read is missed.
+     */
     Partition find(TopicRegistry topics, Access access) {
         Partition found = session.rack().isEmpty() ? withoutRack(topics, access) : readable(topics, access);
         if (found != partition) {
             unwatch(); // the log of the deleted topic never changes again
             partition = found;
+        }
+        if (session.hasWaiter()) {
+            watch();
         }
         return found;
     }

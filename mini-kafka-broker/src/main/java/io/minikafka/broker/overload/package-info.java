@@ -115,6 +115,8 @@
  *   <li>Wrong passwords per address: {@code SlowedAddresses} ({@code LoginsTest})
  *   <li>Bytes and request time of a user or client id: {@code Quotas}, {@code Throttle} ({@code QuotasTest},
  *       {@code ThrottleTest})
+ *   <li>Time in which waiting fetches find too few records: {@code ReadPacer} ({@code WaitingFetchTest},
+ *       {@code ProtocolAttacksTest})
  *   <li>Log lines about closed connections: {@code ClosingLog} ({@code ClosingLogTest})
  *   <li>Partitions per broker: {@code OpenFiles} ({@code WorkAttacksTest})
  *   <li>Open log files; files held open by responses: {@code OpenFiles} ({@code ClosedFilesTest})

@@ -33,8 +33,8 @@ import java.util.function.Supplier;
  * JSON takes long, so the event loop only finds the batches, and the rest is {@link Offload}.
  */
 final class FetchHandler implements Handler<Fetch.Request, Fetch.Result> {
-    /** How long a client waits at least for JSON records if compaction has left batches without any. */
-    private static final int MIN_WAIT_MS = 500;
+    /** How long a fetch in JSON waits at most after it has found only markers, aborted records or batches that compaction has emptied. */
+    private static final long WAIT_AFTER_SKIP_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
     /** For so long, a response in JSON waits for a download instead of having no record at all, which scripts take for the end. */
     private static final long DOWNLOAD_WAIT_NANOS = TimeUnit.SECONDS.toNanos(5);
@@ -69,31 +69,42 @@ final class FetchHandler implements Handler<Fetch.Request, Fetch.Result> {
             followers.handle(asIs, exchange);
             return;
         }
-        Access access = exchange.client().access();
         Fetch.Request request = withTopicIds(asIs);
-        FetchedRecords fetched = read(access, request);
+        long endNanos = nanos.getAsLong() + TimeUnit.MILLISECONDS.toNanos(request.maxWaitMs);
+        FetchedRecords fetched = read(exchange.client().access(), request);
         if (fetched.isEnough(request.minBytes) || request.maxWaitMs == 0) {
-            reply(request, fetched, exchange);
+            reply(request, fetched, exchange, endNanos);
             return;
         }
         fetched.close();
         if (request.search.isPresent()) {
             FetchSearch.check(request);
         }
+        await(request, exchange, request.maxWaitMs);
+    }
+
+    private void await(Fetch.Request request, Exchange<Fetch.Result> exchange, int waitMs) {
+        Access access = exchange.client().access();
+        long nowNanos = nanos.getAsLong();
         List<Partition> partitions = new ArrayList<>();
         try {
             for (Fetch.Partition asked : request.partitions) {
                 partitions.add(partition(access, request, asked));
             }
         } catch (BrokerException e) { // the topic was deleted meanwhile: its element says so
-            reply(request, read(access, request), exchange);
+            reply(request, read(access, request), exchange, nowNanos);
             return;
         }
-        WaitingFetch.start(exchange.client(), new Attempt(request, exchange, partitions), request.maxWaitMs);
+        long endNanos = nowNanos + TimeUnit.MILLISECONDS.toNanos(waitMs);
+        WaitingFetch.start(exchange.client(), new Attempt(request, exchange, partitions, endNanos), waitMs);
     }
 
-    /** Takes over {@code fetched}. */
-    private void reply(Fetch.Request request, FetchedRecords fetched, Exchange<Fetch.Result> exchange) {
+    /**
+     * Takes over {@code fetched}.
+     *
+     * @param endNanos until when the fetch may wait again if the batches have no record for a response in JSON
+     */
+    private void reply(Fetch.Request request, FetchedRecords fetched, Exchange<Fetch.Result> exchange, long endNanos) {
         if (!request.json) {
             fetched.replyTo(exchange);
             return;
@@ -109,26 +120,29 @@ final class FetchHandler implements Handler<Fetch.Request, Fetch.Result> {
                             request, exchange, RecordDecoder.of(schemas, exchange.client()::access), deadlineNanos));
             return;
         }
-        boolean hasBatches = fetched.isEnough(1); // only this is kept while the request waits
         offload.run(
                 exchange,
                 Cost.ofRecords(fetched.bytes()),
-                () -> replyInJson(request, exchange, hasBatches, deadlineNanos));
+                () -> replyInJson(request, exchange, endNanos, deadlineNanos));
     }
 
     private void replyInJson(
-            Fetch.Request request, Exchange<Fetch.Result> exchange, boolean hasBatches, long deadlineNanos) {
+            Fetch.Request request, Exchange<Fetch.Result> exchange, long endNanos, long deadlineNanos) {
         Client client = exchange.client();
         FetchedRecords json = readAsJson(client, request, deadlineNanos);
-        if (waitsForDownload(json, exchange, () -> replyInJson(request, exchange, hasBatches, deadlineNanos))) {
+        if (waitsForDownload(json, exchange, () -> replyInJson(request, exchange, endNanos, deadlineNanos))) {
             return;
         }
-        if (json.isEnough(1) || !hasBatches) {
+        Optional<Fetch.Request> rest = json.isEnough(1) ? Optional.empty() : json.afterSkipped(request);
+        long leftNanos = Math.min(endNanos - nanos.getAsLong(), WAIT_AFTER_SKIP_NANOS);
+        if (rest.isEmpty() || leftNanos <= 0) {
             json.replyTo(exchange);
-        } else {
-            int waitMs = Math.min(request.maxWaitMs, MIN_WAIT_MS);
-            client.loop().schedule(() -> json.replyTo(exchange), waitMs, TimeUnit.MILLISECONDS);
+            return;
         }
+        client.onLoopNow(() -> {
+            exchange.endHolds();
+            await(rest.get(), exchange, (int) TimeUnit.NANOSECONDS.toMillis(leftNanos));
+        });
     }
 
     /** Returns whether the response has to wait for a download. Then {@code retry} is offloaded later. */
@@ -170,11 +184,14 @@ final class FetchHandler implements Handler<Fetch.Request, Fetch.Result> {
         private final Fetch.Request request;
         private final Exchange<Fetch.Result> exchange;
         private final List<Partition> partitions;
+        private final long endNanos;
+        private long availableOffsets;
 
-        Attempt(Fetch.Request request, Exchange<Fetch.Result> exchange, List<Partition> partitions) {
+        Attempt(Fetch.Request request, Exchange<Fetch.Result> exchange, List<Partition> partitions, long endNanos) {
             this.request = request;
             this.exchange = exchange;
             this.partitions = partitions;
+            this.endNanos = endNanos;
         }
 
         @Override
@@ -192,18 +209,25 @@ final class FetchHandler implements Handler<Fetch.Request, Fetch.Result> {
             long startNanos = nanos.getAsLong();
             FetchedRecords fetched = read(exchange.client().access(), request);
             if (!fetched.isEnough(request.minBytes)) {
+                availableOffsets = fetched.availableOffsets();
                 fetched.close();
                 return false;
             }
             exchange.waitedUntil(startNanos);
-            reply(request, fetched, exchange);
+            reply(request, fetched, exchange, endNanos);
             return true;
         }
 
         @Override
+        public long availableOffsets() {
+            return availableOffsets;
+        }
+
+        @Override
         public void answer() {
-            exchange.waitedUntil(nanos.getAsLong());
-            reply(request, read(exchange.client().access(), request), exchange);
+            long nowNanos = nanos.getAsLong();
+            exchange.waitedUntil(nowNanos);
+            reply(request, read(exchange.client().access(), request), exchange, nowNanos);
         }
 
         @Override
@@ -320,6 +344,9 @@ final class FetchHandler implements Handler<Fetch.Request, Fetch.Result> {
                     offset = page.nextOffset();
                 }
             }
+        }
+        if (records.isEmpty() && offset > asked.offset) {
+            fetched.skippedTo(asked, offset);
         }
         fetched.addJson(partition, records, bytes);
     }

@@ -9,7 +9,9 @@ import io.minikafka.common.api.Fetch;
 import io.minikafka.common.api.JsonRecord;
 import io.minikafka.common.filter.Search;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
@@ -21,6 +23,7 @@ final class FetchedRecords implements AutoCloseable {
     private final PartitionReader batches;
     private final List<JsonPart> json = new ArrayList<>();
     private final List<Fetch.Records> elements = new ArrayList<>();
+    private Map<Fetch.Partition, Long> skipped = Map.of();
     private long jsonBytes;
     private boolean anyNews;
     private CompletableFuture<Void> download; // null unless records in JSON are still in the bucket
@@ -74,7 +77,37 @@ final class FetchedRecords implements AutoCloseable {
     }
 
     boolean isEnough(long minBytes) {
-        return anyNews || bytes() >= minBytes || batches.isFull();
+        return anyNews || batches.isEnough(minBytes - jsonBytes);
+    }
+
+    /** See {@link PartitionReader#availableOffsets}. */
+    long availableOffsets() {
+        return batches.availableOffsets();
+    }
+
+    /** Notes that a partition has no record in JSON between the offset of the request and {@code offset}. */
+    void skippedTo(Fetch.Partition asked, long offset) {
+        if (skipped.isEmpty()) {
+            skipped = new HashMap<>();
+        }
+        skipped.put(asked, offset);
+    }
+
+    /** The request for what follows the batches without records; empty if there were none. */
+    Optional<Fetch.Request> afterSkipped(Fetch.Request request) {
+        return skipped.isEmpty()
+                ? Optional.empty()
+                : Optional.of(request.withPartitions(
+                        request.partitions.stream().map(this::afterSkipped).toList()));
+    }
+
+    private Fetch.Partition afterSkipped(Fetch.Partition asked) {
+        Long offset = skipped.get(asked);
+        Fetch.Epochs epochs = new Fetch.Epochs(asked.epochs.current, -1); // the last one is that of the client's offset
+        return offset == null
+                ? asked
+                : new Fetch.Partition(
+                        asked.partition, asked.topicId, offset, asked.maxBytes, epochs, asked.durableOffset);
     }
 
     void replyTo(Exchange<Fetch.Result> exchange) {

@@ -91,6 +91,11 @@ public final class FollowerFetches implements Handler<Fetch.Request, Fetch.Resul
         }
 
         @Override
+        public long availableOffsets() {
+            return 0; // any record is enough
+        }
+
+        @Override
         public void answer() {
             FollowerSession.News news = session.readAll(number, maxBytes);
             exchange.reply(new Fetch.Result(news.elements()), news.regions());

@@ -21,6 +21,8 @@ public final class PartitionReader implements AutoCloseable {
     private final int maxBytes;
     private final List<Part> parts = new ArrayList<>();
     private long bytes;
+    private long unreadBytes; // an estimate
+    private long availableOffsets;
     private int abortedTransactions;
     private boolean filesAreScarce;
 
@@ -43,7 +45,11 @@ public final class PartitionReader implements AutoCloseable {
     /** The same, as if the answer had room for at most {@code room} more bytes. */
     public LogRegion read(Partition partition, long offset, int maxPartitionBytes, IsolationLevel isolation, int room) {
         int left = (int) Math.max(0, Math.min(room, maxBytes - bytes));
+        long available =
+                available(partition, offset, isolation); // first, so that it has no append that the read has missed
+        availableOffsets += available;
         if ((left == 0 && bytes > 0) || isFull()) {
+            unreadBytes += available > 0 ? maxPartitionBytes : 0;
             return LogRegion.empty();
         }
         LogRegion region;
@@ -53,8 +59,12 @@ public final class PartitionReader implements AutoCloseable {
             return LogRegion.empty();
         }
         if (region.isEmpty() || (region.sizeInBytes() > left && bytes > 0)) {
+            unreadBytes += region.isEmpty() ? 0 : maxPartitionBytes;
             region.close();
             return LogRegion.empty();
+        }
+        if (region.offsetCount() < available) {
+            unreadBytes += Math.max(0, maxPartitionBytes - region.sizeInBytes());
         }
         parts.add(new Part(partition, region));
         filesAreScarce = region.areFilesScarce();
@@ -63,8 +73,30 @@ public final class PartitionReader implements AutoCloseable {
         return region;
     }
 
+    /** Unlike {@link Partition#readableOffset}, it never fails. */
+    private static long available(Partition partition, long offset, IsolationLevel isolation) {
+        long end = partition.highWatermark();
+        if (isolation == IsolationLevel.READ_COMMITTED) {
+            end = partition.transactions().lastStableOffset(end);
+        }
+        return offset < 0 ? 0 : Math.max(0, end - offset);
+    }
+
+    /**
+     * Whether a fetch for {@code minBytes} need not wait. A partition counts with its whole limit if it has records that this answer
+     * cannot take, because they are too large or in the next segment. Waiting would not add them.
+     */
+    public boolean isEnough(long minBytes) {
+        return bytes + unreadBytes >= minBytes || isFull();
+    }
+
+    /** How many offsets the partitions have for this fetch, whether they were read or not. */
+    public long availableOffsets() {
+        return availableOffsets;
+    }
+
     /** Whether there are records of as many partitions, aborted transactions or open files as one answer may have. */
-    public boolean isFull() {
+    private boolean isFull() {
         return parts.size() == MAX_PARTITIONS || abortedTransactions >= LogRegion.MANY_ABORTED || filesAreScarce;
     }
 

@@ -8,7 +8,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A fetch of any protocol that waits for more records, for an error or for its timeout.
+ * A fetch of any protocol that waits for more records, for an error or for its timeout. It is answered as soon as it has enough,
+ * whatever has woken it before. Only the pause of the {@link ReadPacer} can delay that.
  *
  * <p>Threads: the client's event loop; {@link #run} is for the threads that append.
  */
@@ -28,6 +29,9 @@ public final class WaitingFetch implements Runnable {
         /** Reads the logs, and answers if there is enough or an error. Returns whether it has answered. */
         boolean answerIfEnough();
 
+        /** How many offsets the partitions had for this fetch when {@link #answerIfEnough} last found too few. */
+        long availableOffsets();
+
         /** Answers with whatever is there. */
         void answer();
 
@@ -38,10 +42,9 @@ public final class WaitingFetch implements Runnable {
     private final Client client;
     private final Attempt attempt;
     private final AtomicBoolean woken = new AtomicBoolean();
-    private final long startNanos = System.nanoTime();
     private volatile boolean paused; // written on the event loop
     private Future<?> timer; // null before the start
-    private int reads;
+    private long availableOffsets = Long.MAX_VALUE; // at the last read; the first one starts no pause
     private boolean done;
 
     private WaitingFetch(Client client, Attempt attempt) {
@@ -72,10 +75,15 @@ public final class WaitingFetch implements Runnable {
     }
 
     /**
-     * A fetch for which one append was not enough pauses before it reads the logs again, half as long as it has waited already.
-     * So thousands of fetches that want gigabytes do not make work with each append.
+     * A fetch for which new records were not enough pauses before it reads the logs again. So thousands of fetches that want gigabytes
+     * do not make work with each append.
      */
-    private void pause() {
+    private void pauseIfAppended(long readSinceNanos) {
+        long before = availableOffsets;
+        availableOffsets = attempt.availableOffsets();
+        if (availableOffsets <= before) {
+            return;
+        }
         paused = true;
         client.later(
                 () -> {
@@ -84,12 +92,16 @@ public final class WaitingFetch implements Runnable {
                         lookAgain();
                     }
                 },
-                (System.nanoTime() - startNanos) / 2);
+                ReadPacer.ofThisLoop().pauseAfter(readSinceNanos, nowNanos()));
+    }
+
+    private long nowNanos() {
+        return client.loop().ticker().nanoTime();
     }
 
     /** Waits while the client does not read its answers: further ones would fill the memory. */
     private void lookAgain() {
-        if (done) {
+        if (done || paused) { // the end of the pause looks again
             return;
         }
         if (!client.inFlight().isWritable()) {
@@ -97,13 +109,14 @@ public final class WaitingFetch implements Runnable {
             return;
         }
         woken.set(false);
+        long startNanos = nowNanos();
         try {
             // First listen, then read: what is appended in between wakes this fetch again.
             attempt.listen(this);
             if (attempt.answerIfEnough()) {
                 end();
-            } else if (reads++ > 0) {
-                pause();
+            } else {
+                pauseIfAppended(startNanos);
             }
         } catch (Throwable t) { // the dispatcher has returned, and would not catch it
             fail(t);

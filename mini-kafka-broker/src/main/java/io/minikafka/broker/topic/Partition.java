@@ -49,7 +49,7 @@ public final class Partition {
     private volatile int leaderEpoch; // written by lead
     private volatile PartitionRole role; // written by the owner
     private final TopicTraffic traffic;
-    private final ReadWaiters waiters = new ReadWaiters(this::stableOffset);
+    private final ReadWaiters waiters = new ReadWaiters(this::highWatermark, this::stableOffset);
     private final EventExecutor owner;
     private volatile TopicConfig config; // written by the owner
     private volatile Optional<TopicMirror> mirror = Optional.empty(); // written by the owner
@@ -496,7 +496,7 @@ public final class Partition {
         return isolation == IsolationLevel.READ_COMMITTED ? lastStableOffset() : latest;
     }
 
-    /** Runs {@code waiter} once, on the thread of the next append or sync. */
+    /** Runs {@code waiter} once, on the thread that raises the high watermark or calls {@link #wakeWaiters}. */
     public void addWaiter(Runnable waiter) {
         addWaiter(waiter, IsolationLevel.READ_UNCOMMITTED);
     }
@@ -517,7 +517,11 @@ public final class Partition {
 
     private void synced() {
         role.synced();
-        wakeReaders();
+        if (isOutOfService()) {
+            wakeWaiters(); // they get the error
+        } else {
+            wakeReaders();
+        }
     }
 
     /** Wakes who waits for records or for the end of a transaction. In a cluster: the high watermark has risen. */

@@ -148,6 +148,7 @@ final class FetchSessionTest {
         fetch();
         AtomicInteger woken = new AtomicInteger();
         client.session.listen(woken::incrementAndGet);
+        fetch();
         assertThat(woken).hasValue(0);
 
         append(keys.get(0));

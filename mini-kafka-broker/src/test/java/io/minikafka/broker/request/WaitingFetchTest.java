@@ -13,9 +13,14 @@ import io.netty.channel.embedded.EmbeddedChannel;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 final class WaitingFetchTest {
+    private static final long READ_NANOS = 10_000;
+
     private final EmbeddedChannel channel = TestShares.channel();
     private final Client client = Client.ofConnection(channel, TestPeer.of(channel), Client.Notifier.NONE);
     private final RequestStats stats = new RequestStats(System::nanoTime);
@@ -42,16 +47,37 @@ final class WaitingFetchTest {
     private final class Attempt implements WaitingFetch.Attempt {
         private final Exchange<String> exchange =
                 new Exchange<>(client, responder, Unpooled.EMPTY_BUFFER, stats.of("fetch"), stats.nanos());
+        Runnable waiter;
+        long offsets;
+        long wanted = Long.MAX_VALUE;
+        int reads;
+
+        void append() {
+            offsets++;
+            waiter.run();
+        }
 
         @Override
-        public void listen(Runnable waiter) {}
+        public void listen(Runnable next) {
+            waiter = next;
+        }
 
         @Override
         public void stopListening(Runnable waiter) {}
 
         @Override
         public boolean answerIfEnough() {
-            return false;
+            reads++;
+            channel.advanceTimeBy(READ_NANOS, TimeUnit.NANOSECONDS);
+            if (offsets >= wanted) {
+                answer();
+            }
+            return offsets >= wanted;
+        }
+
+        @Override
+        public long availableOffsets() {
+            return offsets;
         }
 
         @Override
@@ -63,6 +89,71 @@ final class WaitingFetchTest {
         public Exchange<?> exchange() {
             return exchange;
         }
+    }
+
+    private Attempt waiting(long wanted) {
+        Attempt attempt = new Attempt();
+        attempt.wanted = wanted;
+        WaitingFetch.start(client, attempt, Integer.MAX_VALUE);
+        return attempt;
+    }
+
+    private void pass(long nanos) {
+        channel.advanceTimeBy(nanos, TimeUnit.NANOSECONDS);
+        channel.runPendingTasks();
+    }
+
+    @BeforeEach
+    void freezeTime() {
+        channel.freezeTime();
+    }
+
+    @Test
+    void aWakeUpWithoutNewRecordsStartsNoPause() {
+        Attempt fetch = waiting(1);
+        fetch.waiter.run();
+        pass(0);
+
+        fetch.append();
+        pass(0);
+
+        assertThat(ends).containsExactly("records");
+    }
+
+    @Test
+    void theOnlyFetchPausesBrieflyHoweverLongItHasWaited() {
+        Attempt fetch = waiting(2);
+        pass(TimeUnit.HOURS.toNanos(1));
+        fetch.append();
+        pass(0);
+
+        fetch.append();
+        pass(0);
+        assertThat(ends).isEmpty();
+        pass(ReadPacer.PAUSE_PER_READ_TIME * READ_NANOS);
+
+        assertThat(ends).containsExactly("records");
+    }
+
+    @Test
+    void thousandsOfGreedyFetchesDoNotReadAfterEachAppendAndDelayAnotherOneByTheLimitAtMost() {
+        List<Attempt> greedy =
+                Stream.generate(() -> waiting(Long.MAX_VALUE)).limit(2000).toList();
+        long startNanos = channel.eventLoop().ticker().nanoTime();
+        for (int i = 0; i < 500; i++) {
+            greedy.forEach(Attempt::append);
+            pass(TimeUnit.MILLISECONDS.toNanos(1));
+        }
+        long pauses = (channel.eventLoop().ticker().nanoTime() - startNanos) / ReadPacer.MAX_PAUSE_NANOS;
+        assertThat(greedy.stream().mapToLong(fetch -> fetch.reads).sum()).isLessThan(greedy.size() * (pauses + 4));
+
+        Attempt modest = waiting(2);
+        modest.append();
+        pass(0);
+        modest.append();
+        pass(ReadPacer.MAX_PAUSE_NANOS);
+
+        assertThat(ends).containsExactly("records");
     }
 
     /** Another thread or another broker may have had the request until then. */

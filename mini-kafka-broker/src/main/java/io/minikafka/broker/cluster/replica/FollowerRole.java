@@ -340,6 +340,7 @@ final class FollowerRole implements PartitionRole {
             highWatermark = state.highWatermark();
         } finally {
             done.complete(null);
+            partition.wakeWaiters(); // consumers nearby
         }
     }
 

@@ -101,6 +101,7 @@ public final class FetchApi {
         private final FetchRequest request;
         private final KafkaCall<FetchResponse> call;
         private final FetchSession session;
+        private long availableOffsets;
 
         Attempt(FetchRequest request, KafkaCall<FetchResponse> call) {
             this.request = request;
@@ -124,6 +125,11 @@ public final class FetchApi {
         }
 
         @Override
+        public long availableOffsets() {
+            return availableOffsets;
+        }
+
+        @Override
         public void answer() {
             answer(0);
         }
@@ -138,6 +144,7 @@ public final class FetchApi {
                     call::code,
                     call::leaderIn)) {
                 if (!fetched.isEnough(minBytes)) {
+                    availableOffsets = fetched.availableOffsets();
                     return false;
                 }
                 FetchResponse response = fetched.response();
