@@ -27,6 +27,11 @@ groups:
         labels: { severity: critical }
         annotations:
           summary: Less than 256 MiB are free, so the broker will soon reject writes.
+      - alert: MiniKafkaDiskHanging
+        expr: max by (job, broker) (minikafka_disk_hanging) > 0
+        labels: { severity: critical }
+        annotations:
+          summary: A read, write or fsync hangs on the disk of broker {{ $labels.broker }}. mini-kafka doctor names the file.
       - alert: MiniKafkaLogDamaged
         expr: minikafka_log_damaged_partitions > 0
         for: 10m

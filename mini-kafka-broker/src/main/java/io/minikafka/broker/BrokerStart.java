@@ -78,6 +78,7 @@ final class BrokerStart {
 
     private final FileSystem files;
     private final StartContext context;
+    private final DiskStart disk;
     private final BrokerConfig config;
     private final Features features;
     private final TopicDefaults defaults;
@@ -102,6 +103,7 @@ final class BrokerStart {
             Teardown teardown) {
         this.files = files;
         this.context = new StartContext(config, clock, hook, logins, teardown);
+        this.disk = new DiskStart(context);
         this.config = config;
         this.features = context.features;
         this.defaults = new TopicDefaults(config.brokerId(), config.topicDefaults(), config.tiering());
@@ -121,7 +123,7 @@ final class BrokerStart {
             PortStart.requireFree(config.listeners());
         }
         features.bucket.checkDirectory(config, files);
-        DataFolder folder = DataFolder.open(config.dataDir(), config.brokerId(), files);
+        DataFolder folder = DataFolder.open(config.dataDir(), config.brokerId(), disk.watch.watch(files));
         context.teardown.onClose("data folder", folder);
         LogsStart logs = new LogsStart(context, folder);
         EventExecutor metadataThread =
@@ -140,6 +142,7 @@ final class BrokerStart {
         TopicRegistry registry = openPartitions(logs, metadata, metadataThread);
         if (cluster != null) {
             cluster.reportOffline(registry);
+            cluster.watchDisk(logs.storage(), port.server());
             cluster.awaitActive();
         }
         security.serve(folder, metadata, this::change);
@@ -201,7 +204,7 @@ final class BrokerStart {
     /** Opens the port first, so that brokers that start together find each other. */
     private void joinCluster(DataFolder folder, EventExecutor metadataThread, QuorumLog.Opener opener)
             throws IOException {
-        cluster = new ClusterStart(context, folder, metadataThread, opener);
+        cluster = new ClusterStart(context, folder, disk, metadataThread, opener);
         context.dispatcher.with(cluster.handlers());
         port.open(folder, Optional.of(cluster.relay()));
         cluster.join(port.listeners());
@@ -391,7 +394,7 @@ final class BrokerStart {
         }
         context.teardown.onClose("metrics", context.metrics);
 
-        Watchdog watchdog = new Watchdog(context.threads.periodic(), context.failure::complete);
+        Watchdog watchdog = new Watchdog(context.threads.periodic(), disk.hanging::look, context.failure::complete);
         BrokerReadiness readiness =
                 new BrokerReadiness(state.groups(), registry, watchdog, cluster, config.brokerId(), metadata::image);
         port.kafka()

@@ -30,6 +30,7 @@ import io.minikafka.broker.metadata.MetadataStore;
 import io.minikafka.broker.metadata.PartitionLeaders;
 import io.minikafka.broker.metadata.QuorumLog;
 import io.minikafka.broker.metrics.ClusterMetrics;
+import io.minikafka.broker.network.NetworkServer;
 import io.minikafka.broker.overload.TokenBucket;
 import io.minikafka.broker.records.FollowerFetches;
 import io.minikafka.broker.records.RecordHandlers;
@@ -38,6 +39,7 @@ import io.minikafka.broker.request.Forwarding;
 import io.minikafka.broker.request.Handler;
 import io.minikafka.broker.request.HandlerSet;
 import io.minikafka.broker.storage.DataFolder;
+import io.minikafka.broker.storage.DiskProbe;
 import io.minikafka.broker.topic.Partition;
 import io.minikafka.broker.topic.Tier;
 import io.minikafka.broker.topic.TopicRegistry;
@@ -56,6 +58,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /**
@@ -68,10 +71,12 @@ final class ClusterStart {
     private static final Duration HIGH_WATERMARKS = Duration.ofSeconds(5);
     private static final Duration REPAIRS = Duration.ofSeconds(1);
     private static final Duration MISSING_LOGS = Duration.ofSeconds(2);
+    private static final int PROBES_IN_DISK_TIMEOUT = 5;
 
     private final StartContext start;
     private final ClusterConfig config;
     private final DataFolder folder;
+    private final DiskStart disk;
     private final EventExecutor metadataThread;
     private final ClusterContext context;
     private final ClusterMode mode;
@@ -81,11 +86,17 @@ final class ClusterStart {
     private Repairs repairs; // null before the cleaner runs
     private ReplicaManager replicas; // null before the logs are opened
 
-    ClusterStart(StartContext start, DataFolder folder, EventExecutor metadataThread, QuorumLog.Opener opener)
+    ClusterStart(
+            StartContext start,
+            DataFolder folder,
+            DiskStart disk,
+            EventExecutor metadataThread,
+            QuorumLog.Opener opener)
             throws IOException {
         this.start = start;
         this.config = start.config.cluster().orElseThrow();
         this.folder = folder;
+        this.disk = disk;
         this.metadataThread = metadataThread;
         ClientThread thread = new ClientThread("mini-kafka-cluster");
         start.teardown.onClose("mini-kafka-cluster", thread);
@@ -96,7 +107,8 @@ final class ClusterStart {
                 thread.loop(),
                 start.threads.start("mini-kafka-controller"),
                 start.clusterKey(),
-                start.config.deletesTopics());
+                start.config.deletesTopics(),
+                disk.watch);
         Optional<RemovalFile> removal = config.removalFile().map(path -> new RemovalFile(path, folder.files()));
         if (removal.isPresent()) {
             removal.get().checkStart();
@@ -187,6 +199,7 @@ final class ClusterStart {
                 config.replicaLagMax(),
                 () -> TimeUnit.NANOSECONDS.toMillis(start.clock.nanos()),
                 mode::hasLease,
+                disk.watch::delayMs,
                 mode::propose,
                 context.connections(),
                 new TokenBucket(config.moveBytesPerSecond(), start.clock.nanos()));
@@ -256,6 +269,20 @@ final class ClusterStart {
                         metadataThread,
                         MISSING_LOGS,
                         MISSING_LOGS);
+    }
+
+    /** Lets the other nodes take over while the disk hangs. */
+    void watchDisk(EventExecutor storage, NetworkServer server) {
+        Duration probes = start.config.diskTimeout().dividedBy(PROBES_IN_DISK_TIMEOUT);
+        BooleanSupplier round = mode.stepAside(disk.hanging);
+        PeriodicTasks periodic = start.threads.periodic();
+        periodic.schedule("probe of the disk", new DiskProbe(folder), storage, probes, probes);
+        periodic.schedule(
+                "comparison of disks",
+                () -> server.refuseConnections(round.getAsBoolean()),
+                context.loop(),
+                Duration.ZERO,
+                DiskStart.ROUNDS);
     }
 
     /** Lets transactions have coordinators and partitions on several brokers. */

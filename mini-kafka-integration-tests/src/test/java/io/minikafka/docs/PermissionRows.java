@@ -273,6 +273,12 @@ final class PermissionRows {
             json("checkStop", "", "DESCRIBE cluster", "{brokerId:9}"),
             json("checkRemoval", "", "DESCRIBE cluster", "{brokerId:9}"),
             json("describeRetention", "", "DESCRIBE cluster", "{}"),
+            json("describeDisks", "", "DESCRIBE cluster", "{}"),
+            json(
+                    "describeDisks",
+                    "by another broker",
+                    "DESCRIBE cluster, CLUSTER_ACTION cluster",
+                    "{hang:{brokerId:9,problem:'none',steppedAside:false}}"),
             json(
                     "registerBroker",
                     "",

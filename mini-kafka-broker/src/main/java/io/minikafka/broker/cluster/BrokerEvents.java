@@ -7,6 +7,7 @@ import io.minikafka.broker.metadata.TopicImage;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 
 /** Says in at most one line for each broker what a decision of the controller means for it. Pure. */
@@ -15,15 +16,17 @@ final class BrokerEvents {
 
     private BrokerEvents() {}
 
-    static List<String> between(MetadataImage before, MetadataImage after) {
+    static List<String> between(MetadataImage before, MetadataImage after, IntPredicate hasHangingDisk) {
         List<Change> changes = changes(before, after);
         return after.brokers().values().stream()
                 .filter(broker -> before.brokers().containsKey(broker.id()))
-                .flatMap(broker -> event(before.brokers().get(broker.id()), broker, changes, after).stream())
+                .flatMap(broker ->
+                        event(before.brokers().get(broker.id()), broker, changes, after, hasHangingDisk).stream())
                 .toList();
     }
 
-    private static Optional<String> event(BrokerImage was, BrokerImage now, List<Change> changes, MetadataImage image) {
+    private static Optional<String> event(
+            BrokerImage was, BrokerImage now, List<Change> changes, MetadataImage image, IntPredicate hasHangingDisk) {
         int id = now.id();
         List<Change> left = select(
                 changes,
@@ -34,10 +37,11 @@ final class BrokerEvents {
             List<Change> led = select(changes, change -> change.before.leader() == id);
             int leaderless = select(led, change -> change.after.leader() == PartitionImage.NO_LEADER)
                     .size();
-            return Optional.of("Broker " + id + " " + cause(was, now) + ". Partitions with a new leader: "
-                    + (led.size() - leaderless) + ", without a leader: " + leaderless
-                    + ", with one replica fewer in sync: "
-                    + left.size());
+            return Optional.of(
+                    "Broker " + id + " " + cause(was, now, hasHangingDisk) + ". Partitions with a new leader: "
+                            + (led.size() - leaderless) + ", without a leader: " + leaderless
+                            + ", with one replica fewer in sync: "
+                            + left.size());
         }
         if (!left.isEmpty() && now.state() == BrokerImage.State.ACTIVE) {
             return Optional.of("Broker " + id + " is no longer in sync for " + left.get(0).topic + "-"
@@ -52,11 +56,14 @@ final class BrokerEvents {
                 : Optional.empty();
     }
 
-    private static String cause(BrokerImage was, BrokerImage now) {
+    private static String cause(BrokerImage was, BrokerImage now, IntPredicate hasHangingDisk) {
         if (now.epoch() != was.epoch()) {
             return "has started again";
         }
-        return now.state() == BrokerImage.State.STOPPING ? "stops" : "does not answer, and is fenced";
+        if (now.state() == BrokerImage.State.STOPPING) {
+            return "stops";
+        }
+        return (hasHangingDisk.test(now.id()) ? "has a hanging disk" : "does not answer") + ", and is fenced";
     }
 
     private static boolean isInSync(int id, MetadataImage image) {

@@ -2,6 +2,7 @@ package io.minikafka.broker.cluster;
 
 import io.minikafka.broker.clock.TimerClock;
 import io.minikafka.broker.cluster.replica.BrokerConnections;
+import io.minikafka.broker.storage.DiskWatch;
 import io.minikafka.broker.tls.ClusterKey;
 import io.netty.channel.EventLoop;
 import io.netty.util.concurrent.EventExecutor;
@@ -15,6 +16,7 @@ import java.util.Optional;
  * @param controllerThread decides while this broker is the controller
  * @param key by which the brokers know each other; empty if whoever reaches them may do everything
  * @param deletesTopics whether this broker agrees to delete topics while it is the controller
+ * @param disk of this broker
  */
 public record ClusterContext(
         int brokerId,
@@ -23,7 +25,8 @@ public record ClusterContext(
         EventLoop loop,
         EventExecutor controllerThread,
         Optional<ClusterKey> key,
-        boolean deletesTopics) {
+        boolean deletesTopics,
+        DiskWatch disk) {
     /** How this broker connects to the others. */
     public BrokerConnections connections() {
         return new BrokerConnections(key.map(ClusterKey::client));

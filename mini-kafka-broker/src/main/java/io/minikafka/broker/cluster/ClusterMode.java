@@ -4,6 +4,7 @@ import io.minikafka.broker.cluster.controller.ReportedDamage;
 import io.minikafka.broker.cluster.controller.StopCheck;
 import io.minikafka.broker.cluster.replica.IsrProposal;
 import io.minikafka.broker.health.FailureLog;
+import io.minikafka.broker.health.HangingDisks;
 import io.minikafka.broker.log.EpochEnd;
 import io.minikafka.broker.metadata.BrokerImage;
 import io.minikafka.broker.metadata.CommandJson;
@@ -106,13 +107,14 @@ public final class ClusterMode implements AutoCloseable {
         search = new ClusterSearch(context, folder, voter, peers, waiting);
         requests = new ClusterRequests(context, search::self, search::clusterId, voter, metadata, controller::ask);
         followed = link(newPeers());
+        membership = new Membership(new Heartbeats(onFailure, onRemoved), link, context);
         follower = new MetadataFollower(
                 context.loop(),
                 followed,
                 folder::clusterId,
                 metadata,
-                () -> voter.controller().isPresent());
-        membership = new Membership(new Heartbeats(onFailure, onRemoved), link, context);
+                () -> !membership.isAside()
+                        && voter.controller().isPresent()); // a log on a hanging disk applies nothing
         proposals = new IsrProposals(
                 context.loop(),
                 metadata::newest,
@@ -179,6 +181,11 @@ public final class ClusterMode implements AutoCloseable {
         lostTails = partitions;
     }
 
+    /** Returns {@link StepAside#round}, which the caller runs on the event loop. */
+    public BooleanSupplier stepAside(HangingDisks disks) {
+        return new StepAside(context, disks, membership, voter, metadata, newPeers())::round;
+    }
+
     /** Where connections of other voters belong; empty while this broker has no metadata log. */
     public Optional<InetSocketAddress> relayTarget() {
         return voter.relayTarget();
@@ -220,7 +227,7 @@ public final class ClusterMode implements AutoCloseable {
 
     /** What is wrong with this broker's place in the cluster, in words for an operator. */
     public List<String> problems() {
-        if (!hasLease()) {
+        if (!hasLease() && !membership.isAside()) {
             OptionalInt controller = link.controller();
             return List.of(
                     controller.isPresent()
@@ -233,6 +240,9 @@ public final class ClusterMode implements AutoCloseable {
 
     /** The same by the last metadata that this broker has, whether or not a controller answers now. */
     public List<String> stateProblems() {
+        if (membership.isAside()) {
+            return List.of("this broker leaves its partitions to the others until its hanging disk has recovered");
+        }
         BrokerImage self = metadata.newest().brokers().get(context.brokerId());
         return isActive(self)
                 ? List.of()

@@ -200,7 +200,8 @@ public final class ClusterRequests {
                 request.stopping,
                 Set.copyOf(request.offline),
                 logEnds,
-                Set.copyOf(request.damaged));
+                Set.copyOf(request.damaged),
+                request.diskHangs);
         return voter.service().heartbeat(heartbeat, request.canVote, connection);
     }
 

@@ -168,7 +168,8 @@ final class ControllerLoop {
                                 append(before, entries, next + 1, requests, decision);
                                 return;
                             }
-                            BrokerEvents.between(before, applied.get()).forEach(LOG::info);
+                            BrokerEvents.between(before, applied.get(), controller::hasHangingDisk)
+                                    .forEach(LOG::info);
                             if (isApplied) {
                                 answer(requests, decision, entries.get(next).base() + 1);
                             } else if (next == 0) {

@@ -13,7 +13,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Keeps a registered broker in its cluster: it sends heartbeats, and knows how long the others count on this broker.
  *
- * <p>Threads: the event loop owns everything. {@link #beat}, {@link #hasLease} and {@link #stop} may be called from any thread.
+ * <p>Threads: the event loop owns everything. {@link #beat}, {@link #hasLease}, {@link #isAside} and {@link #stop} may be called from any thread.
  */
 final class Membership {
     private static final Logger LOG = LoggerFactory.getLogger(Membership.class);
@@ -37,12 +37,22 @@ final class Membership {
         void removed();
     }
 
+    /** Whether the cluster should count on this broker. */
+    enum Standing {
+        NORMAL,
+        /** Its disk hangs, and its heartbeats say so. */
+        ASIDE,
+        /** Its disk hangs, and it sends no heartbeats, so that a controller of an earlier release fences it. */
+        SILENT
+    }
+
     private final Listener listener;
     private final ControllerLink link;
     private final ClusterContext context;
     private final Duration sessionTimeout;
     private final CompletableFuture<Void> mayStop = new CompletableFuture<>();
     private volatile long leaseEndNanos; // written by the event loop
+    private volatile Standing standing = Standing.NORMAL; // written by the event loop
     private volatile boolean stopping; // written once
     private boolean inFlight;
     private boolean again; // something has changed since the heartbeat in flight
@@ -71,6 +81,19 @@ final class Membership {
         return context.clock().nanos() - leaseEndNanos < 0;
     }
 
+    /** A broker that steps aside gives up its lease, because others may lead before it hears of that. */
+    void stand(Standing next) {
+        if (next != standing) {
+            standing = next;
+            leaseEndNanos = context.clock().nanos();
+            send();
+        }
+    }
+
+    boolean isAside() {
+        return standing != Standing.NORMAL;
+    }
+
     /** Has the leaderships move away. Completes when the broker may stop. */
     CompletableFuture<Void> stop() {
         stopping = true;
@@ -79,7 +102,7 @@ final class Membership {
     }
 
     private void send() {
-        if (mayStop.isDone()) {
+        if (mayStop.isDone() || (standing == Standing.SILENT && !stopping)) {
             return;
         }
         if (inFlight) {
@@ -88,6 +111,7 @@ final class Membership {
         }
         inFlight = true;
         again = false;
+        boolean wasAside = isAside();
         long sentNanos = context.clock().nanos();
         Future<?> late = context.loop()
                 .schedule(
@@ -98,7 +122,9 @@ final class Membership {
             late.cancel(false);
             inFlight = false;
             if (failure == null) {
-                leaseEndNanos = sentNanos + sessionTimeout.toNanos();
+                if (!wasAside && !isAside()) {
+                    leaseEndNanos = sentNanos + sessionTimeout.toNanos();
+                }
                 if (answer.mayStop) {
                     mayStop.complete(null);
                 }
@@ -112,7 +138,9 @@ final class Membership {
 
     private CompletableFuture<BrokerHeartbeat.Result> ask(boolean stops) {
         try {
-            return link.ask(listener.heartbeat(stops), stops ? sessionTimeout : sessionTimeout.dividedBy(3));
+            return link.ask(
+                    listener.heartbeat(stops).withDiskHangs(isAside()),
+                    stops ? sessionTimeout : sessionTimeout.dividedBy(3));
         } catch (RuntimeException e) { // the heartbeats must go on
             LOG.error("A heartbeat could not be sent", e);
             return CompletableFuture.failedFuture(e);

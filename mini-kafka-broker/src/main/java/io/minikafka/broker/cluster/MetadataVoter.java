@@ -183,7 +183,8 @@ final class MetadataVoter implements QuorumLog.Listener, AutoCloseable {
             ControllerLoop loop = new ControllerLoop(
                     new Controller(
                             context.config().sessionTimeout().toMillis(),
-                            context.config().elections()),
+                            context.config().elections(),
+                            context.disk()::delayMs),
                     own,
                     () -> applied,
                     context.clock(),

@@ -64,6 +64,7 @@ public record BrokerConfig(
         Duration producerIdExpiration,
         Duration checkpointInterval,
         Duration watchdogTimeout,
+        Duration diskTimeout,
         int flushThreads,
         int journalMinPartitions,
         int offsetsPartitions,
@@ -193,6 +194,12 @@ public record BrokerConfig(
             "120000",
             Parser.int64(10, 3_600_000),
             "How long a periodic task, such as syncing all logs, may be overdue before /health/ready reports it, in ms");
+    static final Key<Long> DISK_TIMEOUT_MS = new Key<>(
+            "disk.timeout.ms",
+            "10000",
+            Parser.int64(1_000, Integer.MAX_VALUE),
+            "Time after which a read, write or fsync counts as hanging, in ms. The broker then reports it, and in a"
+                    + " cluster leaves its partitions to brokers with healthy disks");
     static final Key<Integer> FLUSH_THREADS = new Key<>(
             "num.flush.threads",
             "4",
@@ -274,6 +281,7 @@ public record BrokerConfig(
                     List.of(
                             CHECKPOINT_MS,
                             WATCHDOG_TIMEOUT_MS,
+                            DISK_TIMEOUT_MS,
                             FLUSH_THREADS,
                             JOURNAL_MIN_PARTITIONS,
                             RETENTION_CHECK_MS),
@@ -348,6 +356,7 @@ public record BrokerConfig(
                 Duration.ofMillis(s.get(PRODUCER_ID_EXPIRATION_MS)),
                 Intervals.ofBusyTask(s.get(CHECKPOINT_MS)),
                 Duration.ofMillis(s.get(WATCHDOG_TIMEOUT_MS)),
+                Duration.ofMillis(s.get(DISK_TIMEOUT_MS)),
                 s.get(FLUSH_THREADS),
                 s.get(JOURNAL_MIN_PARTITIONS),
                 s.get(OFFSETS_PARTITIONS),

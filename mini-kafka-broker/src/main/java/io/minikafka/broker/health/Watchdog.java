@@ -27,6 +27,7 @@ public final class Watchdog implements AutoCloseable {
     static final int PORT_ATTEMPTS = 12;
 
     private final PeriodicTasks tasks;
+    private final Runnable diskCheck;
     private final Consumer<String> onFatal;
     private final CountDownLatch closed = new CountDownLatch(1);
     private final Set<PeriodicTask> logged = new HashSet<>(); // failing tasks; the watchdog's thread only
@@ -40,8 +41,12 @@ public final class Watchdog implements AutoCloseable {
         Optional<String> ensureOpen();
     }
 
-    /** @param onFatal is told why the broker cannot go on, again with each look */
-    public Watchdog(PeriodicTasks tasks, Consumer<String> onFatal) {
+    /**
+     * @param diskCheck runs with each look
+     * @param onFatal is told why the broker cannot go on, again with each look
+     */
+    public Watchdog(PeriodicTasks tasks, Runnable diskCheck, Consumer<String> onFatal) {
+        this.diskCheck = diskCheck;
         this.tasks = tasks;
         this.onFatal = onFatal;
     }
@@ -66,6 +71,7 @@ public final class Watchdog implements AutoCloseable {
     }
 
     void look(Port port) {
+        diskCheck.run();
         List<PeriodicTask> failing = tasks.failing();
         logged.retainAll(failing);
         for (PeriodicTask task : failing) {

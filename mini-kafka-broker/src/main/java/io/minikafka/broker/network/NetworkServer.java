@@ -71,6 +71,7 @@ public final class NetworkServer implements AutoCloseable {
     private final EventLoopGroup acceptor; // the same for a broker with one loop, which is to be small
     private final Function<ConnectionMemory, ChannelHandler> firstTurns;
     private final Map<Channel, ProtocolDetector> connections = new ConcurrentHashMap<>();
+    private final AcceptedSockets sockets = new AcceptedSockets();
     private final ConnectionLimiter limiter;
     private final AcceptQueue acceptQueue;
     private final OpenConnections open;
@@ -149,6 +150,11 @@ public final class NetworkServer implements AutoCloseable {
                 .reduce((first, second) -> first + "; " + second);
     }
 
+    /** With true, ends all connections, even those of blocked event loops, and closes new ones at once. On any thread. */
+    public void refuseConnections(boolean refuses) {
+        sockets.refuse(refuses);
+    }
+
     private ServerBootstrap bootstrap(ListenerService service) {
         // With epoll, Netty would look at all sockets after each connection that it has accepted.
         RecvByteBufAllocator accepted = new ServerChannelRecvByteBufAllocator().respectMaybeMoreData(false);
@@ -186,6 +192,9 @@ public final class NetworkServer implements AutoCloseable {
             } else if (SocketState.isReset(channel)) { // thousands of them would delay others with what they have sent
                 channel.unsafe().closeForcibly();
                 limiter.release(channel);
+            } else if (!sockets.add(channel)) {
+                channel.unsafe().closeForcibly();
+                limiter.release(channel);
             } else {
                 channel.attr(DOOR).set(this);
                 acceptQueue.add(channel);
@@ -194,6 +203,7 @@ public final class NetworkServer implements AutoCloseable {
 
         void letIn(Channel channel) {
             channel.closeFuture().addListener(closed -> {
+                sockets.remove(channel);
                 ProtocolDetector connection = connections.get(channel);
                 if (connection == null) { // its event loop has ended
                     acceptQueue.started();

@@ -76,7 +76,9 @@ final class AnswerParts {
         for (Object part : parts) {
             Object message = part;
             if (part instanceof LogRegion region) {
-                message = outbox == null ? new LogFileRegion(region) : LogChunks.of(region, outbox, channel);
+                message = outbox == null
+                        ? new LogFileRegion(region, channel.eventLoop())
+                        : LogChunks.of(region, outbox, channel);
             }
             channel.write(message, channel.voidPromise());
         }

@@ -37,6 +37,7 @@ final class ControllerMethods {
                     CHANGE_METADATA,
                     FOLLOW_METADATA,
                     DESCRIBE_RETENTION,
+                    DESCRIBE_DISKS,
                     ELECT_LEADERS -> ListenerScope.NODES;
             default -> ListenerScope.ALL;
         };

@@ -39,10 +39,10 @@ final class BrokerEventsTest {
                                 .changes())
                 .applyTo(before);
 
-        assertThat(BrokerEvents.between(before, after))
+        assertThat(BrokerEvents.between(before, after, id -> false))
                 .containsExactly(
                         "Broker 1 does not answer, and is fenced. Partitions with a new leader: 2, without a leader:"
                                 + " 1, with one replica fewer in sync: 4");
-        assertThat(BrokerEvents.between(after, after)).isEmpty();
+        assertThat(BrokerEvents.between(after, after, id -> false)).isEmpty();
     }
 }

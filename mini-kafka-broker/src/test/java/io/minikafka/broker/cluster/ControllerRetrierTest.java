@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.minikafka.broker.clock.BrokerClock;
 import io.minikafka.broker.metadata.MetadataImage;
+import io.minikafka.broker.storage.DiskWatch;
 import io.minikafka.common.api.DescribeLag;
 import io.minikafka.common.client.ClientThread;
 import java.time.Duration;
@@ -57,6 +58,13 @@ final class ControllerRetrierTest {
         return new ControllerRetrier(
                 new ControllerLink(peers, List.of(), () -> MetadataImage.EMPTY, leader),
                 new ClusterContext(
-                        2, null, BrokerClock.system(), thread.loop(), thread.loop(), Optional.empty(), true));
+                        2,
+                        null,
+                        BrokerClock.system(),
+                        thread.loop(),
+                        thread.loop(),
+                        Optional.empty(),
+                        true,
+                        new DiskWatch(Duration.ofMinutes(1), Duration.ofMinutes(1), System::nanoTime)));
     }
 }

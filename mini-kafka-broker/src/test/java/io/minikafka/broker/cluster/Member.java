@@ -18,6 +18,7 @@ import io.minikafka.broker.rpc.JsonRpc;
 import io.minikafka.broker.rpc.RpcService;
 import io.minikafka.broker.stats.RequestStats;
 import io.minikafka.broker.storage.DataFolder;
+import io.minikafka.broker.storage.DiskWatch;
 import io.minikafka.broker.storage.FileSystem;
 import io.minikafka.common.client.ClientThread;
 import io.netty.util.concurrent.DefaultEventExecutor;
@@ -53,7 +54,14 @@ final class Member {
         metadata = new DefaultEventExecutor(new DefaultThreadFactory("metadata-" + id));
         slow = new DefaultEventExecutor(new DefaultThreadFactory("slow-" + id));
         ClusterContext context = new ClusterContext(
-                id, config, BrokerClock.system(), cluster.loop(), controller, Optional.empty(), true);
+                id,
+                config,
+                BrokerClock.system(),
+                cluster.loop(),
+                controller,
+                Optional.empty(),
+                true,
+                new DiskWatch(Duration.ofMinutes(1), Duration.ofMinutes(1), System::nanoTime));
         mode = new ClusterMode(context, folder, quorum, metadata, reason -> {}, () -> {});
         Dispatcher dispatcher = new Dispatcher(
                 new RequestStats(System::nanoTime), new Offload(List.of(slow), slow), new WaitingRequests(1 << 30));

@@ -7,6 +7,7 @@ import io.minikafka.broker.cluster.controller.ElectionConfig;
 import io.minikafka.broker.metadata.BrokerImage;
 import io.minikafka.broker.metadata.MetadataImage;
 import io.minikafka.broker.security.SecurityImage;
+import io.minikafka.broker.storage.DiskWatch;
 import io.minikafka.common.api.BrokerHeartbeat;
 import io.minikafka.common.api.NodeRole;
 import io.minikafka.common.api.Sender;
@@ -51,7 +52,14 @@ final class MembershipTest {
                     true,
                     Optional.empty());
             ClusterContext context = new ClusterContext(
-                    2, config, BrokerClock.system(), thread.loop(), thread.loop(), Optional.empty(), true);
+                    2,
+                    config,
+                    BrokerClock.system(),
+                    thread.loop(),
+                    thread.loop(),
+                    Optional.empty(),
+                    true,
+                    new DiskWatch(Duration.ofMinutes(1), Duration.ofMinutes(1), System::nanoTime));
             CompletableFuture<Void> noticed = new CompletableFuture<>();
 
             new Membership(new Voter(noticed), link, context).beat();

@@ -147,6 +147,7 @@ final class BrokerConfigTest {
         properties.putAll(
                 Map.of("protected.mode", "false", "advertised.host", "broker.example", "advertised.port", "37"));
         properties.put("watchdog.timeout.ms", "38");
+        properties.put("disk.timeout.ms", "3800");
         properties.putAll(Map.of(
                 "http.max.header.bytes",
                 "300",
@@ -358,6 +359,7 @@ final class BrokerConfigTest {
         assertThat(config.producerIdExpiration()).isEqualTo(Duration.ofMillis(31));
         assertThat(config.checkpointInterval()).isEqualTo(Duration.ofMillis(10));
         assertThat(config.watchdogTimeout()).isEqualTo(Duration.ofMillis(38));
+        assertThat(config.diskTimeout()).isEqualTo(Duration.ofMillis(3800));
         assertThat(config.flushThreads()).isEqualTo(32);
         assertThat(config.journalMinPartitions()).isEqualTo(9);
         assertThat(config.offsetsTopic().replicationFactor()).isEqualTo(47);

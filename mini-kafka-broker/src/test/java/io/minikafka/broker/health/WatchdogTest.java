@@ -21,7 +21,7 @@ final class WatchdogTest {
 
     private final PeriodicTasks tasks = new PeriodicTasks(Duration.ofSeconds(60), BrokerClock.system());
     private final List<String> fatal = new ArrayList<>();
-    private final Watchdog watchdog = new Watchdog(tasks, fatal::add);
+    private final Watchdog watchdog = new Watchdog(tasks, () -> {}, fatal::add);
 
     @Test
     void aPortThatStaysClosedIsNamedAndThenTheBrokerCannotGoOn() {

@@ -61,7 +61,13 @@ public final class Doctor implements Callable<Integer> {
         List<Finding> findings = new ArrayList<>();
         try (Session session = new Session(common)) {
             BrokerChecks checks = new BrokerChecks(session, common);
-            checks.addTo(findings);
+            try {
+                checks.addTo(findings);
+            } finally { // a hanging disk may be the reason why the broker stops answering
+                if (!findings.isEmpty()) {
+                    findings.addAll(HangingDiskCheck.findings(session));
+                }
+            }
             findings.addAll(new LocalChecks(session, common, dataDir, checks.brokerId()).findings());
         } catch (CliException e) {
             boolean answeredBefore = !findings.isEmpty() && e.exitCode() == ExitCode.UNREACHABLE;

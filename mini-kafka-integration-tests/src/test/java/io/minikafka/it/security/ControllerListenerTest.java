@@ -53,6 +53,7 @@ final class ControllerListenerTest {
             "changeMetadata",
             "followMetadata",
             "describeRetention",
+            "describeDisks",
             "electLeaders");
 
     @TempDir

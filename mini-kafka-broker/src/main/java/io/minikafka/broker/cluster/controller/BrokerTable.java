@@ -9,21 +9,24 @@ import io.minikafka.broker.metadata.MetadataFormat;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 
 /** Which brokers are registered and alive. */
 final class BrokerTable {
-    private final long sessionTimeoutMs;
+    private final LongSupplier sessionTimeoutMs;
     private final Map<Integer, Long> heardMs = new TreeMap<>();
     private final Map<Integer, Set<TopicPartition>> offline = new TreeMap<>(); // as in the last heartbeats
+    private final Set<Integer> hangingDisks = new HashSet<>(); // the same
     private final Map<Integer, Long> starting =
             new TreeMap<>(); // the previous epochs of brokers without a heartbeat yet
 
-    BrokerTable(long sessionTimeoutMs) {
+    BrokerTable(LongSupplier sessionTimeoutMs) {
         this.sessionTimeoutMs = sessionTimeoutMs;
     }
 
@@ -60,6 +63,7 @@ final class BrokerTable {
                 request.role()));
         heardMs.put(request.id(), draft.nowMs);
         offline.remove(request.id());
+        hangingDisks.remove(request.id());
         if (request.tailLost() || newFolder || isOldCopy(request, before)) {
             loseTails(request.id(), id -> true, draft);
         }
@@ -99,16 +103,39 @@ final class BrokerTable {
         if (!request.offline().isEmpty()) {
             loseTails(request.id(), request.offline()::contains, draft);
         }
+        hangingDisks.remove(request.id());
         if (request.stopping()) {
             retire(broker, State.STOPPING, draft);
+        } else if (request.diskHangs()) {
+            stepAside(broker, draft);
         } else if (broker.state() != State.ACTIVE && request.version() >= broker.epoch()) {
             draft.put(broker.with(State.ACTIVE));
         }
     }
 
+    /** The broker leaves each ISR that has a healthy member. It stays active only for the partitions that nobody else can lead. */
+    private void stepAside(BrokerImage broker, Draft draft) {
+        int id = broker.id();
+        hangingDisks.add(id);
+        if (broker.state() != State.ACTIVE) {
+            return;
+        }
+        draft.partitions((partitionId, partition) -> partition.isr().contains(id)
+                        && partition.isr().stream().anyMatch(other -> draft.isActive(other) && !hasHangingDisk(other)))
+                .forEach(partitionId -> draft.change(partitionId, partition -> partition.removeFromIsr(id)));
+        if (draft.partitions((partitionId, partition) -> partition.isr().contains(id))
+                .isEmpty()) {
+            retire(broker, State.FENCED, draft);
+        }
+    }
+
+    boolean hasHangingDisk(int id) {
+        return hangingDisks.contains(id);
+    }
+
     /** Whether the broker has said that it cannot serve its replica of the partition. */
     boolean isOffline(int id, TopicPartition partition) {
-        return offline.getOrDefault(id, Set.of()).contains(partition);
+        return hasHangingDisk(id) || offline.getOrDefault(id, Set.of()).contains(partition);
     }
 
     void gone(BrokerGone request, Draft draft) {
@@ -119,7 +146,7 @@ final class BrokerTable {
         for (BrokerImage broker : List.copyOf(draft.brokers().values())) {
             // A new controller has heard nobody yet.
             long heard = heardMs.computeIfAbsent(broker.id(), id -> draft.nowMs);
-            if (draft.nowMs - heard >= sessionTimeoutMs) {
+            if (draft.nowMs - heard >= sessionTimeoutMs.getAsLong()) {
                 retire(broker, State.FENCED, draft);
             }
         }
@@ -129,7 +156,7 @@ final class BrokerTable {
     long nextTimeoutMs(Draft draft) {
         return draft.brokers().values().stream()
                 .filter(broker -> broker.state() != State.FENCED)
-                .mapToLong(broker -> heardMs.get(broker.id()) + sessionTimeoutMs)
+                .mapToLong(broker -> heardMs.get(broker.id()) + sessionTimeoutMs.getAsLong())
                 .min()
                 .orElse(Long.MAX_VALUE);
     }

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.LongSupplier;
 
 /**
  * Decides about the cluster. Whatever must survive a change of the controller is in the image; this object only knows when it
@@ -27,7 +28,12 @@ public final class Controller {
     private Set<Integer> voters = Set.of();
 
     public Controller(long sessionTimeoutMs, ElectionConfig elections) {
-        brokers = new BrokerTable(sessionTimeoutMs);
+        this(sessionTimeoutMs, elections, () -> 0);
+    }
+
+    /** @param ownDelayMs how long this node has lately been held up, so that it may not have read heartbeats. Sessions last that much longer */
+    public Controller(long sessionTimeoutMs, ElectionConfig elections, LongSupplier ownDelayMs) {
+        brokers = new BrokerTable(() -> sessionTimeoutMs + ownDelayMs.getAsLong());
         uncleanElections = new UncleanElections(elections.unclean());
         reassignments = new Reassignments(elections.preferred(), damaged);
     }
@@ -49,6 +55,11 @@ public final class Controller {
             voters = Set.copyOf(current);
             settledVersion = -1;
         }
+    }
+
+    /** As in the broker's last heartbeat. */
+    public boolean hasHangingDisk(int broker) {
+        return brokers.hasHangingDisk(broker);
     }
 
     public ReportedDamage damage() {

@@ -155,6 +155,7 @@ public final class Forwarder implements Forwarding {
                     CHECK_STOP,
                     CHECK_REMOVAL,
                     DESCRIBE_RETENTION,
+                    DESCRIBE_DISKS,
                     REGISTER_BROKER,
                     BROKER_HEARTBEAT,
                     ALTER_PARTITIONS,

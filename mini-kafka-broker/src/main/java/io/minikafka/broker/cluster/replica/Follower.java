@@ -11,6 +11,9 @@ final class Follower {
     long brokerEpoch = UNKNOWN;
     long position = UNKNOWN;
     long startOffset; // Long.MAX_VALUE for an older broker, so that nothing waits for it
+    private long writtenOffset = UNKNOWN; // may be beyond the position, which has to be on its disk
+    private long owedOffset = UNKNOWN; // it has written that far, and the leader has synced that far
+    private long owedSinceMs;
     private long caughtUpMs;
     private LongSupplier lagMs = FollowerFetch.NO_WAIT; // of the last fetch
     private long leadersEnd = Long.MAX_VALUE; // at the last fetch
@@ -29,6 +32,8 @@ final class Follower {
             leadersEnd = Long.MAX_VALUE;
         }
         position = fetch.storedOffset();
+        writtenOffset = fetch.offset();
+        owedOffset = Math.min(owedOffset, writtenOffset); // it may have started again with less
         startOffset = fetch.startOffset() < 0 ? Long.MAX_VALUE : fetch.startOffset();
         caughtUpMs = caughtUpMs(nowMs);
         lagMs = fetch.lagMs();
@@ -44,25 +49,45 @@ final class Follower {
         disconnectedMs = Long.MAX_VALUE;
     }
 
+    /** The leader's log is stored up to this offset. The follower has the lag time to sync what it has written of that. */
+    void expectSync(long leadersStoredOffset, long nowMs) {
+        if (position >= owedOffset) {
+            owedOffset = Math.min(leadersStoredOffset, writtenOffset);
+            owedSinceMs = nowMs;
+        }
+    }
+
+    private long syncLagMs(long nowMs) {
+        return position < owedOffset ? nowMs - owedSinceMs : 0;
+    }
+
     void disconnected(long nowMs) {
         disconnectedMs = Math.min(disconnectedMs, nowMs);
     }
 
     /** Whether the high watermark waits for this follower, so that it can join the ISR. */
     boolean isAwaited(long nowMs) {
-        return nowMs - awaitedSinceMs < PATIENCE_MS && disconnectedMs == Long.MAX_VALUE;
+        return nowMs - awaitedSinceMs < PATIENCE_MS
+                && disconnectedMs == Long.MAX_VALUE
+                && syncLagMs(nowMs) < 10 * PATIENCE_MS;
     }
 
-    boolean keepsUp(long nowMs, long lagTimeMaxMs) {
-        return nowMs - caughtUpMs(nowMs) <= lagTimeMaxMs && nowMs - disconnectedMs <= PATIENCE_MS;
+    /** @param graceMs is added to both limits */
+    boolean keepsUp(long nowMs, long lagTimeMaxMs, long graceMs) {
+        return nowMs - inSyncMs(nowMs) - graceMs <= lagTimeMaxMs && nowMs - graceMs - PATIENCE_MS <= disconnectedMs;
     }
 
     /** Before this time, only a fetch or a disconnect can give a reason to take it into the ISR or out of it. */
     long settledUntilMs(boolean isInIsr, long nowMs, long lagTimeMaxMs) {
         if (isInIsr) {
-            return disconnectedMs == Long.MAX_VALUE ? caughtUpMs(nowMs) + lagTimeMaxMs : nowMs;
+            return disconnectedMs == Long.MAX_VALUE ? inSyncMs(nowMs) + lagTimeMaxMs : nowMs;
         }
         return position == UNKNOWN || nowMs - disconnectedMs > PATIENCE_MS ? Long.MAX_VALUE : nowMs;
+    }
+
+    /** When it last had fetched and synced what the leader had. */
+    private long inSyncMs(long nowMs) {
+        return Math.min(caughtUpMs(nowMs), nowMs - syncLagMs(nowMs));
     }
 
     private long caughtUpMs(long nowMs) {

@@ -12,8 +12,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.ReentrantLock;
@@ -23,8 +25,8 @@ import org.slf4j.LoggerFactory;
 /**
  * This broker leads a partition. Runs {@link LeaderState}, and wakes who waits for it.
  *
- * <p>Threads: any. {@code lock} guards the state and who waits for commits. It is held for moments, and never taken while a
- * thread holds the log's lock.
+ * <p>Threads: any. {@code lock} guards the state and who waits for commits. It is held for moments, unless it waits for the log's lock during a
+ * hanging write, and never taken while a thread holds that lock.
  */
 public final class LeaderRole implements PartitionRole {
     private static final Logger LOG = LoggerFactory.getLogger(LeaderRole.class);
@@ -46,6 +48,7 @@ public final class LeaderRole implements PartitionRole {
     private final CommitWaits waits = new CommitWaits();
     private final CommitWaits deletions = new CommitWaits();
     private final Map<Integer, Object> connections = new HashMap<>(); // the last one of each follower
+    private final Queue<IsrProposal> refusedProposals = new ConcurrentLinkedQueue<>(); // for the next check
     private LeaderState state; // null before the first epoch
     private Optional<BrokerException> refusal = Optional.empty(); // once another broker leads; guarded by the lock
     private volatile long epochStart; // written by the metadata thread
@@ -238,6 +241,10 @@ public final class LeaderRole implements PartitionRole {
 
     /** Ends the waits for followers that are over, and asks for a change of the ISR if one is due. */
     void check(ReplicaChecks.Due due, long nowMs) {
+        while (!refusedProposals.isEmpty()) {
+            IsrProposal refused = refusedProposals.remove();
+            change(() -> state.refused(refused, now()), Runnable::run);
+        }
         if (nowMs < settledUntilMs && (due == ReplicaChecks.Due.WAITS || isAtRest())) {
             return;
         }
@@ -260,6 +267,7 @@ public final class LeaderRole implements PartitionRole {
         Optional<IsrProposal> proposal;
         lock.lock();
         try {
+            state.delayed(context.ownDelayMs().getAsLong()); // only now: the lock may have waited for the disk
             proposal = refusal.isPresent() ? Optional.empty() : state.propose(partition.shouldHandOver(), now());
             settledUntilMs = state.settledUntilMs(now());
             waits.removeDone();
@@ -284,7 +292,8 @@ public final class LeaderRole implements PartitionRole {
                         proposal.isr().keySet(),
                         failure);
                 refusedUntilMs = now() + REFUSED_MS; // the follower may be about to start or to stop
-                change(() -> state.refused(proposal, now()), Runnable::run);
+                refusedProposals.add(proposal); // the thread of the heartbeats must not wait for the lock
+                checks.followersChange(now());
             }
         });
     }

@@ -34,6 +34,7 @@ public final class LeaderState {
     private boolean answerIsOpen;
     private boolean answerWasLost;
     private long nextProposalMs;
+    private long graceMs;
 
     /** @param highWatermark what this replica knew as a follower */
     public LeaderState(
@@ -145,11 +146,22 @@ public final class LeaderState {
         advanceHighWatermark(nowMs);
     }
 
+    /**
+     * Its disk or a pause has lately held up this leader for so long. The members of the ISR get more time, because it may not have served
+     * them. If all disks are slow, a follower may also have to finish one fsync before it begins the one that counts.
+     */
+    void delayed(long ownDelayMs) {
+        graceMs = 2 * ownDelayMs;
+    }
+
     private void advanceHighWatermark(long nowMs) {
+        long committed = log.storedOffset();
+        for (Follower follower : followers.values()) {
+            follower.expectSync(committed, nowMs);
+        }
         if (image.isr().size() < minInsyncReplicas) {
             return; // the eligible leaders need not get what comes now
         }
-        long committed = log.storedOffset();
         for (Map.Entry<Integer, Follower> follower : followers.entrySet()) {
             boolean counts =
                     mayBeInIsr(follower.getKey()) || follower.getValue().isAwaited(nowMs);
@@ -250,7 +262,7 @@ public final class LeaderState {
 
     private boolean isInSync(int replica, long nowMs) {
         Follower follower = followers.get(replica);
-        if (!follower.keepsUp(nowMs, lagTimeMaxMs)) {
+        if (!follower.keepsUp(nowMs, lagTimeMaxMs, image.isr().contains(replica) ? graceMs : 0)) {
             return false;
         }
         // A follower deletes only up to the high watermark, which may not rise until it has joined.

@@ -12,6 +12,7 @@ import java.util.function.LongSupplier;
  * @param lagTimeMax a follower that has not caught up for so long leaves the ISR
  * @param nowMs a clock that nobody sets back
  * @param hasLease whether the controller has heard of this broker lately, so that no other broker can lead its partitions
+ * @param ownDelayMs how long its disk or a pause has lately held up this broker
  * @param isr asks the controller for changes
  * @param connections to the leaders
  * @param moves limits what is copied for partitions that move to this broker; on the clock of {@code nowMs}
@@ -22,6 +23,7 @@ public record ReplicaContext(
         Duration lagTimeMax,
         LongSupplier nowMs,
         BooleanSupplier hasLease,
+        LongSupplier ownDelayMs,
         IsrRequests isr,
         BrokerConnections connections,
         TokenBucket moves) {}

@@ -14,6 +14,7 @@ final class LeaderStateTest {
 
     private long start;
     private long end = 10;
+    private long unsyncedRecords;
     private long nowMs = 1_000;
 
     private final ReplicaLog log = new ReplicaLog() {
@@ -25,6 +26,11 @@ final class LeaderStateTest {
         @Override
         public long endOffset() {
             return end;
+        }
+
+        @Override
+        public long storedOffset() {
+            return end - unsyncedRecords;
         }
 
         @Override
@@ -103,6 +109,50 @@ final class LeaderStateTest {
                         .orElseThrow()
                         .isr())
                 .containsOnlyKeys(1);
+    }
+
+    @Test
+    void aFollowerThatFetchesButDoesNotSyncLeavesTheIsrAfterTheLagTime() {
+        LeaderState leader = leader(List.of(1, 2));
+        FollowerFetch unsynced = new FollowerFetch(2, 7, 0, 10, 0, 5, 0, () -> 0);
+        leader.fetched(unsynced, nowMs);
+
+        leader.fetched(unsynced, nowMs + LAG_TIME_MAX_MS);
+
+        assertThat(leader.propose(false, nowMs + LAG_TIME_MAX_MS)).isEmpty();
+        assertThat(leader.propose(false, nowMs + LAG_TIME_MAX_MS + 1)
+                        .orElseThrow()
+                        .isr())
+                .containsOnlyKeys(1);
+    }
+
+    @Test
+    void aFollowerNeedNotSyncWhatTheLeaderHasNotSynced() {
+        unsyncedRecords = 5;
+        LeaderState leader = leader(List.of(1, 2));
+        leader.fetched(new FollowerFetch(2, 7, 0, 10, 0, 5, 0, () -> 0), nowMs);
+        nowMs += 10 * LAG_TIME_MAX_MS;
+        assertThat(leader.propose(false, nowMs)).isEmpty();
+
+        unsyncedRecords = 0;
+        leader.appended(nowMs);
+
+        assertThat(leader.propose(false, nowMs + LAG_TIME_MAX_MS)).isEmpty();
+        assertThat(leader.propose(false, nowMs + LAG_TIME_MAX_MS + 1)).isPresent();
+    }
+
+    @Test
+    void aLeaderThatWasHeldUpDoesNotBlameItsFollowers() {
+        LeaderState leader = leader(List.of(1, 2));
+        leader.fetched(new FollowerFetch(2, 7, 0, 10, 0, 10), nowMs);
+        nowMs += 90_000;
+
+        leader.disconnected(2, nowMs);
+        leader.delayed(90_000);
+        assertThat(leader.propose(false, nowMs + 1_000)).isEmpty();
+
+        leader.delayed(0);
+        assertThat(leader.propose(false, nowMs + 1_000)).isPresent();
     }
 
     @Test

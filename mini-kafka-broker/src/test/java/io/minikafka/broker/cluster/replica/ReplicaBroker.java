@@ -94,6 +94,7 @@ public final class ReplicaBroker {
                 lagTimeMax,
                 () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()),
                 () -> true,
+                () -> 0,
                 isr,
                 new BrokerConnections(Optional.empty()),
                 new TokenBucket(Long.MAX_VALUE, System.nanoTime()));

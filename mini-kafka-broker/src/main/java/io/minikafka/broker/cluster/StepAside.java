@@ -1,0 +1,137 @@
+package io.minikafka.broker.cluster;
+
+import io.minikafka.broker.cluster.DiskComparison.Answer;
+import io.minikafka.broker.cluster.Membership.Standing;
+import io.minikafka.broker.health.FailureLog;
+import io.minikafka.broker.health.HangingDisks;
+import io.minikafka.broker.metadata.MetadataImage;
+import io.minikafka.broker.storage.DiskWatch;
+import io.minikafka.common.api.DescribeDisks;
+import io.minikafka.common.api.DescribeDisks.Hang;
+import io.minikafka.common.error.BrokerException;
+import io.minikafka.common.error.ErrorCode;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Hands the work of a node whose disk hangs to the other nodes, if their disks are healthy. The node takes part again when its disk is no
+ * longer {@linkplain DiskWatch slow}, or when it responds and those of the others are slow too.
+ *
+ * <p>Threads: the cluster's event loop, which never touches the disk. It logs after it has acted, because the log may be on that disk.
+ */
+final class StepAside {
+    private static final Logger LOG = LoggerFactory.getLogger(StepAside.class);
+    private static final Duration TIMEOUT = Duration.ofSeconds(1);
+
+    private final ClusterContext context;
+    private final HangingDisks disks;
+    private final Membership membership;
+    private final MetadataVoter voter;
+    private final QuorumMetadata metadata;
+    private final Peers peers;
+    private final FailureLog staying = new FailureLog();
+    private CompletableFuture<Void> comparison = CompletableFuture.completedFuture(null);
+    private CompletableFuture<Void> resignation = CompletableFuture.completedFuture(null);
+    private MetadataImage earlier = MetadataImage.EMPTY; // of the last round
+    private boolean refusesClients;
+
+    StepAside(
+            ClusterContext context,
+            HangingDisks disks,
+            Membership membership,
+            MetadataVoter voter,
+            QuorumMetadata metadata,
+            Peers peers) {
+        this.context = context;
+        this.disks = disks;
+        this.membership = membership;
+        this.voter = voter;
+        this.metadata = metadata;
+        this.peers = peers;
+    }
+
+    /**
+     * Compares the disks if that of this node needs it. To be called twice a second.
+     *
+     * @return whether the broker has to disconnect its clients, because it cannot tell them that others lead now
+     */
+    boolean round() {
+        context.disk().tick();
+        if (comparison.isDone()) {
+            disks.own().ifPresentOrElse(hang -> comparison = compare(hang), () -> staying.succeeded(() -> {}));
+        }
+        // By the metadata of the last round, so that the other brokers name the new leaders when the clients ask them.
+        refusesClients = membership.isAside()
+                && !voter.isController()
+                && (context.disk().mayBlockLoops() || metadata.applied() < earlier.version())
+                && (refusesClients || hasHandedOver(earlier));
+        earlier = metadata.newest();
+        return refusesClients;
+    }
+
+    private CompletableFuture<Void> compare(Hang hang) {
+        Map<Integer, Answer> answers = new TreeMap<>();
+        CompletableFuture<?>[] asked = metadata.newest().brokers().keySet().stream()
+                .filter(id -> id != context.brokerId())
+                .map(id -> ask(id, hang)
+                        .thenAcceptAsync(answer -> answer.ifPresent(it -> answers.put(id, it)), context.loop()))
+                .toArray(CompletableFuture<?>[]::new);
+        return CompletableFuture.allOf(asked).thenRun(() -> act(new DiskComparison(context.brokerId(), answers)));
+    }
+
+    private CompletableFuture<Optional<Answer>> ask(int id, Hang hang) {
+        return peers.ask(id, new DescribeDisks.Request(Optional.of(hang)), TIMEOUT)
+                .thenApply(answer -> Optional.of(answer.slow ? Answer.SLOW : Answer.HEALTHY))
+                .exceptionally(failure -> Optional.of(Answer.OLDER_RELEASE)
+                        .filter(older -> BrokerException.of(failure).code() == ErrorCode.METHOD_NOT_FOUND));
+    }
+
+    private void act(DiskComparison others) {
+        Optional<String> hang = context.disk().hang();
+        boolean wasAside = membership.isAside();
+        boolean canOthersLead = others.canOthersLead(metadata.newest().brokers().values());
+        boolean aside = hang.isPresent()
+                ? wasAside || canOthersLead
+                : wasAside && canOthersLead && context.disk().isSlow();
+        if (hang.isPresent() && voter.isController() && others.canOthersControl(voter.voters())) {
+            resign();
+        }
+        disks.setAside(aside);
+        membership.stand(aside ? standing(others) : Standing.NORMAL);
+        if (aside && !wasAside) {
+            LOG.error("This broker leaves its partitions to the others, because its disk hangs: {}", hang.get());
+        } else if (wasAside && !aside) {
+            LOG.info("The disk has recovered, and this broker takes part in the cluster again");
+        } else if (!aside && hang.isPresent()) {
+            staying.failed(() -> LOG.warn(
+                    "This broker keeps its partitions, because too few other brokers have a healthy disk: {}",
+                    hang.get()));
+        }
+    }
+
+    private Standing standing(DiskComparison others) {
+        OptionalInt controller = metadata.controller();
+        return controller.isEmpty() || others.understands(controller.getAsInt()) ? Standing.ASIDE : Standing.SILENT;
+    }
+
+    /** Not on the event loop, because the metadata log may wait for the disk. After a failure, the next round tries it again. */
+    private void resign() {
+        if (resignation.isDone()) {
+            resignation = CompletableFuture.completedFuture(voter)
+                    .thenComposeAsync(MetadataVoter::resign, context.controllerThread());
+        }
+    }
+
+    private boolean hasHandedOver(MetadataImage image) {
+        return image.topics().values().stream()
+                .flatMap(topic -> topic.replicas().stream())
+                .noneMatch(partition -> partition.leader() == context.brokerId()
+                        && partition.isr().size() > 1);
+    }
+}

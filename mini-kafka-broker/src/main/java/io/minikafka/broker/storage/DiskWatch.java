@@ -1,0 +1,200 @@
+package io.minikafka.broker.storage;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+
+/**
+ * Times the file operations of a broker. The disk <em>hangs</em> while an operation has been running for the timeout. It is <em>slow</em>
+ * if one has taken half as long, and for the timeout after that. Time in which the process did not run, as when the machine sleeps, counts
+ * for neither.
+ *
+ * <p>Threads: any. {@code delays} guards itself and the fields below it. A quick operation takes no lock.
+ */
+public final class DiskWatch {
+    /** Shorter operations are not remembered. */
+    private static final long NOTABLE_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+
+    /** A thread that begins a slow operation so soon after the last one has hardly served anybody in between. */
+    private static final long BACK_TO_BACK_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+
+    /** What an operation does. */
+    enum Kind {
+        READ("a read of "),
+        WRITE("a write to "),
+        /** The only kind that never runs on an event loop. */
+        SYNC("an fsync of "),
+        ACCESS("an access to ");
+
+        private final String text;
+
+        Kind(String text) {
+            this.text = text;
+        }
+    }
+
+    /**
+     * Something slow that has ended.
+     *
+     * @param diskNanos how long the disk took
+     * @param heldUpNanos how long the broker may have been unable to serve others
+     */
+    private record Delay(long endNanos, long diskNanos, long heldUpNanos) {}
+
+    private final long timeoutNanos;
+    private final long pauseNanos;
+    private final LongSupplier nanoTime;
+    private final Set<Operation> running = ConcurrentHashMap.newKeySet();
+    private final Deque<Delay> delays = new ArrayDeque<>(); // that have ended within the timeout, oldest first
+    private Delay lastBlocking; // of an operation other than a sync; null before the first
+    private boolean ticks;
+    private long tickNanos;
+
+    /** @param tick how often somebody calls {@link #tick}. After three times as long, the process counts as paused */
+    public DiskWatch(Duration timeout, Duration tick, LongSupplier nanoTime) {
+        this.timeoutNanos = timeout.toNanos();
+        this.pauseNanos = 3 * tick.toNanos();
+        this.nanoTime = nanoTime;
+    }
+
+    /** An operation that runs until it is closed. */
+    public final class Operation implements AutoCloseable {
+        private final Kind kind;
+        private final Path path;
+        private volatile long startNanos = nanoTime.getAsLong(); // a pause moves it, under the lock
+
+        private Operation(Kind kind, Path path) {
+            this.kind = kind;
+            this.path = path;
+        }
+
+        @Override
+        public void close() {
+            if (nanoTime.getAsLong() - startNanos >= NOTABLE_NANOS) {
+                remember(this);
+            }
+            running.remove(this);
+        }
+
+        private String name() {
+            return kind.text + path;
+        }
+    }
+
+    /** The same files, whose operations are timed. */
+    public FileSystem watch(FileSystem files) {
+        return new WatchedFileSystem(files, this);
+    }
+
+    Operation begin(Kind kind, Path path) {
+        Operation operation = new Operation(kind, path);
+        running.add(operation);
+        return operation;
+    }
+
+    /** Proves that the process runs. */
+    public void tick() {
+        synchronized (delays) {
+            tickNanos = now();
+            ticks = true;
+        }
+    }
+
+    /** What hangs and for how long, in words for an operator. */
+    public Optional<String> hang() {
+        synchronized (delays) {
+            long now = now();
+            return running.stream()
+                    .filter(operation -> now - operation.startNanos >= timeoutNanos)
+                    .min(Comparator.<Operation>comparingLong(operation -> operation.startNanos - now)
+                            .thenComparing(Operation::name))
+                    .map(oldest -> oldest.name() + " has been running for "
+                            + TimeUnit.NANOSECONDS.toSeconds(now - oldest.startNanos) + " s");
+        }
+    }
+
+    public boolean isSlow() {
+        synchronized (delays) {
+            long now = now();
+            return running.stream().anyMatch(operation -> isSlow(now - operation.startNanos))
+                    || delays.stream().anyMatch(delay -> isSlow(delay.diskNanos));
+        }
+    }
+
+    /** Whether a slow operation is running that may block an event loop. */
+    public boolean mayBlockLoops() {
+        synchronized (delays) {
+            long now = now();
+            return running.stream()
+                    .anyMatch(operation -> operation.kind != Kind.SYNC && isSlow(now - operation.startNanos));
+        }
+    }
+
+    /**
+     * The longest time for which its disk or a pause has held up this broker, now or within the timeout; 0 if nothing has. Other brokers may
+     * seem that much later than they are.
+     */
+    public long delayMs() {
+        synchronized (delays) {
+            long now = now();
+            long longest = 0;
+            for (Delay delay : delays) {
+                longest = Math.max(longest, delay.heldUpNanos);
+            }
+            for (Operation operation : running) {
+                if (now - operation.startNanos >= NOTABLE_NANOS) {
+                    longest = Math.max(longest, delayOf(operation, now).heldUpNanos);
+                }
+            }
+            return TimeUnit.NANOSECONDS.toMillis(longest);
+        }
+    }
+
+    private boolean isSlow(long nanos) {
+        return nanos >= timeoutNanos / 2;
+    }
+
+    private void remember(Operation operation) {
+        synchronized (delays) {
+            Delay delay = delayOf(operation, now());
+            delays.add(delay);
+            if (operation.kind != Kind.SYNC) {
+                lastBlocking = delay;
+            }
+        }
+    }
+
+    private Delay delayOf(Operation operation, long now) {
+        long nanos = now - operation.startNanos;
+        boolean continues = operation.kind != Kind.SYNC
+                && lastBlocking != null
+                && operation.startNanos - lastBlocking.endNanos < BACK_TO_BACK_NANOS;
+        long sinceFirst = continues ? now - lastBlocking.endNanos + lastBlocking.heldUpNanos : 0;
+        return new Delay(now, nanos, Math.max(nanos, sinceFirst));
+    }
+
+    /** Reads the clock, and brings the state up to date. Whoever comes first after a pause notices it. */
+    private long now() {
+        long now = nanoTime.getAsLong();
+        long silence = now - tickNanos;
+        if (ticks && silence > pauseNanos) {
+            for (Operation operation : running) {
+                long start = operation.startNanos;
+                operation.startNanos = start + Math.min(silence, now - start);
+            }
+            delays.add(new Delay(now, 0, silence));
+            tickNanos = now;
+        }
+        while (!delays.isEmpty() && now - delays.peek().endNanos > timeoutNanos) {
+            delays.remove();
+        }
+        return now;
+    }
+}

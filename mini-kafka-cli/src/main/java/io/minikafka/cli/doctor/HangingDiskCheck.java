@@ -1,0 +1,35 @@
+package io.minikafka.cli.doctor;
+
+import io.minikafka.cli.connection.Session;
+import io.minikafka.cli.failure.CliException;
+import io.minikafka.common.api.DescribeDisks;
+import io.minikafka.common.error.BrokerException;
+import io.minikafka.common.error.ErrorCode;
+import java.util.List;
+
+/** Names the brokers whose disk hangs. Any broker of a cluster knows them. */
+final class HangingDiskCheck {
+    private static final String CHECK = "disk";
+
+    private HangingDiskCheck() {}
+
+    static List<Finding> findings(Session session) {
+        try {
+            return session.call(new DescribeDisks.Request()).hangs.stream()
+                    .map(HangingDiskCheck::finding)
+                    .toList();
+        } catch (CliException e) {
+            return e.getCause() instanceof BrokerException cause && cause.code() == ErrorCode.METHOD_NOT_FOUND
+                    ? List.of() // an older release
+                    : List.of(Finding.warn(CHECK, "hanging disks cannot be listed: " + e.getMessage(), e.next()));
+        }
+    }
+
+    private static Finding finding(DescribeDisks.Hang hang) {
+        return Finding.fail(
+                CHECK,
+                "the disk of broker " + hang.brokerId + " hangs: " + hang.problem
+                        + (hang.steppedAside ? "; other in-sync replicas lead its partitions" : ""),
+                "check that disk and the kernel's log; the broker needs no restart when the disk has recovered");
+    }
+}

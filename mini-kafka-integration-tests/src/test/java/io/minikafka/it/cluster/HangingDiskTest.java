@@ -1,0 +1,311 @@
+package io.minikafka.it.cluster;
+
+import static io.minikafka.broker.disk.HangingDisk.Operation.SYNC;
+import static io.minikafka.broker.disk.HangingDisk.Operation.WRITE;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.minikafka.broker.Broker;
+import io.minikafka.broker.TestCluster;
+import io.minikafka.broker.clock.BrokerClock;
+import io.minikafka.broker.config.BrokerConfig;
+import io.minikafka.broker.disk.HangingDisk;
+import io.minikafka.broker.metadata.BrokerImage;
+import io.minikafka.broker.metadata.PartitionImage;
+import io.minikafka.broker.request.Exchange;
+import io.minikafka.broker.request.RequestHook;
+import io.minikafka.common.api.BrokerHeartbeat;
+import io.minikafka.common.api.DescribeDisks;
+import io.minikafka.common.error.BrokerException;
+import io.minikafka.common.error.ErrorCode;
+import io.minikafka.it.TestBroker;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.Future;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.clients.producer.RecordMetadata;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.serialization.StringDeserializer;
+import org.apache.kafka.common.serialization.StringSerializer;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/**
+ * Each of three brokers leads one partition. The producer never gives up a request by itself, so the broker whose disk hangs has to answer or
+ * disconnect it.
+ */
+@Timeout(180)
+final class HangingDiskTest {
+    private static final Duration LIMIT = Duration.ofSeconds(40);
+    private static final List<Integer> BROKERS = List.of(1, 2, 3);
+
+    @TempDir
+    Path folder;
+
+    private final Map<Integer, HangingDisk> disks =
+            Map.of(1, new HangingDisk(), 2, new HangingDisk(), 3, new HangingDisk());
+    private final Queue<PartitionImage> decided = new ConcurrentLinkedQueue<>();
+    private final Queue<Class<?>> refused = new ConcurrentLinkedQueue<>();
+    private TestCluster cluster;
+    private KafkaProducer<String, String> producer;
+    private int rounds;
+
+    @AfterEach
+    void stop() {
+        disks.values().forEach(HangingDisk::recover);
+        if (producer != null) {
+            producer.close(Duration.ZERO);
+        }
+        if (cluster != null) {
+            cluster.close();
+        }
+    }
+
+    private void prepare(String flushPolicy, String... settings) {
+        Map<String, String> all = new HashMap<>(Map.of("disk.timeout.ms", "2000", "log.flush.policy", flushPolicy));
+        for (int i = 0; i < settings.length; i += 2) {
+            all.put(settings[i], settings[i + 1]);
+        }
+        cluster = new TestCluster(folder, 3, all);
+        disks.forEach(cluster::withDisk);
+    }
+
+    private void start() throws Exception {
+        cluster.start(1, 2, 3);
+        try (Admin admin = Admin.create(Map.of("bootstrap.servers", cluster.bootstrap()))) {
+            admin.createTopics(List.of(new NewTopic(
+                            "orders", Map.of(0, List.of(1, 2, 3), 1, List.of(2, 3, 1), 2, List.of(3, 1, 2)))))
+                    .all()
+                    .get();
+        }
+        producer = new KafkaProducer<>(
+                Map.of(
+                        "bootstrap.servers",
+                        cluster.bootstrap(),
+                        "request.timeout.ms",
+                        600_000,
+                        "delivery.timeout.ms",
+                        700_000),
+                new StringSerializer(),
+                new StringSerializer());
+        awaitAcknowledged(sendToEachPartition());
+        awaitAllInSync();
+        cluster.quorum()
+                .onDecision((before, after) -> after.existing("orders").replicas().stream()
+                        .filter(partition ->
+                                !before.existing("orders").replicas().contains(partition))
+                        .forEach(decided::add));
+    }
+
+    private List<Future<RecordMetadata>> sendToEachPartition() {
+        String value = Integer.toString(rounds++);
+        return IntStream.range(0, 3)
+                .mapToObj(partition -> producer.send(new ProducerRecord<>("orders", partition, "key", value)))
+                .toList();
+    }
+
+    private static void awaitAcknowledged(List<Future<RecordMetadata>> sent) {
+        sent.forEach(record -> assertThat(record).succeedsWithin(LIMIT));
+    }
+
+    private List<PartitionImage> partitions() {
+        return cluster.quorum().image().existing("orders").replicas();
+    }
+
+    private void awaitAllInSync() {
+        cluster.awaitEverywhere(() ->
+                partitions().stream().allMatch(partition -> partition.isr().size() == 3));
+    }
+
+    private int controller() {
+        return cluster.quorum().controller().orElseThrow();
+    }
+
+    private static List<Integer> others(int broker) {
+        return BROKERS.stream().filter(id -> id != broker).toList();
+    }
+
+    private static String metrics(Broker broker) {
+        return broker.metrics().scrape().join();
+    }
+
+    private static String hanging(int broker) {
+        return "minikafka_disk_hanging{broker=\"" + broker + "\"} 1";
+    }
+
+    private void assertEachRecordIsReadOnce() {
+        try (KafkaConsumer<String, String> consumer = new KafkaConsumer<>(
+                Map.of("bootstrap.servers", cluster.bootstrap(), "auto.offset.reset", "earliest"),
+                new StringDeserializer(),
+                new StringDeserializer())) {
+            for (int partition = 0; partition < 3; partition++) {
+                consumer.assign(List.of(new TopicPartition("orders", partition)));
+                List<Integer> values = new ArrayList<>();
+                await().atMost(LIMIT).pollInSameThread().until(() -> {
+                    consumer.poll(Duration.ofMillis(100)).forEach(read -> values.add(Integer.valueOf(read.value())));
+                    return values.size() >= rounds;
+                });
+                assertThat(values).isEqualTo(IntStream.range(0, rounds).boxed().toList());
+            }
+        }
+    }
+
+    private void assertTakeOverAndReturn(int stalled, HangingDisk.Operation operation) {
+        disks.get(stalled).hang(operation);
+
+        awaitAcknowledged(sendToEachPartition());
+        await().atMost(LIMIT)
+                .until(() -> cluster.quorum().image().brokers().get(stalled).state() == BrokerImage.State.FENCED);
+        assertThat(controller()).isNotEqualTo(stalled);
+        Broker healthy = cluster.broker(controller());
+        await().atMost(LIMIT).until(() -> metrics(healthy).contains(hanging(stalled)));
+        await().atMost(LIMIT)
+                .untilAsserted(() -> assertThat(DamagedTopic.command(TestBroker.addressOf(healthy), "doctor")
+                                .out())
+                        .containsPattern("FAIL +disk +the disk of broker " + stalled + " hangs: .*broker-" + stalled
+                                + ".* has been running for \\d+ s; other in-sync replicas lead"));
+
+        disks.get(stalled).recover();
+
+        awaitAllInSync();
+        awaitAcknowledged(sendToEachPartition());
+        assertEachRecordIsReadOnce();
+        assertThat(decided).allSatisfy(partition -> assertThat(partition.isr()).containsAll(others(stalled)));
+        await().atMost(LIMIT).until(() -> !metrics(healthy).contains(hanging(stalled)));
+    }
+
+    /** Sessions and the lag time end long before the disk counts as hanging, and one event loop serves all connections. */
+    @Test
+    void aControllerWhoseWritesHangStepsAsideAndBlamesNobody() throws Exception {
+        prepare("os", "disk.timeout.ms", "5000", "replica.lag.time.max.ms", "2000", "num.network.threads", "1");
+        start();
+
+        assertTakeOverAndReturn(controller(), WRITE);
+    }
+
+    @Tag("process")
+    @ParameterizedTest
+    @CsvSource({"WRITE, os, false", "READ, os, false", "SYNC, commit, false", "SYNC, commit, true"})
+    void theOthersTakeOverUntilTheDiskHasRecovered(HangingDisk.Operation operation, String policy, boolean controls)
+            throws Exception {
+        prepare(policy, "replica.lag.time.max.ms", "600000");
+        start();
+
+        assertTakeOverAndReturn(controls ? controller() : others(controller()).get(0), operation);
+    }
+
+    @Tag("process")
+    @Test
+    void aFollowerWhoseFsyncsHangLeavesTheIsrAfterTheLagTime() throws Exception {
+        prepare("commit", "disk.timeout.ms", "600000", "replica.lag.time.max.ms", "1000");
+        start();
+
+        disks.get(2).hang(SYNC);
+
+        awaitAcknowledged(List.of(sendToEachPartition().get(0)));
+        assertThat(partitions().get(0).isr()).containsExactly(1, 3);
+        disks.get(2).recover();
+        awaitAllInSync();
+    }
+
+    @Tag("process")
+    @Test
+    void aControllerOfAnEarlierReleaseFencesTheBroker() throws Exception {
+        prepare("os");
+        BROKERS.forEach(id -> cluster.withHook(id, new EarlierRelease()));
+        start();
+        int stalled = others(controller()).get(0);
+
+        disks.get(stalled).hang(WRITE, SYNC);
+
+        awaitAcknowledged(sendToEachPartition());
+        disks.get(stalled).recover();
+        awaitAllInSync();
+        assertEachRecordIsReadOnce();
+        assertThat(refused).containsOnly(DescribeDisks.Request.class);
+    }
+
+    @Tag("process")
+    @ParameterizedTest
+    @CsvSource({"SYNC, commit", "WRITE, os"})
+    void nothingChangesIfAllDisksHang(HangingDisk.Operation operation, String policy) throws Exception {
+        prepare(policy, "replica.lag.time.max.ms", "2000");
+        start();
+        List<PartitionImage> before = partitions();
+        int controller = controller();
+
+        disks.values().forEach(disk -> disk.hang(operation));
+        List<Future<RecordMetadata>> sent = sendToEachPartition();
+        await().atMost(LIMIT)
+                .until(() -> BROKERS.stream()
+                        .allMatch(id -> metrics(cluster.broker(id)).contains(hanging(id))));
+        await().atMost(LIMIT).during(Duration.ofSeconds(4)).until(decided::isEmpty);
+        disks.values().forEach(HangingDisk::recover);
+
+        awaitAcknowledged(sent);
+        await().atMost(LIMIT).during(Duration.ofSeconds(5)).until(decided::isEmpty);
+        assertThat(partitions()).isEqualTo(before);
+        assertThat(controller()).isEqualTo(controller);
+    }
+
+    @Test
+    void aSingleBrokerReportsItsDiskAndStaysReady() throws IOException {
+        HangingDisk disk = disks.get(1);
+        BrokerConfig config = BrokerConfig.of(Map.of(
+                "broker.id", "1",
+                "port", "0",
+                "data.dir", folder.toString(),
+                "disk.timeout.ms", "1000",
+                "log.flush.offset.checkpoint.interval.ms", "100"));
+        try (Broker broker = Broker.start(config, disk, BrokerClock.system())) {
+            String address = TestBroker.addressOf(broker);
+            producer = new KafkaProducer<>(
+                    Map.of("bootstrap.servers", address), new StringSerializer(), new StringSerializer());
+            awaitAcknowledged(List.of(producer.send(new ProducerRecord<>("orders", "first"))));
+            disk.hang(SYNC);
+            try {
+                awaitAcknowledged(List.of(producer.send(new ProducerRecord<>("orders", "second"))));
+                await().atMost(LIMIT).until(() -> metrics(broker).contains(hanging(config.brokerId())));
+
+                awaitAcknowledged(List.of(producer.send(new ProducerRecord<>("orders", "third"))));
+                assertThat(DamagedTopic.command(address, "doctor").out())
+                        .contains("hangs: an fsync of " + folder, "the broker is ready");
+            } finally {
+                disk.recover();
+            }
+            await().atMost(LIMIT).until(() -> !metrics(broker).contains(hanging(config.brokerId())));
+        }
+    }
+
+    /** It knows neither {@code describeDisks} nor the report in a heartbeat. */
+    private final class EarlierRelease implements RequestHook {
+        @Override
+        public <R> void serve(String clientId, Object request, Exchange<R> exchange, Consumer<Exchange<R>> handler) {
+            if (request instanceof DescribeDisks.Request
+                    || (request instanceof BrokerHeartbeat.Request heartbeat && heartbeat.diskHangs)) {
+                refused.add(request.getClass());
+                exchange.fail(new BrokerException(ErrorCode.METHOD_NOT_FOUND, "unknown"));
+            } else {
+                handler.accept(exchange);
+            }
+        }
+    }
+}
