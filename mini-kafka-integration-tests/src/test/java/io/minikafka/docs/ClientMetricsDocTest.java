@@ -6,6 +6,7 @@ import io.minikafka.broker.Broker;
 import io.minikafka.common.MetricName;
 import io.minikafka.common.serialization.StringDeserializer;
 import io.minikafka.consumer.MiniKafkaShareConsumer;
+import io.minikafka.consumer.listener.Listener;
 import io.minikafka.it.TestBroker;
 import io.minikafka.it.clients.Clients;
 import io.minikafka.producer.ProducerRecord;
@@ -67,7 +68,12 @@ final class ClientMetricsDocTest {
                 var producer = new Clients(TestBroker.addressOf(broker)).producer();
                 var consumer = new Clients(TestBroker.addressOf(broker)).consumer("group.id", "billing");
                 var worker = new MiniKafkaShareConsumer<>(
-                        Map.of("bootstrap.servers", TestBroker.addressOf(broker), "group.id", "mailers"), text, text)) {
+                        Map.of("bootstrap.servers", TestBroker.addressOf(broker), "group.id", "mailers"), text, text);
+                Listener listener = Listener.<String, String>forGroup(
+                                Map.of("bootstrap.servers", TestBroker.addressOf(broker), "group.id", "shipping"),
+                                "orders")
+                        .deserializers(text, text)
+                        .start(record -> {})) {
             producer.send(new ProducerRecord<>("orders", "coffee")).join();
             consumer.subscribe(List.of("orders"));
             assertThat(consumer.poll(Duration.ofSeconds(30))).hasSize(1);
@@ -75,6 +81,9 @@ final class ClientMetricsDocTest {
             List<MetricName> names = new ArrayList<>(producer.metrics().keySet());
             names.addAll(consumer.metrics().keySet());
             names.addAll(worker.metrics().keySet());
+            listener.metrics().keySet().stream()
+                    .filter(name -> name.group().contains("listener"))
+                    .forEach(names::add);
             names.sort(Comparator.comparing(MetricName::name));
             return names;
         }

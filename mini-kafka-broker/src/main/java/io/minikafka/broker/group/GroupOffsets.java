@@ -31,6 +31,9 @@ import java.util.stream.Collectors;
  * commit any more, even if it could not be removed yet and another topic has the name. On the coordinator's owner only.
  */
 final class GroupOffsets {
+    /** Begins the metadata in which a listener stores finished offsets above the commit. New records may get those offsets, too. */
+    private static final String LISTENER_RANGES = "listener/";
+
     private final String groupId;
     private final GroupContext context;
     private final Supplier<GroupTopics> topics;
@@ -240,6 +243,8 @@ final class GroupOffsets {
                     commit.getValue().offset() > end ? commit.getValue().movedTo(end) : commit.getValue();
             if (isOfRedrive()) {
                 next = RedriveCommits.withoutLost(next, end);
+            } else if (ends.containsKey(commit.getKey()) && next.metadata().startsWith(LISTENER_RANGES)) {
+                next = next.withMetadata("");
             }
             if (!next.equals(commit.getValue())) {
                 commit.setValue(next);

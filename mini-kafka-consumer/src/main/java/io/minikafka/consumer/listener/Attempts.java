@@ -1,60 +1,68 @@
 package io.minikafka.consumer.listener;
 
-import java.time.Duration;
+import io.minikafka.consumer.ConsumerRecord;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Calls the handler for a record, and retries with exponential backoff. Immutable. */
+/** Calls the handler once, and decides what a failure leads to. Immutable. */
 final class Attempts<K extends @Nullable Object, V extends @Nullable Object> {
-    static final Duration MAX_BACKOFF = Duration.ofSeconds(30);
-
     private static final Logger LOG = LoggerFactory.getLogger(Listener.class);
 
-    private final RecordHandler<K, V> handler;
-    private final int maxRetries;
-    private final Duration firstBackoff;
-    private final FailureHandler<K, V> onFailed;
-    private final Task.Outcome failedOutcome;
-
-    Attempts(
-            RecordHandler<K, V> handler,
-            int maxRetries,
-            Duration firstBackoff,
-            FailureHandler<K, V> onFailed,
-            Task.Outcome failedOutcome) {
-        this.handler = handler;
-        this.maxRetries = maxRetries;
-        this.firstBackoff = firstBackoff;
-        this.onFailed = onFailed;
-        this.failedOutcome = failedOutcome;
+    /** Decides about a task that gets no further attempt. */
+    interface LastFailure<K extends @Nullable Object, V extends @Nullable Object> {
+        Task.Outcome decide(Task<K, V> task, Exception failure) throws Exception;
     }
 
-    /** Throws what must stop the listener. Only a cancelled task stays unfinished without an exception. */
-    Task.Outcome run(Task<K, V> task, Buffer<K, V> buffer) throws Exception {
-        long backoffNanos = firstBackoff.toNanos();
-        for (int retries = 0; ; retries++) {
-            try {
-                handler.handle(task.record);
-                return Task.Outcome.HANDLED;
-            } catch (Exception e) {
-                task.reason = e.toString();
-                LOG.warn("attempt {} to handle {} failed: {}", retries + 1L, task, task.reason);
-                if (!buffer.owns(task)) {
-                    return Task.Outcome.UNFINISHED;
-                }
-                throwIfInterrupted(e);
-                if (retries == maxRetries) {
-                    onFailed.handle(task.record, e);
-                    return failedOutcome;
-                }
-                if (buffer.awaitCancelled(task, Duration.ofNanos(backoffNanos))) {
-                    return Task.Outcome.UNFINISHED;
-                }
-                throwIfInterrupted(e);
-                backoffNanos = Math.min(2 * backoffNanos, MAX_BACKOFF.toNanos());
-            }
+    private final Buffer<K, V> buffer;
+    private final BatchHandler<K, V> handler;
+    private final Retries retries;
+    private final LastFailure<K, V> lastFailure;
+
+    Attempts(Buffer<K, V> buffer, BatchHandler<K, V> handler, Retries retries, LastFailure<K, V> lastFailure) {
+        this.buffer = buffer;
+        this.handler = handler;
+        this.retries = retries;
+        this.lastFailure = lastFailure;
+    }
+
+    /** Throws what must stop the listener. */
+    Task.Outcome run(List<Task<K, V>> tasks) throws Exception {
+        Task<K, V> first = tasks.get(0);
+        if (first.unreadable != null) {
+            return lastFailure.decide(first, first.unreadable);
         }
+        List<ConsumerRecord<K, V>> records = new ArrayList<>(tasks.size());
+        tasks.forEach(task -> records.add(task.record));
+        try {
+            handler.handle(Collections.unmodifiableList(records));
+            return Task.Outcome.HANDLED;
+        } catch (Exception e) {
+            return tasks.size() == 1 ? failed(first, e) : failed(tasks, e);
+        }
+    }
+
+    private Task.Outcome failed(Task<K, V> task, Exception failure) throws Exception {
+        task.reason = failure.toString();
+        LOG.warn("attempt {} to handle {} failed: {}", task.failures + 1, task, task.reason);
+        if (!buffer.owns(task)) {
+            return Task.Outcome.UNFINISHED;
+        }
+        throwIfInterrupted(failure);
+        return retries.follow(task, failure) ? Task.Outcome.RETRY : lastFailure.decide(task, failure);
+    }
+
+    /** The failure does not say which record is at fault, so it counts for none. */
+    private Task.Outcome failed(List<Task<K, V>> batch, Exception failure) throws Exception {
+        LOG.warn("a batch of {} records from {} on failed: {}", batch.size(), batch.get(0), failure.toString());
+        if (batch.stream().noneMatch(buffer::owns)) {
+            return Task.Outcome.UNFINISHED;
+        }
+        throwIfInterrupted(failure);
+        return Task.Outcome.SPLIT;
     }
 
     /** An interrupt says nothing about the record, which therefore must not be skipped. */

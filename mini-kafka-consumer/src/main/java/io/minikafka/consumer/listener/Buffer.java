@@ -2,235 +2,317 @@ package io.minikafka.consumer.listener;
 
 import io.minikafka.common.TopicPartition;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.locks.Condition;
-import java.util.concurrent.locks.ReentrantLock;
-import java.util.function.BooleanSupplier;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The unfinished records. A task leaves when its handler has finished it, or when it is dropped because the listener no longer
+ * The unfinished records, by partition. A task leaves when it is finished, or when it is dropped because the listener no longer
  * owns its record. A cancelled task stays, so that no commit passes it.
  *
- * <p>Threads: any. The lock guards all fields, and is never held while the application's code runs.
+ * <p>Threads: any. The monitor guards all fields, and is never held while the application's code runs.
  */
 final class Buffer<K extends @Nullable Object, V extends @Nullable Object> {
     private final int concurrency;
+    private final int batchRecords;
     private final int maxRecords;
     private final long maxBytes;
-    private final ReentrantLock lock = new ReentrantLock();
-    private final Condition takeable = lock.newCondition();
-    private final Condition progress = lock.newCondition();
-    private final Condition cancellation = lock.newCondition();
-    private final KeyOrder<K, V> order = new KeyOrder<>();
-    private final Set<Task<K, V>> unfinished = new LinkedHashSet<>();
-    private final Set<Task<K, V>> taken = new HashSet<>();
-    private final Map<TopicPartition, Long> lastBegunSequence = new HashMap<>();
-    private long bytes;
+    private final Monitor monitor = new Monitor(this::nanosToNext);
+    private final Schedule<K, V> schedule = new Schedule<>();
+    private final Map<TopicPartition, Lane<K, V>> lanes = new HashMap<>(); // none is empty
+    private final Set<Turn<K, V>> turns = new HashSet<>();
+    private final Map<Task.Outcome, Long> totals = new EnumMap<>(Task.Outcome.class);
+    private final AtomicBoolean refillDue = new AtomicBoolean();
     private long nextSequence;
+    private volatile boolean paused;
     private boolean demandEnded;
     private boolean sealed;
     private boolean closed;
 
-    Buffer(int concurrency, int maxRecords, long maxBytes) {
+    Buffer(int concurrency, int batchRecords, int maxRecords, long maxBytes) {
         this.concurrency = concurrency;
+        this.batchRecords = batchRecords;
         this.maxRecords = maxRecords;
         this.maxBytes = maxBytes;
     }
 
-    void add(Task<K, V> task) {
-        change(() -> {
+    void add(List<Task<K, V>> tasks) {
+        monitor.change(() -> tasks.forEach(task -> {
             task.sequence = nextSequence++;
-            unfinished.add(task);
-            bytes += task.bytes;
+            lanes.computeIfAbsent(task.partition(), partition -> new Lane<>()).add(task);
             if (sealed) {
                 task.cancelled = true;
             } else {
-                order.add(task);
+                schedule.add(task);
+            }
+        }));
+    }
+
+    /** For a queue: how many more records fit, and would find a free handler. */
+    int demand() {
+        return monitor.locked(() -> {
+            boolean isFull =
+                    lanes.values().stream().mapToLong(lane -> lane.bytes).sum() >= maxBytes;
+            long wanted = (long) schedule.openHandlers(freeHandlers(), System.nanoTime()) * batchRecords;
+            long room = demandEnded || sealed || isFull ? 0 : maxRecords - unfinished();
+            return (int) Math.max(0, Math.min(room, wanted - schedule.readyCount()));
+        });
+    }
+
+    /** For a group that has so many partitions. */
+    Room room(int partitions) {
+        Shares records = new Shares(maxRecords, partitions);
+        Shares bytes = new Shares(maxBytes, partitions);
+        return monitor.locked(() -> {
+            lanes.forEach((partition, lane) -> {
+                records.use(partition, lane.tasks.size());
+                bytes.use(partition, lane.bytes);
+            });
+            return new Room(records, bytes, freeHandlers() > schedule.readyCount());
+        });
+    }
+
+    /** Asks for a {@linkplain #takeRefill refill} when the partition has no more than so many tasks. */
+    void refillAt(TopicPartition partition, int tasks) {
+        monitor.change(() -> {
+            if (unfinished(partition) > tasks) {
+                lanes.get(partition).refillAt = tasks;
+            } else {
+                refillDue.set(true);
             }
         });
     }
 
-    /** How many more records fit, and would find a free handler. */
-    int demand() {
-        return locked(() -> Math.max(0, Math.min(room(), concurrency - taken.size() - order.readyCount())));
-    }
-
-    /** Returns whether so many records fit. */
-    boolean awaitRoom(int records, Duration timeout) {
-        return locked(() -> await(progress, () -> sealed || room() >= records, timeout) && !sealed);
+    /** Returns whether a refill has become due since the last call. */
+    boolean takeRefill() {
+        return refillDue.get() && refillDue.getAndSet(false);
     }
 
     /** Returns whether none of these tasks runs or is going to. */
     boolean awaitIdle(Predicate<Task<?, ?>> chosen, Duration timeout) {
-        BooleanSupplier idle = () -> closed
-                || (taken.stream().noneMatch(task -> task.thread != null && chosen.test(task))
-                        && unfinished.stream().noneMatch(task -> !task.cancelled && chosen.test(task)));
-        return locked(() -> await(progress, idle, timeout));
+        return monitor.await(
+                () -> closed
+                        || (turns.stream()
+                                        .noneMatch(turn -> turn.thread != null
+                                                && turn.tasks.stream().anyMatch(chosen))
+                                && tasks().noneMatch(task -> !task.cancelled && chosen.test(task))),
+                timeout);
     }
 
-    /** Returns whether the task is cancelled. */
-    boolean awaitCancelled(Task<K, V> task, Duration timeout) {
-        return locked(() -> await(cancellation, () -> task.cancelled, timeout));
+    /** Returns whether all tasks of the turn are cancelled. */
+    boolean awaitCancelled(Turn<K, V> turn, Duration timeout) {
+        return monitor.await(turn::isCancelled, timeout);
     }
 
-    /** The lowest unfinished offset of each partition that has one. */
-    Map<TopicPartition, Long> firstUnfinished() {
-        return locked(() -> unfinished.stream()
-                .collect(Collectors.toMap(Task::partition, task -> task.record.offset(), Math::min)));
+    /** Ascending, and without duplicates. */
+    long[] unfinishedOffsets(TopicPartition partition) {
+        return monitor.locked(() -> Stream.ofNullable(lanes.get(partition))
+                .flatMap(lane -> lane.tasks.stream())
+                .mapToLong(task -> task.record.offset())
+                .sorted()
+                .distinct()
+                .toArray());
     }
 
-    /** Waits for a task and a free handler. The caller must {@link #end} the task. Empty when the buffer is closed. */
-    Optional<Task<K, V>> take() {
-        return locked(() -> {
-            while (!closed && !canTake()) {
-                takeable.awaitUninterruptibly();
-            }
+    /** Waits for tasks and a free handler. The caller must {@link #end} the turn. Empty when the buffer is closed. */
+    Optional<Turn<K, V>> take() {
+        return monitor.whenTakeable(() -> {
             if (closed) {
                 return Optional.empty();
             }
-            Task<K, V> task = order.take();
-            taken.add(task);
-            signalTaker();
-            return Optional.of(task);
+            long nowNanos = System.nanoTime();
+            Turn<K, V> turn = new Turn<>(schedule.take(batchRecords, freeHandlers(), nowNanos));
+            for (Task<K, V> task : turn.tasks) {
+                task.firstTakenNanos = task.wasTaken ? task.firstTakenNanos : nowNanos;
+                task.wasTaken = true;
+            }
+            turns.add(turn);
+            return Optional.of(turn);
         });
     }
 
-    /** Returns whether this thread may run the handler. The task may have been cancelled in an executor's queue. */
-    boolean begin(Task<K, V> task) {
-        return locked(() -> {
-            if (!task.cancelled) {
-                task.thread = Thread.currentThread();
-                lastBegunSequence.merge(task.partition(), task.sequence, Math::max);
+    /** Returns the tasks for which this thread may run the handler. Others were cancelled in an executor's queue. */
+    List<Task<K, V>> begin(Turn<K, V> turn) {
+        return monitor.locked(() -> {
+            List<Task<K, V>> begun = new ArrayList<>(turn.tasks.size());
+            for (Task<K, V> task : turn.tasks) {
+                if (!task.cancelled) {
+                    Lane<K, V> lane = lanes.get(task.partition());
+                    lane.lastBegunSequence = Math.max(lane.lastBegunSequence, task.sequence);
+                    task.tried = true;
+                    turn.thread = Thread.currentThread();
+                    begun.add(task);
+                }
             }
-            return !task.cancelled;
+            return begun;
         });
     }
 
     /** An outcome after {@link #close} does not count, because a handler may return early when it is interrupted. */
-    void end(Task<K, V> task, Task.Outcome outcome) {
-        change(() -> {
-            task.thread = null;
-            taken.remove(task);
-            order.release(task);
-            if (outcome != Task.Outcome.UNFINISHED && !closed) {
-                task.outcome = outcome;
-                remove(task);
+    void end(Turn<K, V> turn, List<Task<K, V>> begun, Task.Outcome outcome) {
+        monitor.change(() -> {
+            turns.remove(turn);
+            schedule.end(turn.tasks, outcome, System.nanoTime());
+            if (closed) {
+                return;
+            }
+            totals.merge(outcome, (long) begun.size(), Long::sum);
+            for (Task<K, V> task : begun) {
+                task.tried = outcome != Task.Outcome.SPLIT;
+                if (outcome.finishes()) {
+                    task.outcome = outcome;
+                    remove(task);
+                }
             }
         });
     }
 
+    /** Counts a record that was skipped without becoming a task. */
+    void countSkipped() {
+        monitor.change(() -> totals.merge(Task.Outcome.SKIPPED, 1L, Long::sum));
+    }
+
     boolean runsHandler(Thread thread) {
-        return locked(() -> taken.stream().anyMatch(task -> thread.equals(task.thread)));
+        return monitor.locked(() -> turns.stream().anyMatch(turn -> thread.equals(turn.thread)));
     }
 
     /** Whether the outcome of the task still counts. */
     boolean owns(Task<K, V> task) {
-        return locked(() -> !closed && unfinished.contains(task));
+        return monitor.locked(() -> {
+            Lane<K, V> lane = lanes.get(task.partition());
+            return !closed && lane != null && lane.tasks.contains(task);
+        });
     }
 
     /** Handlers that run go on, but no further attempt begins. */
     void cancel(Predicate<Task<?, ?>> chosen) {
-        change(() -> {
-            unfinished.stream().filter(chosen).forEach(task -> task.cancelled = true);
-            order.removeCancelled();
-            cancellation.signalAll();
+        monitor.change(() -> {
+            tasks().filter(chosen).forEach(task -> task.cancelled = true);
+            schedule.removeCancelled();
         });
     }
 
     /** Cancels those of the tasks that no later record of their partition has overtaken. */
     void cancelTail(Predicate<Task<?, ?>> chosen) {
-        cancel(chosen.and(task -> task.sequence >= lastBegunSequence.getOrDefault(task.partition(), 0L)));
+        cancel(chosen.and(task -> task.sequence >= lanes.get(task.partition()).lastBegunSequence));
     }
 
-    void drop(Predicate<Task<?, ?>> chosen) {
-        change(() -> {
-            cancel(chosen);
-            List.copyOf(unfinished).stream().filter(chosen).forEach(this::remove);
-            lastBegunSequence.keySet().retainAll(firstUnfinished().keySet());
+    /** Returns the dropped tasks. */
+    List<Task<K, V>> drop(Predicate<Task<?, ?>> chosen) {
+        return monitor.locked(() -> {
+            List<Task<K, V>> dropped = tasks().filter(chosen).collect(Collectors.toList());
+            if (!dropped.isEmpty()) {
+                cancel(chosen);
+                dropped.forEach(this::remove);
+            }
+            return dropped;
         });
     }
 
-    /** There is no room from now on, but records that were already requested are still handled. */
+    /** While the buffer is paused, no task is taken. */
+    void pause(boolean isPaused) {
+        monitor.change(() -> paused = isPaused);
+    }
+
+    boolean isPaused() {
+        return paused;
+    }
+
+    /** There is no demand from now on, but records that were already requested are still handled. */
     void endDemand() {
-        change(() -> demandEnded = true);
+        monitor.change(() -> demandEnded = true);
     }
 
     /** Tasks that are added from now on are cancelled. */
     void seal() {
-        change(() -> sealed = true);
+        monitor.change(() -> sealed = true);
     }
 
     /** Interrupts the handlers that still run, and ends {@link #take}. */
     void close() {
-        change(() -> {
+        monitor.change(() -> {
             closed = true;
             cancel(task -> true);
-            taken.stream().map(task -> task.thread).filter(Objects::nonNull).forEach(Thread::interrupt);
-            takeable.signalAll();
+            turns.stream().map(turn -> turn.thread).filter(Objects::nonNull).forEach(Thread::interrupt);
         });
     }
 
-    private int room() {
-        return demandEnded || sealed || bytes >= maxBytes ? 0 : maxRecords - unfinished.size();
+    int unfinished() {
+        return monitor.locked(() ->
+                lanes.values().stream().mapToInt(lane -> lane.tasks.size()).sum());
+    }
+
+    int unfinished(TopicPartition partition) {
+        return monitor.locked(
+                () -> lanes.containsKey(partition) ? lanes.get(partition).tasks.size() : 0);
+    }
+
+    long runningHandlers() {
+        return monitor.locked(
+                () -> turns.stream().filter(turn -> turn.thread != null).count());
+    }
+
+    int awaitingRetry() {
+        return monitor.locked(schedule::retryCount);
+    }
+
+    /** How many records have had this outcome. */
+    long total(Task.Outcome outcome) {
+        return monitor.locked(() -> totals.getOrDefault(outcome, 0L));
+    }
+
+    /** How long ago the oldest task was read. */
+    Duration oldest() {
+        return monitor.locked(() -> longestSince(
+                lanes.values().stream().map(lane -> lane.tasks.iterator().next().readNanos)));
+    }
+
+    /** How long ago the first attempt of an unfinished task began, at most. */
+    Duration longestInProgress() {
+        return monitor.locked(
+                () -> longestSince(tasks().filter(task -> task.wasTaken).map(task -> task.firstTakenNanos)));
+    }
+
+    private static Duration longestSince(Stream<Long> startsNanos) {
+        long nowNanos = System.nanoTime();
+        return Duration.ofNanos(
+                startsNanos.mapToLong(start -> nowNanos - start).max().orElse(0));
+    }
+
+    private Stream<Task<K, V>> tasks() {
+        return lanes.values().stream().flatMap(lane -> lane.tasks.stream());
+    }
+
+    private int freeHandlers() {
+        return paused ? 0 : concurrency - turns.size();
+    }
+
+    private long nanosToNext() {
+        return closed ? 0 : schedule.nanosToNext(freeHandlers(), System.nanoTime());
     }
 
     private void remove(Task<K, V> task) {
-        if (unfinished.remove(task)) {
-            bytes -= task.bytes;
+        Lane<K, V> lane = lanes.get(task.partition());
+        if (lane == null || !lane.remove(task)) {
+            return;
         }
-    }
-
-    private boolean canTake() {
-        return order.readyCount() > 0 && taken.size() < concurrency;
-    }
-
-    private void signalTaker() {
-        if (canTake()) {
-            takeable.signal();
+        if (lane.tasks.size() <= lane.refillAt) {
+            lane.refillAt = -1;
+            refillDue.set(true);
         }
-    }
-
-    /** An interrupt ends the wait, and stays set. */
-    private static boolean await(Condition condition, BooleanSupplier reached, Duration timeout) {
-        try {
-            long leftNanos = timeout.toNanos();
-            while (leftNanos > 0 && !reached.getAsBoolean()) {
-                leftNanos = condition.awaitNanos(leftNanos);
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
-        return reached.getAsBoolean();
-    }
-
-    private void change(Runnable action) {
-        lock.lock();
-        try {
-            action.run();
-            signalTaker();
-            progress.signalAll();
-        } finally {
-            lock.unlock();
-        }
-    }
-
-    private <T> T locked(Supplier<T> action) {
-        lock.lock();
-        try {
-            return action.get();
-        } finally {
-            lock.unlock();
+        if (lane.tasks.isEmpty()) {
+            lanes.remove(task.partition());
         }
     }
 }

@@ -6,19 +6,19 @@ import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import io.minikafka.consumer.CommitFailedException;
 import io.minikafka.consumer.Consumer;
+import io.minikafka.consumer.WakeupException;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
-import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Commits, for each assigned partition, the offset below which every record is finished.
+ * Commits, for each assigned partition, the offset below which every record is finished, and the finished ranges above it.
  *
  * <p>A new partition is read only after its first position is committed. Otherwise, with {@code auto.offset.reset=latest}, a crash
  * would make the next owner start behind the records that this one had not finished.
@@ -33,13 +33,8 @@ final class Commits {
     private final Buffer<?, ?> buffer;
     private final Shutdown shutdown;
     private final Duration interval;
-    private final Set<TopicPartition> starting = new HashSet<>();
-    private final Set<TopicPartition> started = new HashSet<>();
-    /** Each record below a position is finished or in the buffer. */
-    private final Map<TopicPartition, Long> positions = new HashMap<>();
-    /** The partitions of the commit in flight that have been assigned ever since; null without such a commit. */
-    private @Nullable Set<TopicPartition> inFlight;
-
+    private boolean inFlight;
+    private boolean storesRanges = true;
     private long dueNanos = System.nanoTime();
     private long retryNanos = dueNanos;
 
@@ -50,71 +45,57 @@ final class Commits {
         this.interval = interval;
     }
 
-    void add(Collection<TopicPartition> partitions) {
-        starting.addAll(partitions);
-    }
-
-    void remove(Collection<TopicPartition> partitions) {
-        starting.removeAll(partitions);
-        started.removeAll(partitions);
-        positions.keySet().removeAll(partitions);
-        if (inFlight != null) {
-            inFlight.removeAll(partitions);
-        }
-    }
-
-    /** The partitions that may be read. */
-    Set<TopicPartition> started() {
-        return started;
-    }
-
-    boolean isStarting() {
-        return !starting.isEmpty();
-    }
-
-    void advance(TopicPartition partition, long position) {
-        positions.replace(partition, position);
+    /** False once the broker has refused them. */
+    boolean storesRanges() {
+        return storesRanges;
     }
 
     /** Does not wait for the broker. Repeats unchanged offsets too, which also makes up for a failed commit. */
-    void commitIfDue() {
+    void commitIfDue(Collection<Cursor> assigned) {
         long nowNanos = System.nanoTime();
-        if (inFlight != null || nowNanos - retryNanos < 0) {
+        if (inFlight || nowNanos - retryNanos < 0) {
             return;
         }
-        Set<TopicPartition> due = new HashSet<>(starting);
-        if (nowNanos - dueNanos >= 0) {
+        boolean allAreDue = nowNanos - dueNanos >= 0;
+        if (allAreDue) {
             dueNanos = nowNanos + interval.toNanos();
-            due.addAll(started);
         }
+        List<Cursor> due = assigned.stream()
+                .filter(cursor -> allAreDue || cursor.phase == Cursor.Phase.STARTING)
+                .collect(Collectors.toList());
         if (!shutdown.hasBegun()) { // after a failed poll, the consumer may be past records that are not in the buffer
             due.forEach(this::readPosition);
         }
-        Map<TopicPartition, OffsetAndMetadata> offsets = finishedOffsets(due);
-        if (!offsets.isEmpty()) {
-            Set<TopicPartition> sent = new HashSet<>(offsets.keySet());
-            inFlight = sent;
-            consumer.commitAsync(offsets, (committed, failure) -> answered(sent, failure));
+        List<Cursor> sent = due.stream().filter(Cursor::hasPosition).collect(Collectors.toList());
+        if (!sent.isEmpty()) {
+            Map<TopicPartition, OffsetAndMetadata> offsets = offsetsOf(sent);
+            inFlight = true;
+            consumer.commitAsync(offsets, (committed, failure) -> answered(sent, offsets, failure));
         }
     }
 
-    /** Waits for the broker, and forgets the partitions. */
-    void commitLast(Collection<TopicPartition> partitions, Duration timeout) {
-        Map<TopicPartition, OffsetAndMetadata> offsets = finishedOffsets(partitions);
-        remove(partitions);
+    /** Waits for the broker. */
+    void commitLast(Collection<Cursor> cursors, Duration timeout) {
+        Map<TopicPartition, OffsetAndMetadata> offsets = offsetsOf(cursors);
         try {
             if (!offsets.isEmpty()) {
                 consumer.commitSync(offsets, timeout);
             }
+        } catch (WakeupException e) { // which was meant for a poll
+            commitLast(cursors, timeout);
         } catch (BrokerException e) {
-            failed(e);
+            if (givesUpRanges(offsets, e)) {
+                commitLast(cursors, timeout);
+            } else {
+                failed(e);
+            }
         }
     }
 
     /** A position also moves without records: after a reset, and past transaction markers and filtered records. */
-    private void readPosition(TopicPartition partition) {
+    private void readPosition(Cursor cursor) {
         try {
-            positions.put(partition, consumer.position(partition, Duration.ZERO));
+            cursor.moveTo(consumer.position(cursor.partition, Duration.ZERO));
         } catch (BrokerException e) {
             if (e.code() != ErrorCode.REQUEST_TIMED_OUT) { // which means that it is not known yet
                 throw e;
@@ -122,27 +103,45 @@ final class Commits {
         }
     }
 
-    private Map<TopicPartition, OffsetAndMetadata> finishedOffsets(Collection<TopicPartition> partitions) {
-        if (partitions.stream().noneMatch(positions::containsKey)) {
-            return Map.of();
+    private Map<TopicPartition, OffsetAndMetadata> offsetsOf(Collection<Cursor> cursors) {
+        Map<TopicPartition, OffsetAndMetadata> offsets = new HashMap<>();
+        for (Cursor cursor : cursors) {
+            if (cursor.hasPosition()) {
+                OffsetAndMetadata commit = cursor.toCommit(buffer.unfinishedOffsets(cursor.partition));
+                offsets.put(cursor.partition, storesRanges ? commit : new OffsetAndMetadata(commit.offset()));
+            }
         }
-        Map<TopicPartition, Long> lowest = new HashMap<>(buffer.firstUnfinished());
-        positions.forEach((partition, position) -> lowest.merge(partition, position, Math::min));
-        return partitions.stream()
-                .filter(positions::containsKey)
-                .collect(Collectors.toMap(
-                        partition -> partition, partition -> new OffsetAndMetadata(lowest.get(partition))));
+        return offsets;
     }
 
-    private void answered(Set<TopicPartition> partitions, @Nullable Exception failure) {
-        inFlight = null;
+    /** A partition that was assigned again in the meantime has a new cursor, which this commit does not start. */
+    private void answered(
+            List<Cursor> sent, Map<TopicPartition, OffsetAndMetadata> offsets, @Nullable Exception failure) {
+        inFlight = false;
         if (failure == null) {
-            starting.removeAll(partitions);
-            started.addAll(partitions);
+            sent.stream()
+                    .filter(cursor -> cursor.phase == Cursor.Phase.STARTING)
+                    .forEach(cursor -> cursor.phase = Cursor.Phase.READING);
+        } else if (givesUpRanges(offsets, failure)) {
+            dueNanos = System.nanoTime();
         } else {
             retryNanos = System.nanoTime() + RETRY_BACKOFF.toNanos();
             failed(failure);
         }
+    }
+
+    private boolean givesUpRanges(Map<TopicPartition, OffsetAndMetadata> offsets, Exception failure) {
+        ErrorCode code = BrokerException.of(failure).code();
+        if ((code != ErrorCode.OFFSET_METADATA_TOO_LARGE && code != ErrorCode.INVALID_COMMIT_OFFSET_SIZE)
+                || offsets.values().stream()
+                        .allMatch(offset -> offset.metadata().isEmpty())) {
+            return false;
+        }
+        LOG.warn(
+                "the listener commits no finished ranges from now on, so the next owner of a partition may repeat records: {}",
+                failure.toString());
+        storesRanges = false;
+        return true;
     }
 
     private void failed(Exception failure) {

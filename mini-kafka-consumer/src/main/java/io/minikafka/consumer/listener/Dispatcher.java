@@ -1,6 +1,7 @@
 package io.minikafka.consumer.listener;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
@@ -42,44 +43,45 @@ final class Dispatcher<K extends @Nullable Object, V extends @Nullable Object> {
 
     private void dispatch(Executor executor) {
         try {
-            for (Optional<Task<K, V>> task = buffer.take(); task.isPresent(); task = buffer.take()) {
+            for (Optional<Turn<K, V>> turn = buffer.take(); turn.isPresent(); turn = buffer.take()) {
                 Thread.interrupted(); // the previous handler may have left it set
-                submit(task.get(), executor);
+                submit(turn.get(), executor);
             }
         } catch (Throwable thrown) {
             shutdown.fail("the executor", thrown);
         }
     }
 
-    private void submit(Task<K, V> task, Executor executor) {
+    private void submit(Turn<K, V> turn, Executor executor) {
         long rejections = 0;
         do {
             try {
-                executor.execute(() -> run(task));
+                executor.execute(() -> run(turn));
                 return;
             } catch (RejectedExecutionException e) {
                 if (executor instanceof ExecutorService && ((ExecutorService) executor).isShutdown()) {
                     throw e;
                 }
                 if (++rejections % REJECTIONS_PER_WARNING == 0) {
-                    LOG.warn("the executor has rejected {} {} times: {}", task, rejections, e.toString());
+                    LOG.warn("the executor has rejected {} {} times: {}", turn, rejections, e.toString());
                 }
             }
-        } while (!buffer.awaitCancelled(task, REJECTION_BACKOFF));
-        buffer.end(task, Task.Outcome.UNFINISHED);
+        } while (!buffer.awaitCancelled(turn, REJECTION_BACKOFF));
+        buffer.end(turn, List.of(), Task.Outcome.UNFINISHED);
     }
 
-    private void run(Task<K, V> task) {
+    private void run(Turn<K, V> turn) {
+        List<Task<K, V>> begun = buffer.begin(turn);
         Task.Outcome outcome = Task.Outcome.UNFINISHED;
         try {
-            if (buffer.begin(task)) {
-                outcome = attempts.run(task, buffer);
+            if (!begun.isEmpty()) {
+                outcome = attempts.run(begun);
             }
         } catch (Throwable thrown) {
-            shutdown.fail("the handler of " + task, thrown); // before the next record of the key may begin
-            task.reason = thrown.toString();
+            shutdown.fail("the handler of " + turn, thrown); // before the next record of the key may begin
+            begun.forEach(task -> task.reason = thrown.toString());
         } finally {
-            buffer.end(task, outcome);
+            buffer.end(turn, begun, outcome);
             onEnded.run();
         }
     }

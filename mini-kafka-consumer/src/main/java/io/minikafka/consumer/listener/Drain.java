@@ -7,7 +7,9 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Ends the work on some tasks, before a revocation or a shutdown. For a short time it still runs the records that later ones have
- * overtaken: a commit cannot pass them, so the next owner would repeat the later ones. Then it only waits for running handlers.
+ * overtaken, because a next owner that ignores finished ranges would repeat the later ones. Then it only waits for running handlers.
+ *
+ * <p>Threads: any thread may begin it. The polling thread calls the other methods.
  */
 final class Drain {
     private static final Logger LOG = LoggerFactory.getLogger(Listener.class);
@@ -18,6 +20,7 @@ final class Drain {
     private final Duration timeout;
     private final Duration catchUp;
     private final long startNanos = System.nanoTime();
+    private boolean isCatchUpOver;
 
     private Drain(Buffer<?, ?> buffer, Predicate<Task<?, ?>> chosen, Duration timeout, Duration catchUp) {
         this.catchUp = catchUp;
@@ -31,22 +34,24 @@ final class Drain {
         return new Drain(buffer, chosen, timeout, MAX_CATCH_UP);
     }
 
-    /** Still runs all tasks during the first half of the timeout, because a job that goes back to its queue loses a delivery. */
+    /** Still runs all tasks during the first half of the timeout, because an older broker counts the delivery of a job that goes back. */
     static Drain ofJobs(Buffer<?, ?> buffer, Duration timeout) {
         return new Drain(buffer, task -> true, timeout, timeout);
     }
 
     boolean isCatchUpOver() {
-        return System.nanoTime() - startNanos >= Math.min(catchUp.toNanos(), timeout.toNanos() / 2);
+        return isCatchUpOver;
     }
 
     /** Returns whether the handlers have ended, or their time has. */
-    boolean await(Duration wait) {
+    boolean isOver() {
         long elapsedNanos = System.nanoTime() - startNanos;
-        if (isCatchUpOver()) {
+        if (!isCatchUpOver
+                && (buffer.isPaused() || elapsedNanos >= Math.min(catchUp.toNanos(), timeout.toNanos() / 2))) {
+            isCatchUpOver = true;
             buffer.cancel(chosen);
         }
-        if (buffer.awaitIdle(chosen, wait)) {
+        if (buffer.awaitIdle(chosen, Duration.ZERO)) {
             return true;
         }
         if (elapsedNanos < timeout.toNanos()) {

@@ -29,12 +29,24 @@ public final class Listener implements AutoCloseable {
     private final Source source;
     private final Buffer<?, ?> buffer;
     private final Shutdown shutdown;
+    private final ListenerMetrics metrics;
+    private final Duration stallTimeout;
     private final Thread poller;
     private final Thread hook;
     private final CompletableFuture<@Nullable Void> ended = new CompletableFuture<>(); // never fails
     private volatile boolean failureThrown; // written by the callers of await and close
+    private volatile long polledNanos = System.nanoTime(); // written by the polling thread
+    private Runnable onEnd = () -> {}; // written before the start
 
-    Listener(String name, Source source, Buffer<?, ?> buffer, Shutdown shutdown) {
+    Listener(
+            String name,
+            Source source,
+            Buffer<?, ?> buffer,
+            Shutdown shutdown,
+            ListenerMetrics metrics,
+            Duration stallTimeout) {
+        this.metrics = metrics;
+        this.stallTimeout = stallTimeout;
         this.source = source;
         this.buffer = buffer;
         this.shutdown = shutdown;
@@ -44,7 +56,7 @@ public final class Listener implements AutoCloseable {
 
     /**
      * Begins a listener for a consumer group. Every {@code auto.commit.interval.ms}, it commits the offsets below which all
-     * records are finished. It ignores {@code enable.auto.commit}, with a warning if that is true.
+     * records are finished, and in their metadata the finished records above them. It ignores {@code enable.auto.commit}, with a warning if that is true.
      *
      * @param settings the {@code Properties} or the map of a consumer, with a {@code group.id}
      */
@@ -86,9 +98,38 @@ public final class Listener implements AutoCloseable {
         return ended.thenRun(shutdown::throwFailure);
     }
 
-    /** The metrics of the listener's consumer. Its lag does not include the records in the listener's buffer. */
+    /** The metrics of the listener and of its consumer. The lag of a group includes the unfinished records in the buffer. */
     public Map<MetricName, ? extends Metric> metrics() {
-        return source.metrics();
+        return metrics.view();
+    }
+
+    /** For health checks. It asks no broker, and returns at once. */
+    public ListenerState state() {
+        if (shutdown.hasFailed()) {
+            return ListenerState.FAILED;
+        } else if (shutdown.hasBegun()) {
+            return ended.isDone() ? ListenerState.STOPPED : ListenerState.STOPPING;
+        } else if (!metrics.reachesGroup()) {
+            return ListenerState.CONNECTING;
+        } else if (buffer.isPaused()) {
+            return ListenerState.PAUSED;
+        }
+        long longestNanos =
+                Math.max(buffer.longestInProgress().toNanos(), System.nanoTime() - polledNanos - Source.TICK.toNanos());
+        return longestNanos > stallTimeout.toNanos() ? ListenerState.STALLED : ListenerState.RUNNING;
+    }
+
+    /**
+     * Starts no further handler or retry until {@link #resume}, and returns at once. Handlers that were started go on. The
+     * listener keeps its partitions and commits. It gives the jobs that it has not begun back to their queue.
+     */
+    public void pause() {
+        buffer.pause(true);
+    }
+
+    /** Ends a {@link #pause}, however often that was called. */
+    public void resume() {
+        buffer.pause(false);
     }
 
     /**
@@ -108,6 +149,10 @@ public final class Listener implements AutoCloseable {
         }
     }
 
+    void onEnd(Runnable action) {
+        onEnd = action;
+    }
+
     void addShutdownHook() {
         Runtime.getRuntime().addShutdownHook(hook);
     }
@@ -119,12 +164,13 @@ public final class Listener implements AutoCloseable {
 
     /** Releases everything, also after a start that has failed. */
     void end() {
-        try {
+        try (metrics) {
             buffer.close();
             source.close();
         } catch (Throwable thrown) {
             shutdown.fail("closing the consumer", thrown);
         } finally {
+            onEnd.run();
             removeShutdownHook();
             ended.complete(null);
         }
@@ -135,6 +181,7 @@ public final class Listener implements AutoCloseable {
         try {
             while (!shutdown.isOver()) {
                 try {
+                    polledNanos = System.nanoTime();
                     source.poll();
                 } catch (Throwable thrown) {
                     shutdown.fail("the consumer", thrown);

@@ -1,6 +1,9 @@
 package io.minikafka.consumer.listener;
 
+import io.minikafka.common.TopicName;
 import io.minikafka.common.config.ClientSettings;
+import io.minikafka.common.error.BrokerException;
+import io.minikafka.common.metrics.MetricsConfig;
 import io.minikafka.common.serialization.Deserializer;
 import io.minikafka.consumer.MiniKafkaConsumer;
 import io.minikafka.consumer.MiniKafkaShareConsumer;
@@ -22,12 +25,13 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ListenerBuilder<K extends @Nullable Object, V extends @Nullable Object> {
     private static final int MAX_CONCURRENCY = 10_000;
+    private static final int MAX_BATCH_RECORDS = 10_000;
     private static final int MAX_BUFFER_RECORDS = 1_000_000;
     private static final int GROUP_BUFFER_RECORDS = 10_000;
     /** Small, because no other worker can take a record that waits here. */
     private static final int QUEUE_RECORDS_PER_HANDLER = 4;
 
-    private static final Duration MAX_CLOSE_TIMEOUT = Duration.ofDays(1);
+    private static final Duration MAX_TIMEOUT = Duration.ofDays(1);
 
     enum Kind {
         GROUP,
@@ -45,11 +49,12 @@ public final class ListenerBuilder<K extends @Nullable Object, V extends @Nullab
     private long bufferBytes = 32L << 20;
     private int retries = 5;
     private Duration backoff = Duration.ofMillis(100);
-    private Task.Outcome failedOutcome = Task.Outcome.UNFINISHED;
-    private FailureHandler<K, V> onFailed = (record, failure) -> {
-        throw failure;
-    };
-    private Predicate<RecordDeserializationException> skipsUnreadable = failure -> false;
+    private Predicate<? super Exception> isRetriable = failure -> true;
+    private boolean ordersKeys = true;
+    private Optional<Attempts.LastFailure<K, V>> lastFailure = Optional.empty();
+    private Unreadables unreadables = Unreadables.STOP;
+    private Optional<String> deadLetterTopic = Optional.empty();
+    private Duration stallTimeout = Duration.ofMinutes(1);
     private Duration closeTimeout = Duration.ofSeconds(30);
     private boolean shutdownHook = true;
 
@@ -82,6 +87,15 @@ public final class ListenerBuilder<K extends @Nullable Object, V extends @Nullab
     }
 
     /**
+     * Lets records with the same key run at the same time, and in any order. For a queue, this leaves the order to its config
+     * {@code share.ordering}, and no job waits in the listener for its key.
+     */
+    public ListenerBuilder<K, V> withoutKeyOrder() {
+        ordersKeys = false;
+        return this;
+    }
+
+    /**
      * Runs the handlers on this executor, at most {@link #concurrency} at once, in place of the listener's own threads. The
      * executor may run a task on its caller, and a task that it rejects is offered again. It must not discard tasks silently.
      * Shut it down only after the listener has stopped: the listener does not, and fails if it finds it shut down.
@@ -93,8 +107,10 @@ public final class ListenerBuilder<K extends @Nullable Object, V extends @Nullab
 
     /**
      * Limits the unfinished records that the listener holds, including those of running handlers. It pauses at either limit.
+     * For a group, half of each limit is reserved for the partitions in equal parts, and a tenth for those that are assigned later.
      *
-     * @param maxRecords from 1 to 1,000,000. The default is 10,000 for a group, and four times the concurrency for a queue
+     * @param maxRecords from 1 to 1,000,000. The default is 10,000 for a group, and for a queue four times the records that
+     *     its handlers take at once
      * @param maxBytes of serialized keys, values and headers; the records of one poll may exceed it. The default is 32 MiB
      */
     public ListenerBuilder<K, V> buffer(int maxRecords, long maxBytes) {
@@ -104,16 +120,51 @@ public final class ListenerBuilder<K extends @Nullable Object, V extends @Nullab
     }
 
     /**
-     * How often a handler that throws an exception is called again. Later records of the key wait meanwhile. After the last
-     * retry the listener stops, unless {@link #skipFailed} or {@link #releaseFailed} is chosen. An {@link Error}, or an
-     * exception on an interrupted thread, always stops it at once.
+     * How often a handler that throws an exception is called again. Later records of the key wait meanwhile, and the
+     * handler is free for other keys. After the last retry the listener stops, unless {@link #deadLetters}, {@link #skipFailed} or
+     * {@link #releaseFailed} is chosen. An {@link Error}, or an exception on an interrupted thread, always stops it at once.
      *
      * @param maxRetries 0 or more; 5 by default
      * @param firstBackoff the wait before the first retry, which then doubles up to 30 s; 100 ms by default
      */
     public ListenerBuilder<K, V> retries(int maxRetries, Duration firstBackoff) {
         retries = inRange("maxRetries", maxRetries, 0, Integer.MAX_VALUE);
-        backoff = inRange("firstBackoff", firstBackoff, Duration.ZERO, Attempts.MAX_BACKOFF);
+        backoff = inRange("firstBackoff", firstBackoff, Duration.ZERO, Retries.MAX_BACKOFF);
+        return this;
+    }
+
+    /**
+     * Retries only the exceptions that pass this test. Any other one counts as the failure of the last retry. By default, all are
+     * retried.
+     *
+     * @param test runs on the handler's thread. If it throws, the listener stops
+     */
+    public ListenerBuilder<K, V> retryIf(Predicate<? super Exception> test) {
+        isRetriable = Objects.requireNonNull(test, "test");
+        return this;
+    }
+
+    /**
+     * Copies a record whose last retry has failed, or that cannot be deserialized, to this topic. The record is finished only when
+     * all in-sync replicas have the copy. If the topic refuses it, the listener stops.
+     *
+     * <p>The copy has the original bytes and headers. The {@linkplain io.minikafka.common.QueueHeaders#DEAD_PREFIX headers of a dead
+     * letter} add its origin and the exception. The listener keeps the bytes of all unfinished records for that, so an interceptor
+     * that replaces a record must pass on its {@code headers()} object.
+     *
+     * <p>This option cannot be combined with {@link #skipFailed}, {@link #releaseFailed} or {@link #skipUnreadable}.
+     */
+    public ListenerBuilder<K, V> deadLetters(String topic) {
+        try {
+            TopicName.check(topic);
+        } catch (BrokerException e) {
+            throw new IllegalArgumentException(e.getMessage(), e);
+        }
+        if (topics.contains(topic)) {
+            throw new IllegalArgumentException(
+                    "the dead-letter topic is " + topic + "; allowed: a topic that the listener does not read");
+        }
+        deadLetterTopic = Optional.of(topic);
         return this;
     }
 
@@ -122,9 +173,7 @@ public final class ListenerBuilder<K extends @Nullable Object, V extends @Nullab
      * with the exception as the reason of its dead letter.
      */
     public ListenerBuilder<K, V> skipFailed(FailureHandler<K, V> onSkip) {
-        onFailed = Objects.requireNonNull(onSkip, "onSkip");
-        failedOutcome = Task.Outcome.SKIPPED;
-        return this;
+        return afterLastRetry(Objects.requireNonNull(onSkip, "onSkip"), Task.Outcome.SKIPPED);
     }
 
     /**
@@ -137,24 +186,27 @@ public final class ListenerBuilder<K extends @Nullable Object, V extends @Nullab
         if (kind != Kind.QUEUE) {
             throw new IllegalStateException("releaseFailed is for queues; allowed for a consumer group: skipFailed");
         }
-        onFailed = Objects.requireNonNull(onRelease, "onRelease");
-        failedOutcome = Task.Outcome.RELEASED;
-        return this;
+        return afterLastRetry(Objects.requireNonNull(onRelease, "onRelease"), Task.Outcome.RELEASED);
     }
 
     /**
-     * Skips a record that cannot be deserialized, once {@code onSkip} has returned; a queue rejects it. By default such a record
+     * Skips a record that cannot be deserialized, once {@code onSkip} has returned; a queue rejects it, with the cause. By default such a record
      * stops the listener. If the cause is that the schema registry does not respond, the record is read again in either case,
      * which costs a job of a queue one delivery.
      *
      * @param onSkip runs on the polling thread, so it must be quick. If it throws, the listener stops
      */
     public ListenerBuilder<K, V> skipUnreadable(Consumer<RecordDeserializationException> onSkip) {
-        Objects.requireNonNull(onSkip, "onSkip");
-        skipsUnreadable = failure -> {
-            onSkip.accept(failure);
-            return true;
-        };
+        unreadables = new Unreadables(Unreadables.Action.SKIP, Objects.requireNonNull(onSkip, "onSkip"));
+        return this;
+    }
+
+    /**
+     * How long a record may stay unfinished after its first attempt has begun, before the state is {@link ListenerState#STALLED}.
+     * It has no other effect. From 1 ms to one day; one minute by default.
+     */
+    public ListenerBuilder<K, V> stallTimeout(Duration timeout) {
+        stallTimeout = inRange("stallTimeout", timeout, Duration.ofMillis(1), MAX_TIMEOUT);
         return this;
     }
 
@@ -163,7 +215,7 @@ public final class ListenerBuilder<K extends @Nullable Object, V extends @Nullab
      * records stay unfinished.
      */
     public ListenerBuilder<K, V> closeTimeout(Duration timeout) {
-        closeTimeout = inRange("closeTimeout", timeout, Duration.ZERO, MAX_CLOSE_TIMEOUT);
+        closeTimeout = inRange("closeTimeout", timeout, Duration.ZERO, MAX_TIMEOUT);
         return this;
     }
 
@@ -180,32 +232,53 @@ public final class ListenerBuilder<K extends @Nullable Object, V extends @Nullab
      */
     public Listener start(RecordHandler<K, V> handler) {
         Objects.requireNonNull(handler, "handler");
-        int maxRecords = bufferRecords.orElse(
-                kind == Kind.GROUP ? GROUP_BUFFER_RECORDS : QUEUE_RECORDS_PER_HANDLER * concurrency);
-        ListenerConfig config = new ListenerConfig(settings, maxRecords);
-        Buffer<K, V> buffer = new Buffer<>(concurrency, maxRecords, bufferBytes);
+        return startBatches(1, records -> handler.handle(records.get(0)));
+    }
+
+    /**
+     * As {@link #start}, with a handler that gets the oldest records that are ready. It does not wait for a batch to fill. No key is
+     * in two running batches.
+     *
+     * @param maxRecords in a batch, from 1 to 10,000
+     */
+    public Listener startBatches(int maxRecords, BatchHandler<K, V> handler) {
+        Objects.requireNonNull(handler, "handler");
+        inRange("maxRecords", maxRecords, 1, MAX_BATCH_RECORDS);
+        if (deadLetterTopic.isPresent() && (lastFailure.isPresent() || unreadables.action == Unreadables.Action.SKIP)) {
+            throw new IllegalStateException(
+                    "deadLetters is combined with skipFailed, releaseFailed or skipUnreadable; allowed: either it or those");
+        }
+        int ofQueue = Math.min(MAX_BUFFER_RECORDS, QUEUE_RECORDS_PER_HANDLER * concurrency * maxRecords);
+        int limit = bufferRecords.orElse(kind == Kind.GROUP ? GROUP_BUFFER_RECORDS : ofQueue);
+        return launch(
+                new ListenerConfig(settings, limit),
+                new Buffer<>(concurrency, maxRecords, limit, bufferBytes),
+                handler);
+    }
+
+    private Listener launch(ListenerConfig config, Buffer<K, V> buffer, BatchHandler<K, V> handler) {
         Shutdown shutdown = new Shutdown(kind, config.groupId, buffer, closeTimeout);
-        SerializedKeys<K> keys = new SerializedKeys<>(keyDeserializer, concurrency);
-        Source source = kind == Kind.GROUP
-                ? new GroupSource<>(
-                        new MiniKafkaConsumer<>(config.ofConsumer(), keys, valueDeserializer),
-                        keys,
-                        buffer,
-                        shutdown,
-                        config,
-                        skipsUnreadable)
-                : new QueueSource<>(
-                        new MiniKafkaShareConsumer<>(config.ofShareConsumer(), keys, valueDeserializer),
-                        keys,
-                        buffer,
-                        skipsUnreadable);
-        Attempts<K, V> attempts = new Attempts<>(handler, retries, backoff, onFailed, failedOutcome);
-        Dispatcher<K, V> dispatcher = new Dispatcher<>(buffer, attempts, shutdown, source::handlerEnded);
+        Tasks.Order order = !ordersKeys ? Tasks.Order.NONE : concurrency == 1 ? Tasks.Order.PARTITION : Tasks.Order.KEY;
+        Tasks<K, V> tasks = new Tasks<>(keyDeserializer, valueDeserializer, order, deadLetterTopic.isPresent());
+        Source source = sourceOf(config, tasks, buffer, shutdown);
+        ListenerMetrics metrics = new ListenerMetrics(source.metrics(), new MetricsConfig(config.common()));
         String name = "mini-kafka-listener-" + config.groupId;
-        Listener listener = new Listener(name, source, buffer, shutdown);
+        Listener listener = new Listener(name, source, buffer, shutdown, metrics, stallTimeout);
         try {
-            keys.load(config.resolved);
+            metrics.register(buffer);
+            tasks.load(config.resolved);
             source.subscribe(topics);
+            Attempts.LastFailure<K, V> last = lastFailure.orElse((task, failure) -> {
+                throw failure;
+            });
+            if (deadLetterTopic.isPresent()) {
+                DeadLetters<K, V> letters =
+                        DeadLetters.start(deadLetterTopic.get(), config, buffer, name + "-dead-letters");
+                listener.onEnd(letters::close);
+                last = letters;
+            }
+            Attempts<K, V> attempts = new Attempts<>(buffer, handler, new Retries(retries, backoff, isRetriable), last);
+            Dispatcher<K, V> dispatcher = new Dispatcher<>(buffer, attempts, shutdown, source::handlerEnded);
             if (executor == null) {
                 dispatcher.start(name + "-handler", concurrency, Runnable::run);
             } else {
@@ -220,6 +293,31 @@ public final class ListenerBuilder<K extends @Nullable Object, V extends @Nullab
             listener.end();
             throw thrown;
         }
+    }
+
+    private Source sourceOf(ListenerConfig config, Tasks<K, V> tasks, Buffer<K, V> buffer, Shutdown shutdown) {
+        Unreadables unreadable = deadLetterTopic.isPresent() ? Unreadables.DEAD_LETTER : unreadables;
+        Deserializer<K> keys = tasks.keyDeserializer();
+        Deserializer<V> values = tasks.valueDeserializer();
+        if (kind == Kind.QUEUE) {
+            return new QueueSource<>(
+                    new MiniKafkaShareConsumer<>(config.ofShareConsumer(), keys, values), tasks, buffer, unreadable);
+        }
+        return new GroupSource<>(
+                new MiniKafkaConsumer<>(config.ofConsumer(), keys, values),
+                tasks,
+                buffer,
+                shutdown,
+                config,
+                unreadable);
+    }
+
+    private ListenerBuilder<K, V> afterLastRetry(FailureHandler<K, V> handler, Task.Outcome outcome) {
+        lastFailure = Optional.of((task, failure) -> {
+            handler.handle(task.record, failure);
+            return outcome;
+        });
+        return this;
     }
 
     private static <T extends Comparable<T>> T inRange(String name, T value, T min, T max) {

@@ -1,5 +1,6 @@
 package io.minikafka.consumer.listener;
 
+import io.minikafka.common.client.ClientConfig;
 import io.minikafka.common.config.ClientSettings;
 import io.minikafka.common.config.ConfigException;
 import io.minikafka.common.config.Key;
@@ -24,6 +25,8 @@ final class ListenerConfig {
     /** At most half of the buffer, so that a poll has room before the handlers run out of records. */
     final int maxPollRecords;
 
+    final boolean createsTopics;
+
     private final Map<String, Object> given;
 
     ListenerConfig(Map<String, Object> given, int bufferRecords) {
@@ -33,13 +36,15 @@ final class ListenerConfig {
                         ConsumerConfig.GROUP_ID,
                         ConsumerConfig.AUTO_COMMIT_INTERVAL_MS,
                         ConsumerConfig.MAX_POLL_INTERVAL_MS,
-                        ConsumerConfig.MAX_POLL_RECORDS),
+                        ConsumerConfig.MAX_POLL_RECORDS,
+                        ConsumerConfig.ALLOW_AUTO_CREATE_TOPICS),
                 (name, problem) -> {});
         this.given = given;
         this.groupId = settings.get(ConsumerConfig.GROUP_ID);
         this.commitInterval = Duration.ofMillis(settings.get(ConsumerConfig.AUTO_COMMIT_INTERVAL_MS));
         this.maxPollInterval = Duration.ofMillis(settings.get(ConsumerConfig.MAX_POLL_INTERVAL_MS));
         this.maxPollRecords = Math.min(settings.get(ConsumerConfig.MAX_POLL_RECORDS), Math.max(1, bufferRecords / 2));
+        this.createsTopics = settings.get(ConsumerConfig.ALLOW_AUTO_CREATE_TOPICS);
         if (groupId.isBlank()) {
             throw new ConfigException("group.id is missing; allowed: the name of the listener's group");
         }
@@ -57,6 +62,11 @@ final class ListenerConfig {
         override(all, ShareConsumerConfig.SHARE_ACKNOWLEDGEMENT_MODE, "explicit", "it accepts only finished records");
         override(all, ShareConsumerConfig.SHARE_ACQUIRE_MODE, "record_limit", "it takes records for free handlers");
         return all;
+    }
+
+    /** The settings that all clients have. Call it after the consumer has accepted them. */
+    Settings common() {
+        return resolved.parse(ClientConfig.KEYS, (name, problem) -> {});
     }
 
     private void override(Map<String, Object> all, Key<?> key, String value, String reason) {

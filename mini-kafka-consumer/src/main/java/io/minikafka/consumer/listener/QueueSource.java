@@ -5,16 +5,16 @@ import io.minikafka.common.MetricName;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.consumer.AcknowledgeType;
 import io.minikafka.consumer.ConsumerRecord;
+import io.minikafka.consumer.MiniKafkaShareConsumer;
 import io.minikafka.consumer.RecordDeserializationException;
-import io.minikafka.consumer.ShareConsumer;
 import io.minikafka.consumer.WakeupException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -27,24 +27,21 @@ final class QueueSource<K extends @Nullable Object, V extends @Nullable Object> 
     private static final Logger LOG = LoggerFactory.getLogger(Listener.class);
     private static final int RENEWALS_PER_LOCK = 3;
 
-    private final ShareConsumer<K, V> consumer;
-    private final SerializedKeys<K> keys;
+    private final MiniKafkaShareConsumer<K, V> consumer;
+    private final Tasks<K, V> tasks;
     private final Buffer<K, V> buffer;
-    private final Predicate<RecordDeserializationException> skipsUnreadable;
+    private final Unreadables unreadables;
     /** The records that are not acknowledged yet, by partition and offset. */
     private final Map<Map.Entry<TopicPartition, Long>, Task<K, V>> held = new HashMap<>();
 
     private long renewedNanos; // no lock is older
 
     QueueSource(
-            ShareConsumer<K, V> consumer,
-            SerializedKeys<K> keys,
-            Buffer<K, V> buffer,
-            Predicate<RecordDeserializationException> skipsUnreadable) {
+            MiniKafkaShareConsumer<K, V> consumer, Tasks<K, V> tasks, Buffer<K, V> buffer, Unreadables unreadables) {
         this.consumer = consumer;
-        this.keys = keys;
+        this.tasks = tasks;
         this.buffer = buffer;
-        this.skipsUnreadable = skipsUnreadable;
+        this.unreadables = unreadables;
     }
 
     @Override
@@ -55,21 +52,19 @@ final class QueueSource<K extends @Nullable Object, V extends @Nullable Object> 
     @Override
     public void poll() {
         acknowledgeFinished();
+        if (buffer.isPaused()) {
+            buffer.drop(task -> !task.taken && !task.tried).forEach(this::giveBack);
+        }
         Duration timeout = held.isEmpty() ? TICK : renewIfDue();
-        keys.pollBegins();
+        tasks.pollBegins();
         try {
-            consumer.acquire(buffer.demand(), timeout).forEach(this::add);
+            List<Task<K, V>> acquired = new ArrayList<>();
+            consumer.acquire(buffer.demand(), timeout).forEach(record -> acquired.add(tasks.of(record)));
+            add(acquired);
         } catch (WakeupException e) {
             // a handler has ended
         } catch (RecordDeserializationException e) {
-            if (Source.isTransient(e)) {
-                LOG.warn("the listener releases a record: {}", e.getMessage());
-            } else if (skipsUnreadable.test(e)) {
-                TopicPartition partition = e.topicPartition();
-                consumer.acknowledge(partition.topic(), partition.partition(), e.offset(), AcknowledgeType.REJECT);
-            } else {
-                throw e;
-            }
+            unreadable(e);
         }
     }
 
@@ -92,34 +87,59 @@ final class QueueSource<K extends @Nullable Object, V extends @Nullable Object> 
         }
     }
 
-    private void add(ConsumerRecord<K, V> record) {
+    private void unreadable(RecordDeserializationException failure) {
+        ConsumerRecord<K, V> record = tasks.standInFor(failure);
+        consumer.release(record, failure.toString()); // unless a decision below replaces this one
+        if (Source.isTransient(failure)) {
+            LOG.warn("the listener releases a record: {}", failure.getMessage());
+        } else if (unreadables.action == Unreadables.Action.SKIP) {
+            unreadables.onSkip.accept(failure);
+            consumer.reject(record, failure.toString());
+            buffer.countSkipped();
+        } else if (unreadables.action == Unreadables.Action.DEAD_LETTER) {
+            consumer.acknowledge(record, AcknowledgeType.RENEW);
+            add(List.of(tasks.of(failure)));
+        } else {
+            throw failure;
+        }
+    }
+
+    private void add(List<Task<K, V>> acquired) {
         if (held.isEmpty()) {
             renewedNanos = System.nanoTime();
         }
-        Task<K, V> task = new Task<>(record, keys.orderKeyOf(record));
-        Task<K, V> lost = held.put(Map.entry(record.topicPartition(), record.offset()), task);
-        if (lost != null) {
-            buffer.drop(lost::equals);
+        for (Task<K, V> task : acquired) {
+            Task<K, V> lost = held.put(Map.entry(task.partition(), task.record.offset()), task);
+            if (lost != null) {
+                buffer.drop(lost::equals);
+            }
         }
-        buffer.add(task);
+        buffer.add(acquired);
+    }
+
+    private void giveBack(Task<K, V> task) {
+        held.remove(Map.entry(task.partition(), task.record.offset()));
+        ifStillHeld(task, () -> acknowledge(task));
     }
 
     private void acknowledgeFinished() {
-        for (Iterator<Task<K, V>> tasks = held.values().iterator(); tasks.hasNext(); ) {
-            Task<K, V> task = tasks.next();
+        for (Iterator<Task<K, V>> all = held.values().iterator(); all.hasNext(); ) {
+            Task<K, V> task = all.next();
             if (task.outcome != Task.Outcome.UNFINISHED) {
-                tasks.remove();
+                all.remove();
                 ifStillHeld(task, () -> acknowledge(task));
             }
         }
     }
 
     private void acknowledge(Task<K, V> task) {
-        if (task.outcome == Task.Outcome.HANDLED) {
+        if (task.outcome == Task.Outcome.HANDLED || task.outcome == Task.Outcome.DEAD_LETTER) {
             consumer.acknowledge(task.record);
         } else if (task.outcome == Task.Outcome.SKIPPED) {
             consumer.reject(task.record, task.reason);
-        } else if (!task.reason.isEmpty()) { // closing the consumer gives back the records that have not failed
+        } else if (!task.tried) {
+            consumer.releaseUntried(task.record);
+        } else if (!task.reason.isEmpty()) { // closing the consumer releases the records of interrupted handlers
             consumer.release(task.record, task.reason);
         }
     }

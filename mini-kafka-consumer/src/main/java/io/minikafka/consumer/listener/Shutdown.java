@@ -64,11 +64,15 @@ final class Shutdown {
         if (begun == null) {
             return false;
         }
-        boolean over = begun.await(Duration.ZERO);
+        boolean over = begun.isOver();
         if (begun.isCatchUpOver()) {
             buffer.seal(); // a late job must not overtake a cancelled one
         }
         return over;
+    }
+
+    boolean hasFailed() {
+        return failure.get() != null;
     }
 
     Duration timeout() {

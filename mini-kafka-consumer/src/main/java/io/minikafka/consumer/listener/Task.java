@@ -3,37 +3,69 @@ package io.minikafka.consumer.listener;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.record.Header;
 import io.minikafka.consumer.ConsumerRecord;
+import io.minikafka.consumer.RecordDeserializationException;
 import org.jspecify.annotations.Nullable;
 
-/** One delivery of a record, from the poll to the end of its handler. */
+/** One delivery of a record, from the poll to the end of its last attempt. */
 final class Task<K extends @Nullable Object, V extends @Nullable Object> {
+    /** How an attempt ends. */
     enum Outcome {
+        /** No further attempt follows, because the task is cancelled. */
         UNFINISHED,
+        /** The next attempt follows after the backoff. */
+        RETRY,
+        /** A batch has failed, so each of its records is tried alone. */
+        SPLIT,
         HANDLED,
         SKIPPED,
-        RELEASED
+        DEAD_LETTER,
+        RELEASED;
+
+        boolean finishes() {
+            return this != UNFINISHED && this != RETRY && this != SPLIT;
+        }
     }
 
+    /** Has neither key nor value if the record is unreadable. */
     final ConsumerRecord<K, V> record;
+    /** Only a listener with dead letters keeps it. */
+    final @Nullable Original original;
+
+    final @Nullable RecordDeserializationException unreadable;
     final long bytes;
     /** Equal for tasks that must not overlap. */
     final Object orderKey;
 
-    // The buffer's lock guards the next three fields, and is held when the two after them are written.
+    final long readNanos = System.nanoTime();
+
+    // The buffer's lock guards these fields. While the task is taken, its handler's thread uses the last two without
+    // the lock.
     long sequence;
     boolean taken;
+    boolean isAlone; // it is not part of a larger batch
+    boolean wasTaken;
+    long firstTakenNanos;
+    long dueNanos; // of the retry
+    long failures;
+    long backoffNanos;
 
-    @Nullable
-    Thread thread; // while the handler runs
-
+    // The buffer's lock is held when the next three fields are written.
     volatile boolean cancelled; // no further attempt may begin
-    volatile Outcome outcome = Outcome.UNFINISHED;
+    volatile boolean tried; // a handler has got it, other than in a batch that was split
+    volatile Outcome outcome = Outcome.UNFINISHED; // changes only when the task is finished
     volatile String reason = ""; // of the last failed attempt; written by the handler's thread
 
-    Task(ConsumerRecord<K, V> record, Object orderKey) {
+    Task(
+            ConsumerRecord<K, V> record,
+            Object orderKey,
+            @Nullable Original original,
+            @Nullable RecordDeserializationException unreadable) {
         this.record = record;
+        this.original = original;
+        this.unreadable = unreadable;
         this.bytes = bytesOf(record);
         this.orderKey = orderKey;
+        this.isAlone = unreadable != null;
     }
 
     TopicPartition partition() {

@@ -6,6 +6,7 @@ import io.minikafka.common.TopicPartition;
 import io.minikafka.consumer.ConsumerRecord;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -14,21 +15,21 @@ final class BufferTest {
     private static final TopicPartition PARTITION = new TopicPartition("orders", 0);
     private static final int HANDLERS = 10;
 
-    private final Buffer<Object, String> buffer = new Buffer<>(HANDLERS, 100, 1000);
+    private final Buffer<Object, String> buffer = new Buffer<>(HANDLERS, 1, 100, 1000);
 
     @Test
     void aHandlerOfALostPartitionBlocksItsKeyAndDoesNotFinishTheNextDelivery() {
         add(7, "a");
         add(9, "a");
-        Task<Object, String> lost = begin();
+        Turn<Object, String> lost = begin();
 
         buffer.drop(task -> true);
         add(7, "a");
         assertThat(busyHandlers()).isEqualTo(1);
-        buffer.end(lost, Task.Outcome.HANDLED);
+        finish(lost);
 
-        assertThat(buffer.firstUnfinished()).containsEntry(PARTITION, 7L);
-        assertThat(begin().record.offset()).isEqualTo(7);
+        assertThat(buffer.unfinishedOffsets(PARTITION)).containsExactly(7);
+        assertThat(begin().tasks.get(0).record.offset()).isEqualTo(7);
     }
 
     @Test
@@ -37,35 +38,75 @@ final class BufferTest {
         add(3, "a");
         add(5, "b");
         add(8, "c");
-        List<Task<Object, String>> running = List.of(begin(), begin());
+        List<Turn<Object, String>> running = List.of(begin(), begin());
 
         Drain drain = Drain.begin(buffer, task -> true, Duration.ofDays(1));
-        running.forEach(task -> buffer.end(task, Task.Outcome.HANDLED));
-        buffer.end(begin(), Task.Outcome.HANDLED);
+        running.forEach(this::finish);
+        finish(begin());
 
-        assertThat(drain.await(Duration.ZERO)).isTrue();
-        assertThat(buffer.firstUnfinished()).containsEntry(PARTITION, 8L);
+        assertThat(drain.isOver()).isTrue();
+        assertThat(buffer.unfinishedOffsets(PARTITION)).containsExactly(8);
     }
 
     @Test
     void aTaskThatIsCancelledInTheExecutorsQueueDoesNotBegin() {
         add(0, "a");
-        Task<Object, String> queued = buffer.take().orElseThrow();
+        Turn<Object, String> queued = buffer.take().orElseThrow();
 
-        assertThat(Drain.begin(buffer, task -> true, Duration.ofDays(1)).await(Duration.ZERO))
+        assertThat(Drain.begin(buffer, task -> true, Duration.ofDays(1)).isOver())
                 .isTrue();
 
-        assertThat(buffer.begin(queued)).isFalse();
+        assertThat(buffer.begin(queued)).isEmpty();
+    }
+
+    @Test
+    void stuckPartitionsLeaveRoomForTheOthersAndForNewOnes() {
+        assertThat(fill(0, 1)).isEqualTo(90);
+        assertThat(fill(1, 2)).isEqualTo(10);
+
+        buffer.drop(task -> true);
+
+        assertThat(IntStream.range(0, 5).map(partition -> fill(partition, 5))).containsExactly(50, 10, 10, 10, 10);
+    }
+
+    @Test
+    void aRefillIsDueWhenThePartitionHasDrainedFarEnough() {
+        add(0, "a");
+        add(1, "a");
+        buffer.refillAt(PARTITION, 0);
+
+        finish(begin());
+        assertThat(buffer.takeRefill()).isFalse();
+        finish(begin());
+
+        assertThat(buffer.takeRefill()).isTrue();
+        assertThat(buffer.takeRefill()).isFalse();
+    }
+
+    /** Returns how many records the partition could take. */
+    private int fill(int partition, int partitions) {
+        int room = buffer.room(partitions).of(new TopicPartition("orders", partition));
+        IntStream.range(0, room).forEach(offset -> add(partition, offset, "a"));
+        return room;
     }
 
     private void add(long offset, String key) {
-        buffer.add(new Task<>(new ConsumerRecord<>("orders", 0, offset, key, "value"), key));
+        add(0, offset, key);
     }
 
-    private Task<Object, String> begin() {
-        Task<Object, String> task = buffer.take().orElseThrow();
-        assertThat(buffer.begin(task)).isTrue();
-        return task;
+    private void add(int partition, long offset, String key) {
+        buffer.add(
+                List.of(new Task<>(new ConsumerRecord<>("orders", partition, offset, key, "value"), key, null, null)));
+    }
+
+    private Turn<Object, String> begin() {
+        Turn<Object, String> turn = buffer.take().orElseThrow();
+        assertThat(buffer.begin(turn)).isEqualTo(turn.tasks);
+        return turn;
+    }
+
+    private void finish(Turn<Object, String> turn) {
+        buffer.end(turn, turn.tasks, Task.Outcome.HANDLED);
     }
 
     private int busyHandlers() {

@@ -4,14 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.minikafka.common.MetricName;
-import io.minikafka.common.TopicPartition;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import io.minikafka.common.serialization.Deserializer;
 import io.minikafka.common.serialization.StringDeserializer;
 import io.minikafka.consumer.RecordDeserializationException;
 import io.minikafka.consumer.listener.Listener;
-import io.minikafka.consumer.listener.ListenerBuilder;
 import io.minikafka.consumer.listener.ListenerException;
 import io.minikafka.consumer.listener.RecordHandler;
 import io.minikafka.producer.MiniKafkaProducer;
@@ -132,7 +130,7 @@ final class GroupListenerTest extends ListenerTestBase {
         Listener listener = start(group().buffer(1, 1000));
         eventually(() -> assertThat(begun).isNotEmpty());
 
-        for (double lag : List.of(1.0, 2.0)) { // a fetch from before the pause may still see the first record
+        for (double lag : List.of(2.0, 3.0)) { // a fetch from before the pause may still see the first record
             produce(0, "a");
             eventually(() -> assertThat(listener.metrics().values())
                     .anyMatch(metric -> metric.metricName().name().equals("records-lag")
@@ -342,20 +340,5 @@ final class GroupListenerTest extends ListenerTestBase {
         noKeys.remove("key.deserializer");
         assertThatThrownBy(() -> start(Listener.forGroup(noKeys, name)))
                 .hasMessageContaining("key.deserializer is missing");
-    }
-
-    private ListenerBuilder<String, String> group(String... more) {
-        Map<String, String> settings = settings(more);
-        settings.putIfAbsent("auto.offset.reset", "earliest");
-        settings.putIfAbsent("auto.commit.interval.ms", "20");
-        return Listener.forGroup(settings, name);
-    }
-
-    private long committed() throws Exception {
-        return admin.committed(name).getOrDefault(new TopicPartition(name, 0), -1L);
-    }
-
-    private void awaitCommitted(long offset) {
-        eventually(() -> assertThat(committed()).isEqualTo(offset));
     }
 }

@@ -2,10 +2,12 @@ package io.minikafka.it.clients;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.minikafka.common.api.OffsetFetch;
 import io.minikafka.doubles.JavaProcess;
 import io.minikafka.producer.MiniKafkaProducer;
 import io.minikafka.producer.ProducerRecord;
 import io.minikafka.testing.Seeds;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,19 +16,23 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Listener processes join, are killed and are terminated while they work. The values count up for each key. */
 @Tag("process")
 @Timeout(300)
 final class ListenerHistoryTest extends ListenerTestBase {
+    private static final String RELEASE = "minikafka.lastRelease";
     private static final int KEYS = 40;
     private static final int BACKLOG = 200;
 
@@ -34,6 +40,10 @@ final class ListenerHistoryTest extends ListenerTestBase {
     private final Map<String, Integer> sent = new HashMap<>();
     private final Map<String, JavaProcess> processes = new LinkedHashMap<>();
     private int total;
+    private int joined;
+    private boolean alternatesReleases;
+    private boolean sawRanges;
+    private boolean isQueue;
 
     @TempDir
     private Path folder;
@@ -47,6 +57,40 @@ final class ListenerHistoryTest extends ListenerTestBase {
 
     @Test
     void rebalancesAndKillsSkipNoRecordAndKeepTheOrderOfEachKey() throws IOException {
+        run();
+
+        eventually(() -> assertThat(sumOfCommits()).isEqualTo(total));
+        checkHistory();
+        assertThat(sawRanges).isTrue();
+    }
+
+    @Test
+    @EnabledIfSystemProperty(named = RELEASE, matches = ".+")
+    void listenersOfThisAndTheLastReleaseShareAGroup() throws IOException {
+        alternatesReleases = true;
+
+        run();
+
+        eventually(() -> assertThat(sumOfCommits()).isEqualTo(total));
+        checkHistory();
+        assertThat(sawRanges).isTrue();
+    }
+
+    @Test
+    void theWorkersOfAnOrderedQueueSkipNoJobAndKeepTheOrderOfEachKey() throws Exception {
+        createQueue();
+        configure("share.ordering", "key");
+        configure("share.delivery.count.limit", "10");
+
+        isQueue = true;
+        run();
+
+        eventually(() -> assertThat(finishedRecords()).isEqualTo(total));
+        checkHistory();
+        assertThat(deadLetters()).doesNotContain("key-");
+    }
+
+    private void run() throws IOException {
         Files.createFile(folder.resolve("history"));
         try (MiniKafkaProducer<String, String> producer = clients.producer()) {
             join();
@@ -63,8 +107,9 @@ final class ListenerHistoryTest extends ListenerTestBase {
                 processes.remove(victim).close();
             }
         }
-        eventually(() -> assertThat(committed()).isEqualTo(total));
+    }
 
+    private void checkHistory() throws IOException {
         Map<String, Integer> finished = new HashMap<>();
         Set<List<String>> running = new HashSet<>();
         for (Event event : history()) {
@@ -86,16 +131,40 @@ final class ListenerHistoryTest extends ListenerTestBase {
 
     private String join() {
         String id = Long.toString(random.nextLong());
-        List<String> args = List.of(address, name, folder.resolve("history").toString(), id);
-        processes.put(id, JavaProcess.start(ListenerMain.class, args, folder.resolve("errors"), line -> {}));
+        List<String> args =
+                List.of(address, name, folder.resolve("history").toString(), id, isQueue ? "queue" : "group");
+        Path errors = folder.resolve("errors");
+        boolean isOld = alternatesReleases && joined++ % 2 == 1;
+        processes.put(
+                id,
+                isOld
+                        ? JavaProcess.start(
+                                Stream.concat(
+                                                Stream.of("-cp", lastRelease(), ListenerMain.class.getName()),
+                                                args.stream())
+                                        .toList(),
+                                errors,
+                                line -> {})
+                        : JavaProcess.start(ListenerMain.class, args, errors, line -> {}));
         return id;
+    }
+
+    private static String lastRelease() {
+        return Path.of(System.getProperty(RELEASE), "mini-kafka-cli.jar")
+                + File.pathSeparator
+                + ListenerMain.class
+                        .getProtectionDomain()
+                        .getCodeSource()
+                        .getLocation()
+                        .getPath();
     }
 
     /** Keeps a backlog until the process has finished some more records. */
     private void awaitWork(String process, MiniKafkaProducer<String, String> producer) throws IOException {
         long wanted = count(process, true) + 30 + random.nextInt(50);
         eventually(() -> {
-            for (long end = committed() + BACKLOG; total < end; total++) {
+            sawRanges |= !isQueue && hasRanges();
+            for (long end = finishedRecords() + BACKLOG; total < end; total++) {
                 String key = "key-" + total % 2 + "-" + new SplittableRandom(total).nextInt(KEYS / 2);
                 producer.send(new ProducerRecord<>(
                         name, total % 2, key, sent.merge(key, 1, Integer::sum).toString()));
@@ -104,7 +173,20 @@ final class ListenerHistoryTest extends ListenerTestBase {
         });
     }
 
-    private long committed() throws Exception {
+    private boolean hasRanges() throws Exception {
+        return admin.call(new OffsetFetch.Request(name, Optional.empty())).partitions.stream()
+                .anyMatch(commit -> !commit.metadata.isEmpty());
+    }
+
+    private long finishedRecords() throws IOException {
+        return history().stream()
+                .filter(Event::isEnd)
+                .map(event -> event.key + " " + event.number)
+                .distinct()
+                .count();
+    }
+
+    private long sumOfCommits() throws Exception {
         return admin.committed(name).values().stream()
                 .mapToLong(Long::longValue)
                 .sum();

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.minikafka.broker.Broker;
+import io.minikafka.common.TopicPartition;
 import io.minikafka.common.serialization.Deserializer;
 import io.minikafka.common.serialization.StringDeserializer;
 import io.minikafka.consumer.listener.Listener;
@@ -11,6 +12,7 @@ import io.minikafka.consumer.listener.ListenerBuilder;
 import io.minikafka.consumer.listener.RecordHandler;
 import io.minikafka.doubles.RawClient;
 import io.minikafka.doubles.StablePort;
+import io.minikafka.it.BrokerTestBase;
 import io.minikafka.it.TestBroker;
 import io.minikafka.producer.MiniKafkaProducer;
 import io.minikafka.producer.ProducerRecord;
@@ -23,6 +25,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ThrowingRunnable;
 import org.junit.jupiter.api.AfterAll;
@@ -112,11 +116,14 @@ abstract class ListenerTestBase {
 
     /** Notes the offsets in {@link #begun} and {@link #handled}. */
     final Listener start(ListenerBuilder<String, String> builder, RecordHandler<String, String> handler) {
-        Listener listener = builder.start(record -> {
+        return closedAtEnd(builder.start(record -> {
             begun.add(record.offset());
             handler.handle(record);
             handled.add(record.offset());
-        });
+        }));
+    }
+
+    final Listener closedAtEnd(Listener listener) {
         listeners.add(listener);
         return listener;
     }
@@ -146,6 +153,66 @@ abstract class ListenerTestBase {
                 producer.send(new ProducerRecord<>(name, partition, key, "value"));
             }
         }
+    }
+
+    final void produce(int count, IntFunction<ProducerRecord<String, String>> records) {
+        try (MiniKafkaProducer<String, String> producer = clients.producer()) {
+            IntStream.range(0, count).mapToObj(records).forEach(producer::send);
+        }
+    }
+
+    final void createQueue() throws Exception {
+        admin.createTopic(name + "-dead", 1, Map.of("errors.deadletterqueue.group.enable", "true"));
+        configure("errors.deadletterqueue.topic.name", name + "-dead");
+        configure("share.auto.offset.reset", "earliest");
+    }
+
+    final ListenerBuilder<String, String> group(String... more) {
+        Map<String, String> settings = settings(more);
+        settings.putIfAbsent("auto.offset.reset", "earliest");
+        settings.putIfAbsent("auto.commit.interval.ms", "20");
+        return Listener.forGroup(settings, name);
+    }
+
+    final long committed() throws Exception {
+        return admin.committed(name).getOrDefault(new TopicPartition(name, 0), -1L);
+    }
+
+    final void awaitCommitted(long offset) {
+        eventually(() -> assertThat(committed()).isEqualTo(offset));
+    }
+
+    final ListenerBuilder<String, String> queue(String... more) {
+        return Listener.forQueue(settings(more), name);
+    }
+
+    final void configure(String key, String value) throws IOException {
+        assertThat(call("alterConfigs", "{groups:[{name:'$',set:{'" + key + "':'" + value + "'}}]}"))
+                .doesNotContain("\"error\"");
+    }
+
+    final void awaitFinishedBelow(long offset) {
+        eventually(() -> assertThat(call("describeQueues", "{groups:['$']}")).contains("\"startOffset\":" + offset));
+    }
+
+    final String deadLetters() throws IOException {
+        try (RawClient client = connect()) {
+            return BrokerTestBase.fetchJson(client, name + "-dead", 0, 0).toString();
+        }
+    }
+
+    final String call(String method, String params) throws IOException {
+        try (RawClient client = connect()) {
+            return client.call(method, params.replace("$", name)).result().toString();
+        }
+    }
+
+    /** The sum of the metrics with this name. */
+    static double metric(Listener listener, String metricName) {
+        return listener.metrics().values().stream()
+                .filter(metric -> metric.metricName().name().equals(metricName))
+                .mapToDouble(metric -> (double) metric.metricValue())
+                .sum();
     }
 
     final void awaitHandled(Long... offsets) {

@@ -5,13 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.minikafka.consumer.RecordDeserializationException;
 import io.minikafka.consumer.listener.Listener;
-import io.minikafka.consumer.listener.ListenerBuilder;
-import io.minikafka.doubles.RawClient;
-import io.minikafka.it.BrokerTestBase;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.BeforeEach;
@@ -20,9 +16,7 @@ import org.junit.jupiter.api.Test;
 final class QueueListenerTest extends ListenerTestBase {
     @BeforeEach
     void createsTheQueue() throws Exception {
-        admin.createTopic(name + "-dead", 1, Map.of("errors.deadletterqueue.group.enable", "true"));
-        configure("errors.deadletterqueue.topic.name", name + "-dead");
-        configure("share.auto.offset.reset", "earliest");
+        createQueue();
     }
 
     @Test
@@ -93,6 +87,57 @@ final class QueueListenerTest extends ListenerTestBase {
     }
 
     @Test
+    void withoutKeyOrderTheJobsOfOneKeyRunAtOnceAndNoneWaits() {
+        produce(0, "slow", "slow", "slow", "slow");
+
+        Listener listener = start(queue().concurrency(3).withoutKeyOrder());
+
+        eventually(() -> assertThat(begun).hasSize(3));
+        throughout(
+                Duration.ofMillis(300),
+                () -> assertThat(metric(listener, "records-unfinished")).isEqualTo(3));
+    }
+
+    @Test
+    void aPausedListenerGivesBackTheJobsThatItHasNotBegun() {
+        produce(0, "slow", "slow", "slow");
+        Listener first = start(queue().concurrency(2));
+        eventually(() -> assertThat(metric(first, "records-unfinished")).isEqualTo(3));
+        eventually(() -> assertThat(begun).isNotEmpty());
+
+        first.pause();
+        start(queue(), job -> assertThat(job.deliveryCount()).contains((short) 1));
+
+        awaitHandled(1L, 2L);
+    }
+
+    @Test
+    void aBatchOfJobsIsAcceptedTogether() {
+        produce(0, "a", "b", "a", "c", "d");
+        List<Integer> sizes = new CopyOnWriteArrayList<>();
+
+        closedAtEnd(queue().startBatches(3, jobs -> sizes.add(jobs.size())));
+
+        awaitFinishedBelow(5);
+        assertThat(sizes).containsExactly(3, 2);
+    }
+
+    @Test
+    void theListenersOwnDeadLettersFinishFailedAndUnreadableJobs() throws IOException {
+        produce(0, "bad", "fails", "a");
+
+        start(strict(queue()).retries(0, Duration.ZERO).deadLetters(name + "-dead"), job -> {
+            if (job.key().equals("fails")) {
+                throw failure;
+            }
+        });
+
+        awaitFinishedBelow(3);
+        assertThat(handled).containsExactly(2L);
+        assertThat(deadLetters()).containsOnlyOnce(failure.toString()).containsOnlyOnce("NoSuchElementException");
+    }
+
+    @Test
     void aSkippedJobIsADeadLetterWithItsReason() throws IOException {
         produce(0, "bad", "a");
 
@@ -125,7 +170,7 @@ final class QueueListenerTest extends ListenerTestBase {
 
         awaitFinishedBelow(2);
         assertThat(skipped).containsExactly(0L);
-        assertThat(deadLetters()).contains("\"bad\"");
+        assertThat(deadLetters()).contains("\"bad\"", "NoSuchElementException");
     }
 
     @Test
@@ -152,30 +197,5 @@ final class QueueListenerTest extends ListenerTestBase {
 
         awaitFinishedBelow(2);
         assertThat(begun).containsExactly(0L, 1L, 0L);
-    }
-
-    private ListenerBuilder<String, String> queue(String... more) {
-        return Listener.forQueue(settings(more), name);
-    }
-
-    private void configure(String key, String value) throws IOException {
-        assertThat(call("alterConfigs", "{groups:[{name:'$',set:{'" + key + "':'" + value + "'}}]}"))
-                .doesNotContain("\"error\"");
-    }
-
-    private void awaitFinishedBelow(long offset) {
-        eventually(() -> assertThat(call("describeQueues", "{groups:['$']}")).contains("\"startOffset\":" + offset));
-    }
-
-    private String deadLetters() throws IOException {
-        try (RawClient client = connect()) {
-            return BrokerTestBase.fetchJson(client, name + "-dead", 0, 0).toString();
-        }
-    }
-
-    private String call(String method, String params) throws IOException {
-        try (RawClient client = connect()) {
-            return client.call(method, params.replace("$", name)).result().toString();
-        }
     }
 }

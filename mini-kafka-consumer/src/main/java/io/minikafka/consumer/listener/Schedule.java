@@ -1,0 +1,157 @@
+package io.minikafka.consumer.listener;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.PriorityQueue;
+import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Chooses the next tasks. Only the first task of each key can run. Retries that are due take turns with the other tasks, of which
+ * the oldest goes first, so that the committed offsets advance.
+ *
+ * <p>A task that waits for a retry needs no handler. In an outage, all tasks would therefore fail and use up their retries
+ * together. To prevent that, this class is also a circuit breaker: each task that has begun to fail since the last success counts
+ * as a busy handler. While that leaves none free, one task a second probes whether only those records are at fault.
+ *
+ * <p>Threads: the holder of the buffer's lock.
+ */
+final class Schedule<K extends @Nullable Object, V extends @Nullable Object> {
+    static final long NEVER = Long.MAX_VALUE;
+
+    private static final long PROBE_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(1);
+    private static final Comparator<Task<?, ?>> OLDEST_FIRST = Comparator.comparingLong(task -> task.sequence);
+
+    private final Map<Object, Queue<Task<K, V>>> byKey = new HashMap<>();
+    private final Queue<Task<K, V>> ready = new PriorityQueue<>(OLDEST_FIRST);
+    private final Queue<Task<K, V>> retries = new PriorityQueue<>((a, b) -> Long.signum(a.dueNanos - b.dueNanos));
+    private final Set<Task<K, V>> failingSinceSuccess = new HashSet<>();
+    private long probeNanos;
+    private boolean retryWasLast;
+
+    void add(Task<K, V> task) {
+        Queue<Task<K, V>> ofKey = byKey.computeIfAbsent(task.orderKey, key -> new ArrayDeque<>(1));
+        if (ofKey.isEmpty()) {
+            ready.add(task);
+        }
+        ofKey.add(task);
+    }
+
+    int readyCount() {
+        return ready.size();
+    }
+
+    int retryCount() {
+        return retries.size();
+    }
+
+    /** How many of the free handlers may begin tasks that have not failed yet. */
+    int openHandlers(int freeHandlers, long nowNanos) {
+        int open = freeHandlers - failingSinceSuccess.size();
+        return open > 0 ? open : freeHandlers > 0 && nowNanos - probeNanos >= 0 ? 1 : 0;
+    }
+
+    /** When {@link #take} has a task, if nothing changes: 0 or less for now, or {@link #NEVER}. */
+    long nanosToNext(int freeHandlers, long nowNanos) {
+        return freeHandlers == 0 ? NEVER : Math.min(nanosToReady(freeHandlers, nowNanos), nanosToRetry(nowNanos));
+    }
+
+    /** The tasks block their keys until {@link #end}. */
+    List<Task<K, V>> take(int maxTasks, int freeHandlers, long nowNanos) {
+        retryWasLast = nanosToRetry(nowNanos) <= 0 && (!retryWasLast || nanosToReady(freeHandlers, nowNanos) > 0);
+        List<Task<K, V>> batch;
+        if (retryWasLast) {
+            batch = List.of(retries.remove());
+        } else {
+            probeNanos = nowNanos + PROBE_INTERVAL_NANOS;
+            batch = maxTasks == 1 || ready.element().isAlone ? List.of(ready.remove()) : takeBatch(maxTasks);
+        }
+        batch.forEach(task -> task.taken = true);
+        return batch;
+    }
+
+    /** A task that is neither finished nor cancelled remains the first of its key. */
+    void end(List<Task<K, V>> batch, Task.Outcome outcome, long nowNanos) {
+        if (outcome == Task.Outcome.HANDLED && !failingSinceSuccess.isEmpty()) {
+            failingSinceSuccess.clear();
+        }
+        for (Task<K, V> task : batch) {
+            task.taken = false;
+            task.isAlone = true;
+            task.dueNanos = nowNanos + task.backoffNanos;
+            Queue<Task<K, V>> ofKey = byKey.get(task.orderKey);
+            boolean wasFirst = ofKey.element().equals(task);
+            if (outcome.finishes() || task.cancelled) {
+                failingSinceSuccess.remove(task);
+                ofKey.remove(task);
+            } else if (task.failures == 1) {
+                failingSinceSuccess.add(task);
+            }
+            if (ofKey.isEmpty()) {
+                byKey.remove(task.orderKey);
+            } else if (wasFirst) {
+                offer(ofKey.element());
+            }
+        }
+    }
+
+    /** A cancelled task that was taken still blocks its key, because its handler may be running. */
+    void removeCancelled() {
+        byKey.values().forEach(ofKey -> ofKey.removeIf(task -> task.cancelled && !task.taken));
+        byKey.values().removeIf(Queue::isEmpty);
+        failingSinceSuccess.removeIf(task -> task.cancelled);
+        ready.clear();
+        retries.clear();
+        byKey.values().forEach(ofKey -> offer(ofKey.element()));
+    }
+
+    private void offer(Task<K, V> first) {
+        if (!first.taken) {
+            (first.failures > 0 ? retries : ready).add(first);
+        }
+    }
+
+    /** Takes the oldest tasks. The next task of a key can join the batch once its predecessor has. */
+    private List<Task<K, V>> takeBatch(int maxTasks) {
+        List<Task<K, V>> batch = new ArrayList<>();
+        Queue<Task<K, V>> successors = new PriorityQueue<>(OLDEST_FIRST);
+        Map<Object, Iterator<Task<K, V>>> rests = new HashMap<>();
+        while (batch.size() < maxTasks && !(ready.isEmpty() && successors.isEmpty())) {
+            boolean continuesKey = ready.isEmpty()
+                    || (!successors.isEmpty() && successors.element().sequence < ready.element().sequence);
+            Queue<Task<K, V>> from = continuesKey ? successors : ready;
+            if (from.element().isAlone) {
+                break;
+            }
+            Task<K, V> task = from.remove();
+            batch.add(task);
+            Iterator<Task<K, V>> rest = rests.computeIfAbsent(task.orderKey, this::afterFirst);
+            if (rest.hasNext()) {
+                successors.add(rest.next());
+            }
+        }
+        return batch;
+    }
+
+    private Iterator<Task<K, V>> afterFirst(Object key) {
+        Iterator<Task<K, V>> tasks = byKey.get(key).iterator();
+        tasks.next();
+        return tasks;
+    }
+
+    private long nanosToReady(int freeHandlers, long nowNanos) {
+        return ready.isEmpty() ? NEVER : openHandlers(freeHandlers, nowNanos) > 0 ? 0 : probeNanos - nowNanos;
+    }
+
+    private long nanosToRetry(long nowNanos) {
+        return retries.isEmpty() ? NEVER : retries.element().dueNanos - nowNanos;
+    }
+}
