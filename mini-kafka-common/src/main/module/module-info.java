@@ -4,19 +4,19 @@ module mini.kafka.common {
     requires com.fasterxml.jackson.annotation;
     requires com.fasterxml.jackson.core;
     requires com.fasterxml.jackson.datatype.jsr310;
-    requires com.github.luben.zstd_jni;
     requires io.netty.buffer;
     requires io.netty.common;
     requires io.netty.handler;
     requires io.netty.resolver;
     requires io.netty.transport;
     requires java.management;
-    requires org.lz4.java;
     requires org.slf4j;
-    requires org.xerial.snappy;
+    requires static com.github.luben.zstd_jni;
     requires static io.opentelemetry.api;
     requires static io.opentelemetry.context;
     requires static org.jspecify;
+    requires static org.lz4.java;
+    requires static org.xerial.snappy;
     requires static micrometer.core;
 
     exports io.minikafka.common;

@@ -2,26 +2,31 @@ package io.minikafka.producer;
 
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.client.Cluster;
+import io.minikafka.common.client.DraftingSerializer.Draft;
 import io.minikafka.common.record.Header;
 import io.minikafka.common.record.RecordBatchBuilder;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.IntUnaryOperator;
+import java.util.concurrent.CompletionException;
+import java.util.function.UnaryOperator;
 
 /**
- * A serialized record that waits for the metadata of its topic, or behind a record that does.
+ * A serialized record that waits for the metadata of its topic or the id of its schema, or behind a record that does.
  *
  * <p>Threads: the sending thread until it is among the {@link DeferredRecords}; then the event loop.
  */
 final class DeferredRecord {
     final long timestamp;
-    final byte[] key;
-    final byte[] value;
     final List<Header> headers;
-    /** Returns the partition for the topic's number of partitions. If the record names its partition, that may not exist. */
-    final IntUnaryOperator partition;
-
+    final PartitionChooser.Choice partition;
     final SendFuture future;
+
+    byte[] key;
+    byte[] value;
+    private CompletableFuture<UnaryOperator<byte[]>> keyFinisher; // null if the key is final
+    private CompletableFuture<UnaryOperator<byte[]>> valueFinisher; // null if the value is final
+    /** The schema whose arrival wakes the sender; null before the record has waited for one. */
+    CompletableFuture<?> awaitedSchema;
 
     long acceptedNanos;
     /** Its share of {@code buffer.memory}, which is at least {@link #batchBytes}. */
@@ -31,21 +36,55 @@ final class DeferredRecord {
     /** Completes when the record is in a batch or has failed; null unless a flush waits for that. */
     CompletableFuture<Void> left;
 
-    /** Keeps the arrays. */
+    /** Copies the arrays, which the application may reuse. */
     DeferredRecord(
             long timestamp,
-            byte[] key,
-            byte[] value,
+            Draft key,
+            Draft value,
             List<Header> headers,
-            IntUnaryOperator partition,
+            PartitionChooser.Choice partition,
             Callback callback) {
         this.timestamp = timestamp;
-        this.key = key;
-        this.value = value;
+        this.key = key.bytes == null ? null : key.bytes.clone();
+        this.value = value.bytes == null ? null : value.bytes.clone();
+        this.keyFinisher = key.finisher;
+        this.valueFinisher = value.finisher;
         this.headers = headers;
         this.partition = partition;
-        this.future =
-                new SendFuture(timestamp, key == null ? -1 : key.length, value == null ? -1 : value.length, callback);
+        this.future = new SendFuture(
+                timestamp,
+                key.bytes == null ? -1 : key.bytes.length,
+                value.bytes == null ? -1 : value.bytes.length,
+                callback);
+    }
+
+    /** Whether the key or the value still lacks the id of its schema. */
+    boolean isDraft() {
+        return keyFinisher != null || valueFinisher != null;
+    }
+
+    /** What the record has to wait for before {@link #finish}; null if there is nothing. */
+    CompletableFuture<?> missingSchema() {
+        if (keyFinisher != null && !keyFinisher.isDone()) {
+            return keyFinisher;
+        }
+        return valueFinisher != null && !valueFinisher.isDone() ? valueFinisher : null;
+    }
+
+    /** Makes key and value final, or throws the serializer's exception. */
+    void finish() {
+        key = finished(key, keyFinisher);
+        value = finished(value, valueFinisher);
+        keyFinisher = null;
+        valueFinisher = null;
+    }
+
+    private static byte[] finished(byte[] bytes, CompletableFuture<UnaryOperator<byte[]>> finisher) {
+        try {
+            return finisher == null ? bytes : finisher.join().apply(bytes);
+        } catch (CompletionException e) {
+            throw e.getCause() instanceof RuntimeException ? (RuntimeException) e.getCause() : e;
+        }
     }
 
     /** The size of a batch with this record alone. */
@@ -58,7 +97,7 @@ final class DeferredRecord {
         SendFuture result = future; // the callback must not keep key and value alive
         return (written, failure) -> {
             if (failure == null) {
-                result.succeed(chosen, written.offset(), written.timestamp());
+                result.succeed(written);
             } else {
                 result.fail(chosen, failure);
             }

@@ -3,6 +3,7 @@ package io.minikafka.producer;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.client.Cluster;
 import io.minikafka.common.error.BrokerException;
+import io.minikafka.common.error.ErrorCode;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
@@ -18,7 +19,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * The records whose sender could not wait for metadata, in a queue for each topic. While a topic has such a queue, all its records
+ * The records whose sender could not wait for metadata or a schema, in a queue for each topic. While a topic has such a queue, all its records
  * go through it, which keeps their order. They count against {@code buffer.memory}, and expire after {@code delivery.timeout.ms}.
  *
  * <p>Threads: any thread may call {@link #has} and {@link #add}; the rest belongs to the event loop. It removes a record only after
@@ -32,6 +33,7 @@ final class DeferredRecords {
     private final MemoryPool memory;
     private final TopicMetadata metadata;
     private final BatchFormat format;
+    private final RecordSizes sizes;
     private final long deliveryTimeoutMs;
     private final Consumer<BrokerException> onFailed;
 
@@ -46,13 +48,14 @@ final class DeferredRecords {
             MemoryPool memory,
             TopicMetadata metadata,
             BatchFormat format,
-            long deliveryTimeoutMs,
+            ProducerConfig config,
             Consumer<BrokerException> onFailed) {
         this.accumulator = accumulator;
         this.memory = memory;
         this.metadata = metadata;
         this.format = format;
-        this.deliveryTimeoutMs = deliveryTimeoutMs;
+        this.sizes = new RecordSizes(config);
+        this.deliveryTimeoutMs = config.deliveryTimeoutMs;
         this.onFailed = onFailed;
     }
 
@@ -96,7 +99,8 @@ final class DeferredRecords {
         long delayNanos = PartitionQueue.NEVER;
         for (Deque<DeferredRecord> records : topics.values()) {
             DeferredRecord first = records.getFirst();
-            boolean waits = first.metadata != null && !first.metadata.isDone();
+            CompletableFuture<?> awaited = first.isDraft() ? first.awaitedSchema : first.metadata;
+            boolean waits = awaited != null && !awaited.isDone();
             delayNanos = Math.min(delayNanos, waits ? untilExpiryNanos(first) : 0);
         }
         return delayNanos;
@@ -170,12 +174,19 @@ final class DeferredRecords {
 
     /** Returns false if the record has to wait longer. */
     private boolean tryFinish(String topic, DeferredRecord record) {
+        CompletableFuture<?> schema = record.missingSchema();
+        if (schema != null) {
+            return awaitSchema(topic, record, schema);
+        }
         PartitionQueue[] queues = accumulator.queues(topic);
         int count = queues == null ? 0 : queues.length;
         int partition;
         try {
-            partition = count == 0 ? 0 : record.partition.applyAsInt(count);
-        } catch (Throwable t) { // thrown by the application's partitioner: the other records must still complete
+            if (record.isDraft()) {
+                finishDraft(topic, record);
+            }
+            partition = count == 0 ? 0 : record.partition.of(record.key, record.value, count);
+        } catch (Throwable t) { // also of a serializer or partitioner: the other records must still complete
             fail(topic, record, t instanceof Exception ? (Exception) t : BrokerException.of(t));
             return true;
         }
@@ -201,6 +212,34 @@ final class DeferredRecords {
             return false;
         }
         return true;
+    }
+
+    /** Returns whether the record has expired instead. */
+    private boolean awaitSchema(String topic, DeferredRecord record, CompletableFuture<?> schema) {
+        if (untilExpiryNanos(record) == 0) {
+            String message = "the schema registry did not answer for a record of topic " + topic + " within "
+                    + deliveryTimeoutMs + " ms (delivery.timeout.ms)";
+            fail(topic, record, new BrokerException(ErrorCode.REQUEST_TIMED_OUT, message));
+            return true;
+        }
+        if (record.awaitedSchema != schema) {
+            record.awaitedSchema = schema;
+            var unused = schema.whenComplete((found, refusal) -> accumulator.wakeSender());
+        }
+        return false;
+    }
+
+    /** A conversion to the latest version of the schema may make the record larger than its share of the memory. */
+    private void finishDraft(String topic, DeferredRecord record) {
+        record.finish();
+        int bytes = sizes.check(topic, RecordMetadata.UNKNOWN_PARTITION, record.key, record.value, record.headers);
+        if (bytes > record.chargedBytes) {
+            if (!memory.tryCharge(bytes - record.chargedBytes)) {
+                throw new BufferExhaustedException("a record for topic " + topic + " has grown to " + bytes
+                        + " bytes with its schema, and buffer.memory has no room for that");
+            }
+            record.chargedBytes = bytes;
+        }
     }
 
     /** If the buffer is full, the batch is only as large as the credit allows. */

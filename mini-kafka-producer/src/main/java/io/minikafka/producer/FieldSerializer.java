@@ -1,5 +1,7 @@
 package io.minikafka.producer;
 
+import io.minikafka.common.client.DraftingSerializer;
+import io.minikafka.common.client.DraftingSerializer.Draft;
 import io.minikafka.common.record.Headers;
 import io.minikafka.common.serialization.SerializationException;
 import io.minikafka.common.serialization.Serializer;
@@ -32,13 +34,34 @@ final class FieldSerializer<T> {
     byte[] serialize(String topic, Headers headers, T data) {
         try {
             return headers == null ? serializer.serialize(topic, data) : serializer.serialize(topic, headers, data);
-        } catch (SerializationException e) {
-            throw e;
-        } catch (RuntimeException e) { // for example a ClassCastException
-            throw new SerializationException(
-                    "the " + field + " of a record for topic " + topic + " cannot be serialized by "
-                            + serializer.getClass().getName() + ": " + e,
-                    e);
+        } catch (RuntimeException e) {
+            throw failure(topic, e);
         }
+    }
+
+    /** Whether {@link #serialize} may wait for the schema registry. */
+    boolean mayWait() {
+        return serializer instanceof DraftingSerializer;
+    }
+
+    /** As {@link #serialize}, without waiting for the schema registry. */
+    @SuppressWarnings("unchecked") // a serializer drafts the type that it serializes
+    Draft draft(String topic, Headers headers, T data) {
+        try {
+            return mayWait()
+                    ? ((DraftingSerializer<T>) serializer).draft(topic, data)
+                    : Draft.finished(serialize(topic, headers, data));
+        } catch (RuntimeException e) {
+            throw failure(topic, e);
+        }
+    }
+
+    private SerializationException failure(String topic, RuntimeException cause) {
+        return cause instanceof SerializationException
+                ? (SerializationException) cause
+                : new SerializationException( // for example for a ClassCastException
+                        "the " + field + " of a record for topic " + topic + " cannot be serialized by "
+                                + serializer.getClass().getName() + ": " + cause,
+                        cause);
     }
 }

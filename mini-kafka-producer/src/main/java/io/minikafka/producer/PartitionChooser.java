@@ -1,7 +1,5 @@
 package io.minikafka.producer;
 
-import java.util.function.IntUnaryOperator;
-
 /**
  * Asks the partitioner and checks its answer. Where one of our partitioners takes the partitions in turn, it is only offered the
  * available ones.
@@ -9,6 +7,11 @@ import java.util.function.IntUnaryOperator;
  * <p>Threads: any.
  */
 final class PartitionChooser {
+    /** Returns the partition for the topic's number of partitions. If the record names its partition, that may not exist. */
+    interface Choice {
+        int of(byte[] key, byte[] value, int count);
+    }
+
     private final Partitioner partitioner;
     private final AvailablePartitions available;
     private final boolean builtIn;
@@ -38,10 +41,15 @@ final class PartitionChooser {
                 : askCustom(record, key, value, queues.length);
     }
 
-    /** Chooses when the number of partitions is known. Keeps the application's objects only for its own partitioner. */
-    IntUnaryOperator later(ProducerRecord<?, ?> record, byte[] key, byte[] value) {
+    /** Chooses later, unless {@code chosen} is a partition. Keeps the application's objects only for its own partitioner. */
+    Choice later(ProducerRecord<?, ?> record, int chosen) {
+        if (chosen >= 0) {
+            return (key, value, count) -> chosen;
+        }
         String topic = record.topic();
-        return builtIn ? count -> askBuiltIn(topic, key, value, count) : count -> askCustom(record, key, value, count);
+        return builtIn
+                ? (key, value, count) -> askBuiltIn(topic, key, value, count)
+                : (key, value, count) -> askCustom(record, key, value, count);
     }
 
     private int askBuiltIn(String topic, byte[] key, byte[] value, int count) {

@@ -51,6 +51,9 @@ public interface Producer<K, V> extends AutoCloseable {
      * runs later, on another thread. So do not change a key or value object that your own partitioner reads. A record for a
      * partition that the broker does not know fails with UNKNOWN_TOPIC_OR_PARTITION.
      *
+     * <p>With Mini Kafka's schema serializers, a record waits in the same way for the id of its schema. If the registry refuses the
+     * schema, or the data does not fit the registered one, the future of such a record fails with a {@link SerializationException}.
+     *
      * <p>If {@code buffer.memory} is exhausted, the returned future has already failed with a {@link BufferExhaustedException}.
      *
      * <p>The default implementation calls {@code send}, which suits only producers that never wait.

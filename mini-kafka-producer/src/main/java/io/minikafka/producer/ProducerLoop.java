@@ -78,8 +78,7 @@ final class ProducerLoop {
         this.availabilityTimeoutNanos = config.availabilityTimeoutNanos;
         this.topics = new KnownTopics(cluster, accumulator, available, metrics.sender, loop);
         this.metadata = new TopicMetadata(cluster, topics, loop, new RetryState(backoff), wakeSender);
-        this.deferred = new DeferredRecords(
-                accumulator, memory, metadata, format, config.deliveryTimeoutMs, this::recordFailed);
+        this.deferred = new DeferredRecords(accumulator, memory, metadata, format, config, this::recordFailed);
         this.sender = newSender(config, manager, backoff);
         metadata.onRefused(sender::failQueued);
         this.transactions =
@@ -151,6 +150,10 @@ final class ProducerLoop {
     /** Empty without {@code transactional.id}. */
     Optional<Transactions> transactions() {
         return transactions;
+    }
+
+    EventLoop eventLoop() {
+        return loop;
     }
 
     boolean isCallersThread() {

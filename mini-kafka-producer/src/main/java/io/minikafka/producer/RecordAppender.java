@@ -2,11 +2,11 @@ package io.minikafka.producer;
 
 import io.minikafka.common.TopicName;
 import io.minikafka.common.TopicPartition;
+import io.minikafka.common.client.DraftingSerializer.Draft;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.record.Header;
 import io.minikafka.common.record.Headers;
 import java.util.List;
-import java.util.function.IntUnaryOperator;
 
 /**
  * Takes a record through the interceptors, the serializers and the partitioner into the buffer. As in Kafka's producer, an error of
@@ -30,7 +30,7 @@ final class RecordAppender<K, V> {
         this.values = new FieldSerializer<>(plugins.valueSerializer(), "value");
         this.needsOwnHeaders = !interceptors.isEmpty() || keys.usesHeaders() || values.usesHeaders();
         this.partitions = new PartitionChooser(plugins.partitioner(), loop.available(), config);
-        this.sizes = new RecordSizes(config.maxRequestSize, config.bufferMemory);
+        this.sizes = new RecordSizes(config);
         this.loop = loop;
         this.lookup = lookup;
     }
@@ -50,6 +50,7 @@ final class RecordAppender<K, V> {
             if (needsOwnHeaders) {
                 original.freezeHeaders();
             }
+            future.completesOn(loop.eventLoop());
             return future;
         } catch (BrokerException e) {
             loop.recordFailed(e);
@@ -75,6 +76,16 @@ final class RecordAppender<K, V> {
 
     /** {@code ownHeaders} is a copy of the headers for this one send; null if no plugin uses them. */
     private SendFuture append(ProducerRecord<K, V> record, Headers ownHeaders, Callback callback, long maxWaitNanos) {
+        try {
+            return serializeAndAppend(record, ownHeaders, callback, maxWaitNanos);
+        } catch (InterruptedException e) {
+            throw new InterruptException("interrupted while waiting for memory to send to topic " + record.topic(), e);
+        }
+    }
+
+    private SendFuture serializeAndAppend(
+            ProducerRecord<K, V> record, Headers ownHeaders, Callback callback, long maxWaitNanos)
+            throws InterruptedException {
         String topic = record.topic();
         int named = record.partition() == null ? 0 : record.partition();
         long waitNanos = maxWaitNanos;
@@ -83,28 +94,56 @@ final class RecordAppender<K, V> {
             waitNanos = awaitMetadata(topic, named, maxWaitNanos);
             queues = loop.accumulator().queues(topic);
         }
-        byte[] key = keys.serialize(topic, ownHeaders, record.key());
-        byte[] value = values.serialize(topic, ownHeaders, record.value());
+        byte[] key;
+        byte[] value;
+        if (waitNanos == PartitionQueue.NO_WAIT && (keys.mayWait() || values.mayWait())) {
+            Draft keyDraft = keys.draft(topic, ownHeaders, record.key());
+            Draft valueDraft = values.draft(topic, ownHeaders, record.value());
+            if (keyDraft.finisher != null || valueDraft.finisher != null) {
+                return deferDrafts(record, keyDraft, valueDraft, headersOf(record, ownHeaders), callback);
+            }
+            key = keyDraft.bytes;
+            value = valueDraft.bytes;
+        } else {
+            key = keys.serialize(topic, ownHeaders, record.key());
+            value = values.serialize(topic, ownHeaders, record.value());
+        }
         int partition = partitions.choose(record, key, value, queues);
-        List<Header> headers = ownHeaders == null
+        List<Header> headers = headersOf(record, ownHeaders);
+        int bytes = sizes.check(topic, partition, key, value, headers);
+        if (queues != null && partition < queues.length && !loop.deferred().has(topic)) {
+            return queues[partition].append(timestampOf(record), key, value, headers, callback, bytes, waitNanos);
+        }
+        DeferredRecord deferred = new DeferredRecord(
+                timestampOf(record),
+                Draft.finished(key),
+                Draft.finished(value),
+                headers,
+                partitions.later(record, partition),
+                callback);
+        loop.deferred().add(topic, deferred, waitNanos);
+        return deferred.future;
+    }
+
+    private SendFuture deferDrafts(
+            ProducerRecord<K, V> record, Draft key, Draft value, List<Header> headers, Callback callback)
+            throws InterruptedException {
+        int partition = namedPartition(record).partition();
+        sizes.check(record.topic(), partition, key.bytes, value.bytes, headers);
+        DeferredRecord deferred = new DeferredRecord(
+                timestampOf(record), key, value, headers, partitions.later(record, partition), callback);
+        loop.deferred().add(record.topic(), deferred, PartitionQueue.NO_WAIT);
+        return deferred.future;
+    }
+
+    private static List<Header> headersOf(ProducerRecord<?, ?> record, Headers ownHeaders) {
+        return ownHeaders == null
                 ? record.freezeHeaders()
                 : ownHeaders.setReadOnly().toList();
-        int bytes = sizes.check(topic, partition, key, value, headers);
-        long timestamp = record.timestamp() == null ? System.currentTimeMillis() : record.timestamp();
-        try {
-            if (queues != null && partition < queues.length && !loop.deferred().has(topic)) {
-                return queues[partition].append(timestamp, key, value, headers, callback, bytes, waitNanos);
-            }
-            byte[] ownKey = copyOf(key); // the application may reuse its arrays
-            byte[] ownValue = copyOf(value);
-            IntUnaryOperator choice = partition >= 0 ? count -> partition : partitions.later(record, ownKey, ownValue);
-            DeferredRecord deferred = new DeferredRecord(timestamp, ownKey, ownValue, headers, choice, callback);
-            loop.deferred().add(topic, deferred, waitNanos);
-            return deferred.future;
-        } catch (InterruptedException e) {
-            throw new InterruptException(
-                    "interrupted while waiting for memory to send to " + new TopicPartition(topic, partition), e);
-        }
+    }
+
+    private static long timestampOf(ProducerRecord<?, ?> record) {
+        return record.timestamp() == null ? System.currentTimeMillis() : record.timestamp();
     }
 
     /** Returns what is left of {@code maxWaitNanos}. */
@@ -116,9 +155,5 @@ final class RecordAppender<K, V> {
         long startNanos = System.nanoTime();
         lookup.await(topic, partition);
         return Math.max(0, maxWaitNanos - (System.nanoTime() - startNanos));
-    }
-
-    private static byte[] copyOf(byte[] bytes) {
-        return bytes == null ? null : bytes.clone();
     }
 }

@@ -11,9 +11,9 @@ final class RecordSizes {
     private final int maxRequestSize;
     private final long bufferMemory;
 
-    RecordSizes(int maxRequestSize, long bufferMemory) {
-        this.maxRequestSize = maxRequestSize;
-        this.bufferMemory = bufferMemory;
+    RecordSizes(ProducerConfig config) {
+        this.maxRequestSize = config.maxRequestSize;
+        this.bufferMemory = config.bufferMemory;
     }
 
     /**

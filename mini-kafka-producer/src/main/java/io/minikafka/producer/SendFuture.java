@@ -1,7 +1,7 @@
 package io.minikafka.producer;
 
 import io.minikafka.common.TopicPartition;
-import java.util.concurrent.CompletableFuture;
+import io.netty.channel.EventLoop;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -9,13 +9,14 @@ import org.slf4j.LoggerFactory;
  * The future of one record. The futures of a batch are a linked list in the order of its records, so that the producer
  * needs no further object for a record.
  */
-final class SendFuture extends CompletableFuture<RecordMetadata> {
+final class SendFuture extends GuardedFuture<RecordMetadata> {
     private static final Logger LOG = LoggerFactory.getLogger(SendFuture.class);
 
     private final long timestamp;
     private final int keySize;
     private final int valueSize;
     private Callback callback; // null without a callback, and after the call
+    private EventLoop loop; // null in a mock
     /** The next record of the batch; null for the last one, and when this one is done. */
     SendFuture next;
 
@@ -24,6 +25,16 @@ final class SendFuture extends CompletableFuture<RecordMetadata> {
         this.keySize = keySize;
         this.valueSize = valueSize;
         this.callback = callback;
+    }
+
+    /** Call it before the application gets the future. */
+    void completesOn(EventLoop producerLoop) {
+        loop = producerLoop;
+    }
+
+    @Override
+    boolean needsCallersThread() {
+        return loop != null && !isDone() && loop.inEventLoop();
     }
 
     /** Ends the list that begins here after {@code count} futures. Returns the rest, or null. */
@@ -39,7 +50,10 @@ final class SendFuture extends CompletableFuture<RecordMetadata> {
 
     void succeed(TopicPartition partition, long offset, long logAppendTimeMs) {
         long time = logAppendTimeMs >= 0 ? logAppendTimeMs : timestamp;
-        RecordMetadata metadata = new RecordMetadata(partition, offset, time, keySize, valueSize);
+        succeed(new RecordMetadata(partition, offset, time, keySize, valueSize));
+    }
+
+    void succeed(RecordMetadata metadata) {
         if (callback != null) {
             call(metadata, null);
         }

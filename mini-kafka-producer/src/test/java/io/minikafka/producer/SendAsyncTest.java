@@ -12,6 +12,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -39,6 +42,27 @@ final class SendAsyncTest extends ProducerTestBase {
         assertThat(futures).map(future -> "" + get(future).offset()).isEqualTo(numbers(3000));
         assertThat(values("orders", 0)).isEqualTo(numbers(3000));
         awaitEmptyBuffer(producer);
+    }
+
+    @Test
+    void waitingOnTheProducersThreadThrowsAndTheProducerGoesOn() {
+        var producer = producer();
+        var first = producer.sendAsync(order("0"));
+        var checked = first.thenRun(() -> {
+            var second = producer.send(order("1"));
+            var stage = second.thenApply(RecordMetadata::offset).thenApply(Object::toString);
+            assertThat(List.<ThrowingCallable>of(second::join, second::get, stage::join, stage::get))
+                    .allSatisfy(wait -> assertThatThrownBy(wait)
+                            .isInstanceOf(IllegalStateException.class)
+                            .hasMessageContaining("producer's thread"));
+            assertThatThrownBy(() -> second.get(1, TimeUnit.HOURS)).isInstanceOf(TimeoutException.class);
+            assertThat(first.thenApplyAsync(RecordMetadata::offset).join()).isZero();
+        });
+
+        broker.createTopic("orders", 1);
+
+        assertThat(checked).succeedsWithin(Duration.ofSeconds(30));
+        assertThat(producer.send(order("2")).join().offset()).isEqualTo(2);
     }
 
     @Test

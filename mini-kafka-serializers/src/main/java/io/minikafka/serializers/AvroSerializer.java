@@ -9,6 +9,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import org.apache.avro.Schema;
 import org.apache.avro.generic.GenericContainer;
 import org.apache.avro.generic.GenericData;
@@ -37,6 +38,8 @@ public final class AvroSerializer<T> extends SchemaSerializer<T> {
             Double.class, Schema.create(Schema.Type.DOUBLE),
             Boolean.class, Schema.create(Schema.Type.BOOLEAN),
             byte[].class, Schema.create(Schema.Type.BYTES));
+
+    private final Map<Object, DatumWriter<Object>> datumWriters = new ConcurrentHashMap<>(); // by schema
 
     /** The library casts any number to the type of its field, so that 3000000000L becomes a negative int and 19.99 the long 19. */
     private static final class ExactWriter extends GenericDatumWriter<Object> {
@@ -80,30 +83,40 @@ public final class AvroSerializer<T> extends SchemaSerializer<T> {
     }
 
     @Override
-    Writer<T> writer(Registry registry, String subject, T first) {
+    byte[] encode(T data) throws IOException {
+        if (data instanceof byte[]) {
+            return (byte[]) data; // bytes have no length
+        }
+        return encode(Registry.cached(datumWriters, schemaOf(data), () -> datumWriter(data)), data);
+    }
+
+    private static DatumWriter<Object> datumWriter(Object data) {
+        return data instanceof SpecificRecordBase
+                ? new SpecificDatumWriter<>(schema(data), ((SpecificRecordBase) data).getSpecificData())
+                : new ExactWriter(schema(data));
+    }
+
+    @Override
+    Writer writer(Registry registry, String subject, T first) {
         Schema own = schema(first);
-        DatumWriter<Object> writer = first instanceof SpecificRecordBase
-                ? new SpecificDatumWriter<>(own, ((SpecificRecordBase) first).getSpecificData())
-                : new ExactWriter(own);
-        Writer<T> payload =
-                data -> data instanceof byte[] ? (byte[]) data : encode(writer, data); // bytes have no length
         if (!registry.setting(SchemaSettings.USE_LATEST_VERSION)) {
             int id = registry.versionOf(subject, new io.minikafka.common.schema.Schema(SchemaType.AVRO, own.toString()))
                     .id;
-            return data -> WireFormat.write(id, payload.write(data));
+            return encoded -> WireFormat.write(id, encoded);
         }
         SchemaVersion version = registry.latest(subject, SchemaType.AVRO);
         RegisteredAvro registered = RegisteredAvro.parse(registry, version);
         Schema latest = registered.schema;
         if (latest.equals(own)) {
-            return data -> WireFormat.write(version.id, payload.write(data));
+            return encoded -> WireFormat.write(version.id, encoded);
         }
         LogicalMeanings.requireSame(own, latest);
         registered.requireNoLossBySharedTypes(own);
         DatumReader<Object> resolver = new GenericDatumReader<>(own, latest, new GenericData());
         DatumWriter<Object> latestWriter = new GenericDatumWriter<>(latest, new GenericData());
-        return data -> {
-            byte[] written = encode(writer, data instanceof byte[] ? ByteBuffer.wrap((byte[]) data) : data);
+        boolean lacksLength = first instanceof byte[];
+        return encoded -> {
+            byte[] written = lacksLength ? encode(new ExactWriter(own), ByteBuffer.wrap(encoded)) : encoded;
             Object resolved = resolver.read(null, DecoderFactory.get().binaryDecoder(written, null));
             return WireFormat.write(
                     version.id,

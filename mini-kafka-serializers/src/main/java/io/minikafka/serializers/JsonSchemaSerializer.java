@@ -11,6 +11,7 @@ import io.minikafka.common.formats.WireFormat;
 import io.minikafka.common.schema.SchemaVersion;
 import io.minikafka.common.serialization.SchemaSettings;
 import io.minikafka.common.serialization.SerializationException;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Comparator;
 import java.util.Map;
@@ -42,7 +43,12 @@ public final class JsonSchemaSerializer<T> extends SchemaSerializer<T> {
     }
 
     @Override
-    Writer<T> writer(Registry registry, String subject, T first) {
+    byte[] encode(T data) throws IOException {
+        return mapper.writeValueAsString(data).getBytes(StandardCharsets.UTF_8);
+    }
+
+    @Override
+    Writer writer(Registry registry, String subject, T first) {
         String text = registry.setting(SchemaSettings.JSON_SCHEMA);
         boolean latest = text.isEmpty() || registry.setting(SchemaSettings.USE_LATEST_VERSION);
         SchemaVersion version = latest
@@ -50,8 +56,8 @@ public final class JsonSchemaSerializer<T> extends SchemaSerializer<T> {
                 : registry.versionOf(subject, new io.minikafka.common.schema.Schema(SchemaType.JSON, text));
         Schema schema =
                 parse(version.schema.text.isEmpty() ? text : version.schema.text, registry.referencedTexts(version));
-        return data -> {
-            String json = mapper.writeValueAsString(data);
+        return encoded -> {
+            String json = new String(encoded, StandardCharsets.UTF_8);
             String reasons = schema.validate(json, InputFormat.JSON).stream()
                     .limit(MAX_REASONS)
                     .map(String::valueOf)
@@ -59,7 +65,7 @@ public final class JsonSchemaSerializer<T> extends SchemaSerializer<T> {
             if (!reasons.isEmpty()) {
                 throw new SerializationException("it does not satisfy schema " + version + ": " + reasons);
             }
-            return WireFormat.write(version.id, json.getBytes(StandardCharsets.UTF_8));
+            return WireFormat.write(version.id, encoded);
         };
     }
 

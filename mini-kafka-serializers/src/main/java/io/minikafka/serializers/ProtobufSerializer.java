@@ -1,6 +1,5 @@
 package io.minikafka.serializers;
 
-import com.google.protobuf.CodedOutputStream;
 import com.google.protobuf.DescriptorProtos.FileDescriptorProto;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Message;
@@ -27,7 +26,12 @@ public final class ProtobufSerializer<T extends Message> extends SchemaSerialize
     }
 
     @Override
-    Writer<T> writer(Registry registry, String subject, T first) {
+    byte[] encode(T data) {
+        return data.toByteArray();
+    }
+
+    @Override
+    Writer writer(Registry registry, String subject, T first) {
         Descriptor type = first.getDescriptorForType();
         boolean latest = registry.setting(SchemaSettings.USE_LATEST_VERSION);
         SchemaVersion version = latest
@@ -47,9 +51,9 @@ public final class ProtobufSerializer<T extends Message> extends SchemaSerialize
             ProtoFields.requireSameMeaning(type, ProtoFiles.link(registry, version), path);
         }
         byte[] prefix = WireFormat.write(version.id, MessageIndexes.write(path));
-        return data -> {
-            byte[] bytes = Arrays.copyOf(prefix, prefix.length + data.getSerializedSize());
-            data.writeTo(CodedOutputStream.newInstance(bytes, prefix.length, bytes.length - prefix.length));
+        return encoded -> {
+            byte[] bytes = Arrays.copyOf(prefix, prefix.length + encoded.length);
+            System.arraycopy(encoded, 0, bytes, prefix.length, encoded.length);
             return bytes;
         };
     }

@@ -17,6 +17,7 @@ import io.minikafka.common.schema.SchemaReference;
 import io.minikafka.common.schema.SchemaVersion;
 import io.minikafka.common.serialization.SchemaSettings;
 import io.minikafka.common.serialization.SerializationException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -34,6 +35,7 @@ final class Registry implements AutoCloseable {
     private final Settings settings;
     private final WireFormat field;
     private final Admin admin;
+    private final BackgroundCalls background = new BackgroundCalls();
 
     Registry(Map<String, ?> configs, boolean isKey) {
         this.settings = ClientSettings.of(
@@ -72,6 +74,11 @@ final class Registry implements AutoCloseable {
     /** "key" or "value". */
     String fieldName() {
         return field == WireFormat.KEY ? "key" : "value";
+    }
+
+    /** Makes calls of this object on another thread, for as long as the registry cannot be reached. */
+    <T> CompletableFuture<T> inBackground(Supplier<T> calls) {
+        return background.start(calls);
     }
 
     /** The version of the subject that has this schema. It is added if the settings allow that. */
@@ -171,6 +178,7 @@ final class Registry implements AutoCloseable {
 
     @Override
     public void close() {
-        admin.close();
+        background.close();
+        admin.close(Duration.ZERO); // no record needs the answers any more
     }
 }

@@ -6,10 +6,11 @@ import java.nio.ByteBuffer;
 
 /**
  * Compresses and decompresses the records of a batch. Each {@link Compression} except NONE has one implementation.
+ * It is public only for the classes that {@link UnresolvedLibrary} loads.
  *
  * <p>Threads: any thread may use a codec, but only one at a time may use an encoder or a stream.
  */
-interface Codec {
+public interface Codec {
     /**
      * The most decompressed bytes that a codec holds at once. A larger window is refused. Every zstd decoder
      * has to support this size (RFC 8878, 3.1.1.1.2), and it is twice the largest lz4 block.

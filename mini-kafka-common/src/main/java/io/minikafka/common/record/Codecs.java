@@ -16,15 +16,15 @@ final class Codecs {
     }
 
     private static final class Snappy {
-        static final Loaded CODEC = Loaded.by(() -> new SnappyCodec());
+        static final Loaded CODEC = Loaded.withLibrary(Compression.SNAPPY, "SnappyCodec", () -> new SnappyCodec());
     }
 
     private static final class Lz4 {
-        static final Loaded CODEC = Loaded.by(() -> new Lz4Codec());
+        static final Loaded CODEC = Loaded.withLibrary(Compression.LZ4, "Lz4Codec", () -> new Lz4Codec());
     }
 
     private static final class Zstd {
-        static final Loaded CODEC = Loaded.by(() -> new ZstdCodec());
+        static final Loaded CODEC = Loaded.withLibrary(Compression.ZSTD, "ZstdCodec", () -> new ZstdCodec());
     }
 
     /** Returns the codec. If its library cannot be used, throws UNSUPPORTED_COMPRESSION_TYPE with the reason. */
@@ -47,6 +47,20 @@ final class Codecs {
                 return "com.github.luben:zstd-jni";
             default:
                 return "java.util.zip";
+        }
+    }
+
+    /** The name of the library's module. */
+    static String moduleOf(Compression compression) {
+        switch (compression) {
+            case SNAPPY:
+                return "org.xerial.snappy";
+            case LZ4:
+                return "org.lz4.java";
+            case ZSTD:
+                return "com.github.luben.zstd_jni";
+            default:
+                return "java.base";
         }
     }
 
@@ -73,6 +87,12 @@ final class Codecs {
         private Loaded(Codec codec, Throwable failure) {
             this.codec = codec;
             this.failure = failure;
+        }
+
+        static Loaded withLibrary(Compression compression, String className, Supplier<Codec> constructor) {
+            return by(() -> Codecs.class.getModule().isNamed()
+                    ? UnresolvedLibrary.codec(moduleOf(compression), className).orElseGet(constructor)
+                    : constructor.get());
         }
 
         /**

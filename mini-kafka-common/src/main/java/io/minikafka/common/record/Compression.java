@@ -105,10 +105,13 @@ public enum Compression {
 
     /** The exception for a library that is missing or incomplete. */
     BrokerException unusable(Throwable cause) {
+        String advice = Compression.class.getModule().isNamed()
+                ? "; put it on the module path and pass --add-modules " + Codecs.moduleOf(this)
+                : "";
         return new BrokerException(
                 ErrorCode.UNSUPPORTED_COMPRESSION_TYPE,
                 "compression " + configName() + " cannot be used here: its library " + Codecs.libraryOf(this)
-                        + " is missing or does not work: " + cause,
+                        + " is missing or does not work: " + cause + advice,
                 cause);
     }
 

@@ -115,6 +115,27 @@ final class SerializationTest {
     }
 
     @Test
+    void unknownFieldsAreErrorsUnlessTheyAreToBeIgnored() {
+        byte[] newer = utf8("{\"id\":\"o\",\"gift\":{\"for\":\"ann\"},\"pieces\":1}");
+        Map<String, Object> configs =
+                Map.of("value.deserializer.type", Order.class, "value.deserializer.ignore.unknown.fields", true);
+        JsonDeserializer<Order> strict = new JsonDeserializer<>(Order.class);
+        JsonDeserializer<Order> lenient = strict.ignoringUnknownFields();
+        JsonDeserializer<Order> configured = new JsonDeserializer<>();
+
+        strict.configure(configs, true);
+        lenient.configure(Map.of("value.deserializer.type", Order.class), false);
+        configured.configure(configs, false);
+
+        assertThatThrownBy(() -> strict.deserialize(TOPIC, newer)).hasMessageContaining("gift");
+        assertThat(lenient.deserialize(TOPIC, newer)).isEqualTo(new Order("o", 1));
+        assertThat(configured.deserialize(TOPIC, newer)).isEqualTo(new Order("o", 1));
+        assertThatThrownBy(() -> strict.configure(Map.of("key.deserializer.ignore.unknown.fields", "maybe"), true))
+                .isInstanceOf(ConfigException.class)
+                .hasMessageContainingAll("key.deserializer.ignore.unknown.fields", "maybe");
+    }
+
+    @Test
     void wrongSizesAreNamed() {
         assertThatThrownBy(() -> new IntegerDeserializer().deserialize(TOPIC, new byte[3]))
                 .isInstanceOf(SerializationException.class)

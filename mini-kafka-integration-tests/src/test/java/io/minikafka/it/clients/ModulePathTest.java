@@ -25,10 +25,12 @@ final class ModulePathTest extends RunningBroker {
     private static final String CLIENTS = "mini-kafka-(common|producer|consumer|admin|serializers)";
     private static final String LIBRARIES =
             "netty-(common|buffer|transport|resolver|handler|codec-base|transport-native-unix-common)"
-                    + "|jackson-(core|databind|annotations|datatype-jsr310)|slf4j-api|zstd-jni|lz4-java|snappy-java";
+                    + "|jackson-(core|databind|annotations|datatype-jsr310)|slf4j-api";
+    private static final String COMPRESSION = "zstd-jni|lz4-java|snappy-java";
     private static final String OPTIONAL =
             "jspecify|micrometer-core|opentelemetry-(api|context)|avro|protobuf-java|json-schema-validator|itu";
 
+    private static final String TIME = "\"1970-01-01T00:00:00Z\"";
     private static final String APPLICATION = """
             package shop;
 
@@ -44,7 +46,7 @@ final class ModulePathTest extends RunningBroker {
                     try (var admin = new MiniKafkaAdmin(Map.of("bootstrap.servers", args[0]))) {
                         admin.createTopic(new NewTopic("times", 1)).join();
                     }
-                    for (String codec : List.of("snappy", "lz4", "zstd")) {
+                    for (String codec : args[1].split(",")) {
                         var settings = Map.of("bootstrap.servers", args[0], "compression.type", codec);
                         try (var producer = new MiniKafkaProducer<>(settings, new StringSerializer(), new JsonSerializer<>())) {
                             producer.send(new ProducerRecord<>("times", codec, Instant.EPOCH)).join();
@@ -62,36 +64,54 @@ final class ModulePathTest extends RunningBroker {
     @Test
     @Tag("representative")
     void anApplicationRequiresOnlyTheClientsAndNeedsNoOptionalLibrary() throws IOException {
+        List<String> lines = runApplication(LIBRARIES + "|" + COMPRESSION, "snappy,lz4,zstd", 0);
+
+        assertThat(lines).containsExactly("snappy" + TIME, "lz4" + TIME, "zstd" + TIME);
+    }
+
+    @Test
+    void anApplicationRunsWithoutTheCompressionLibraries() throws IOException {
+        assertThat(runApplication(LIBRARIES, "none,gzip", 0)).containsExactly("none" + TIME, "gzip" + TIME);
+    }
+
+    @Test
+    void theErrorOfAMissingCodecSaysHowToAddItsModule() throws IOException {
+        runApplication(LIBRARIES, "zstd", 1);
+
+        assertThat(folder.resolve("errors")).content().contains("--add-modules com.github.luben.zstd_jni");
+    }
+
+    /** Returns what it has printed. */
+    private List<String> runApplication(String libraries, String codecs, int status) throws IOException {
         Path sources = Files.createDirectories(folder.resolve("sources/shop"));
         Path main = Files.writeString(sources.resolve("Main.java"), APPLICATION);
         Path descriptor = Files.writeString(
                 sources.resolveSibling("module-info.java"),
                 "module shop { requires mini.kafka.producer; requires mini.kafka.consumer; requires mini.kafka.admin; }");
         Path classes = folder.resolve("classes");
-        String modules = path(CLIENTS + "|" + LIBRARIES);
+        String modules = path(CLIENTS + "|" + libraries);
         run("javac", "--release", "11", "-cp", sources, "-p", modules, "-d", classes, descriptor, main);
         List<String> command = List.of(
                 "-p",
                 modules + File.pathSeparator + classes,
                 "-m",
                 "shop/shop.Main",
-                "127.0.0.1:" + broker.address().getPort());
+                "127.0.0.1:" + broker.address().getPort(),
+                codecs);
         List<String> lines = new CopyOnWriteArrayList<>();
 
         try (JavaProcess application = JavaProcess.start(command, folder.resolve("errors"), lines::add)) {
             assertThat(application.awaitEnd())
                     .as(Files.readString(folder.resolve("errors")))
-                    .isZero();
+                    .isEqualTo(status);
         }
-
-        String time = "\"1970-01-01T00:00:00Z\"";
-        assertThat(lines).containsExactly("snappy" + time, "lz4" + time, "zstd" + time);
+        return lines;
     }
 
     /** No compiler sees the descriptors, because the build adds them to the finished jars. */
     @Test
     void eachDescriptorExportsAllPackagesAndRequiresWhatTheClassesUse() {
-        String modules = path(CLIENTS + "|" + LIBRARIES + "|" + OPTIONAL);
+        String modules = path(CLIENTS + "|" + LIBRARIES + "|" + COMPRESSION + "|" + OPTIONAL);
 
         assertThat(jars(CLIENTS)).hasSize(5).allSatisfy(jar -> {
             ModuleDescriptor module =

@@ -1,0 +1,30 @@
+package io.minikafka.common.client;
+
+import java.util.concurrent.CompletableFuture;
+import java.util.function.UnaryOperator;
+
+/** A serializer that may need an answer of the schema registry, and can get it without making the caller wait. */
+public interface DraftingSerializer<T> {
+    /** Never waits, and does not read {@code data} after it has returned. Throws as a serializer does. */
+    Draft draft(String topic, T data);
+
+    /** A serialized key or value that may still lack the id of its schema. */
+    final class Draft {
+        /** Null for null. */
+        public final byte[] bytes;
+        /**
+         * Turns {@link #bytes} into the final ones; null if they are final. Many drafts share it, so do not complete it. It stays
+         * incomplete while the registry cannot be reached.
+         */
+        public final CompletableFuture<UnaryOperator<byte[]>> finisher;
+
+        public Draft(byte[] bytes, CompletableFuture<UnaryOperator<byte[]>> finisher) {
+            this.bytes = bytes;
+            this.finisher = finisher;
+        }
+
+        public static Draft finished(byte[] bytes) {
+            return new Draft(bytes, null);
+        }
+    }
+}
