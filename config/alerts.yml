@@ -42,7 +42,7 @@ groups:
         expr: minikafka_log_partitions_with_loss > 0
         labels: { severity: warning }
         annotations:
-          summary: Replicas have or may have lost records. Run mini-kafka doctor before you restart the broker, which ends this alert.
+          summary: Replicas have or may have lost records. mini-kafka doctor names them, and mini-kafka topics dismiss-loss ends this alert.
       - alert: MiniKafkaLogRepaired
         expr: increase(minikafka_log_repairs_total[1h]) > 0
         labels: { severity: warning }

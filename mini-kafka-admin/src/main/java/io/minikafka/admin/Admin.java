@@ -204,6 +204,19 @@ public interface Admin extends AutoCloseable {
     CompletableFuture<LogDirDescription> describeLogDirs(Collection<String> names);
 
     /**
+     * Ends the report of all {@link LogDescription#losses} on the running brokers, and returns what was dismissed. It changes no records.
+     * Fails with METHOD_NOT_FOUND if a broker is too old.
+     */
+    default CompletableFuture<Map<TopicPartition, List<LossDescription>>> dismissLosses() {
+        throw new UnsupportedOperationException(getClass().getName() + " cannot dismiss losses");
+    }
+
+    /** Like {@link #dismissLosses()}, but only for these topics. Fails with UNKNOWN_TOPIC_OR_PARTITION. */
+    default CompletableFuture<Map<TopicPartition, List<LossDescription>>> dismissLosses(Collection<String> names) {
+        throw new UnsupportedOperationException(getClass().getName() + " cannot dismiss losses");
+    }
+
+    /**
      * Lets the best remaining replica lead each partition that has no leader, though records may be lost. Fails with
      * UNKNOWN_TOPIC_OR_PARTITION, or ELECTION_NOT_NEEDED.
      */

@@ -1,7 +1,9 @@
 package io.minikafka.admin;
 
 import io.minikafka.common.api.DescribeLogDirs;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** The log of one partition. Immutable. */
 public final class LogDescription {
@@ -12,6 +14,7 @@ public final class LogDescription {
     private final long sizeBytes;
     private final int segments;
     private final Optional<String> loss;
+    private final List<LossDescription> losses;
 
     LogDescription(DescribeLogDirs.Partition told) {
         this.logStartOffset = told.logStartOffset;
@@ -21,6 +24,7 @@ public final class LogDescription {
         this.sizeBytes = told.sizeBytes;
         this.segments = told.segments;
         this.loss = told.loss;
+        this.losses = told.losses.stream().map(LossDescription::new).collect(Collectors.toUnmodifiableList());
     }
 
     /** The offset of the first record. */
@@ -53,9 +57,14 @@ public final class LogDescription {
         return segments;
     }
 
-    /** What the partition has lost, or may have lost, since its broker started, as a text for people. Empty if nothing. */
+    /** What the partition has lost, or may have lost, as a text for people. Empty if nothing. */
     public Optional<String> loss() {
         return loss;
+    }
+
+    /** The losses that are reported until {@link Admin#dismissLosses()}, oldest first. Older brokers tell only {@link #loss}. */
+    public List<LossDescription> losses() {
+        return losses;
     }
 
     @Override

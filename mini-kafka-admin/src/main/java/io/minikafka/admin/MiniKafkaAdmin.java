@@ -286,6 +286,16 @@ public final class MiniKafkaAdmin implements Admin {
     }
 
     @Override
+    public CompletableFuture<Map<TopicPartition, List<LossDescription>>> dismissLosses() {
+        return topics.dismissLosses(Optional.empty());
+    }
+
+    @Override
+    public CompletableFuture<Map<TopicPartition, List<LossDescription>>> dismissLosses(Collection<String> names) {
+        return topics.dismissLosses(Optional.of(List.copyOf(names)));
+    }
+
+    @Override
     public AdminResults<TopicPartition, Void> electLeaders(Collection<TopicPartition> partitions) {
         return cluster.electLeaders(partitions);
     }

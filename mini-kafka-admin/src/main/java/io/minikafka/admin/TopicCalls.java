@@ -8,6 +8,7 @@ import io.minikafka.common.api.CreateTopics;
 import io.minikafka.common.api.DeleteRecords;
 import io.minikafka.common.api.DeleteTopics;
 import io.minikafka.common.api.DescribeConfigs;
+import io.minikafka.common.api.DismissLosses;
 import io.minikafka.common.api.Metadata;
 import io.minikafka.common.api.TopicOutcomes;
 import io.minikafka.common.rpc.RpcError;
@@ -19,6 +20,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -150,6 +152,24 @@ final class TopicCalls {
     CompletableFuture<LogDirDescription> describeLogDirs(Optional<List<String>> topics) {
         LogDirsCall call = new LogDirsCall(topics);
         return calls.call("describing logs", call.forwarded()).thenApply(call::description);
+    }
+
+    CompletableFuture<Map<TopicPartition, List<LossDescription>>> dismissLosses(Optional<List<String>> topics) {
+        DismissLosses.Request request = new DismissLosses.Request(topics);
+        return calls.call(
+                        "dismissing losses",
+                        new ForwardedCall<>(request.methodName(), request::writeFields, request::readResult, 0))
+                .thenApply(TopicCalls::byPartition);
+    }
+
+    /** Each replica of a partition adds its own losses. */
+    private static Map<TopicPartition, List<LossDescription>> byPartition(DismissLosses.Result result) {
+        Map<TopicPartition, List<LossDescription>> all = new TreeMap<>();
+        for (DismissLosses.Replica replica : result.replicas) {
+            List<LossDescription> losses = all.computeIfAbsent(replica.partition, first -> new ArrayList<>());
+            replica.losses.forEach(loss -> losses.add(new LossDescription(loss)));
+        }
+        return all;
     }
 
     /** Uses each name as its own key. Duplicates count once. */

@@ -17,6 +17,7 @@ import io.minikafka.broker.storage.DataFolder;
 import io.minikafka.broker.storage.FolderFeature;
 import io.minikafka.broker.topic.LogDirs;
 import io.minikafka.broker.topic.LostRecords;
+import io.minikafka.broker.topic.PartitionLosses;
 import io.minikafka.broker.topic.RetentionManager;
 import io.minikafka.broker.topic.Tier;
 import io.minikafka.broker.topic.TopicRegistry;
@@ -188,8 +189,9 @@ final class LogsStart {
                 owner);
         context.teardown.onClose("compaction", compaction::stop);
         compaction.start();
-        context.dispatcher.with(
-                new LogHandlers(retention, new LogDirs(registry, folder.files(), folder.path(), owner), registry));
+        PartitionLosses losses = new PartitionLosses(context.config.brokerId(), registry, owner);
+        LogDirs dirs = new LogDirs(registry, losses, folder.files(), folder.path(), owner);
+        context.dispatcher.with(new LogHandlers(retention, dirs, losses, registry));
         context.metrics.with(new CleanerMetrics(compaction));
     }
 }

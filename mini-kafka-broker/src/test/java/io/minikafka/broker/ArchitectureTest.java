@@ -73,7 +73,7 @@ final class ArchitectureTest {
             List.of("clock", "config.kafka", "storage", "stats", "group.classic", "group.assignor", "group.verdict"),
             List.of("health"),
             List.of("log.segment", "log.journal"),
-            List.of("log.producer", "log.sync"),
+            List.of("log.producer", "log.sync", "log.loss"),
             List.of("log", "security"),
             List.of("connection", "tls", "log.cleaner"),
             List.of("network", "metadata"),

@@ -91,6 +91,7 @@ import io.minikafka.cli.topics.TopicsCommand;
 import io.minikafka.cli.topics.TopicsCreate;
 import io.minikafka.cli.topics.TopicsDelete;
 import io.minikafka.cli.topics.TopicsDescribe;
+import io.minikafka.cli.topics.TopicsDismissLoss;
 import io.minikafka.cli.topics.TopicsGrow;
 import io.minikafka.cli.topics.TopicsList;
 import io.minikafka.cli.topics.TopicsRestore;
@@ -166,6 +167,7 @@ final class Commands {
                         .addSubcommand(new TopicsCreate(streams))
                         .addSubcommand(new TopicsCopy(streams))
                         .addSubcommand(new TopicsCheck(streams))
+                        .addSubcommand(new TopicsDismissLoss(streams))
                         .addSubcommand(new TopicsTrim(streams))
                         .addSubcommand(new TopicsDelete(streams))
                         .addSubcommand(new TopicsRestore(streams))

@@ -313,6 +313,7 @@ final class PermissionRows {
             json("readIntact", "", "CLUSTER_ACTION cluster", "{" + PARTITION + ",topicId:'ID',offset:0,endOffset:1}"),
             json("checkLog", "", "ALTER cluster", "{" + PARTITION + "}"),
             json("describeDamage", "", "DESCRIBE cluster", "{}"),
+            json("dismissLosses", "", "ALTER cluster", "{}"),
             json("loadQueue", "", "CLUSTER_ACTION cluster", "{}"),
             json("writeQueue", "", "CLUSTER_ACTION cluster", "{}"),
             json("reserveWorker", "", "CLUSTER_ACTION cluster", "{}"),

@@ -8,26 +8,30 @@ import io.minikafka.broker.request.HandlerSet;
 import io.minikafka.broker.request.Offload;
 import io.minikafka.broker.security.Access;
 import io.minikafka.broker.topic.LogDirs;
+import io.minikafka.broker.topic.PartitionLosses;
 import io.minikafka.broker.topic.RetentionManager;
 import io.minikafka.broker.topic.TopicRegistry;
 import io.minikafka.common.api.ApiMethod;
 import io.minikafka.common.api.DeleteRecords;
 import io.minikafka.common.api.DescribeLogDirs;
+import io.minikafka.common.api.DismissLosses;
 import io.minikafka.common.error.BrokerException;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
-/** The methods about the logs on disk: {@code deleteRecords} and {@code describeLogDirs}. */
+/** The methods about the logs on disk: {@code deleteRecords}, {@code describeLogDirs} and {@code dismissLosses}. */
 public final class LogHandlers implements HandlerSet {
     private final RetentionManager retention;
     private final LogDirs logDirs;
+    private final PartitionLosses losses;
     private final TopicRegistry topics;
 
-    public LogHandlers(RetentionManager retention, LogDirs logDirs, TopicRegistry topics) {
+    public LogHandlers(RetentionManager retention, LogDirs logDirs, PartitionLosses losses, TopicRegistry topics) {
         this.topics = topics;
         this.retention = retention;
         this.logDirs = logDirs;
+        this.losses = losses;
     }
 
     @Override
@@ -37,9 +41,12 @@ public final class LogHandlers implements HandlerSet {
                 exchange,
                 logDirs.disk(exchange.client().access()),
                 disk -> logDirs.describe(exchange.client().access(), request.topics, disk));
+        Handler<DismissLosses.Request, DismissLosses.Result> dismiss =
+                (request, exchange) -> exchange.replyWith(losses.dismiss(request));
         dispatcher
                 .with(ApiMethod.DELETE_RECORDS, Handler.of(this::deleteRecords))
-                .with(ApiMethod.DESCRIBE_LOG_DIRS, describe);
+                .with(ApiMethod.DESCRIBE_LOG_DIRS, describe)
+                .with(ApiMethod.DISMISS_LOSSES, dismiss);
     }
 
     private CompletableFuture<DeleteRecords.Result> deleteRecords(Access access, DeleteRecords.Request request) {

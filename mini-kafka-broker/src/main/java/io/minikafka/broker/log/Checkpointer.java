@@ -1,5 +1,6 @@
 package io.minikafka.broker.log;
 
+import io.minikafka.broker.log.loss.ReportedLosses;
 import io.minikafka.broker.log.producer.ProducerSweep;
 import io.minikafka.broker.log.sync.SharedSyncs;
 import java.util.List;
@@ -20,14 +21,16 @@ final class Checkpointer {
 
     private final OpenLogs logs;
     private final SharedSyncs syncs;
+    private final ReportedLosses losses;
     private final LogContext context;
     private final LoggedFlushes flushes = new LoggedFlushes();
     private final FlushRotation rotation = new FlushRotation();
     private final AtomicBoolean storePending = new AtomicBoolean();
 
-    Checkpointer(OpenLogs logs, SharedSyncs syncs, LogContext context) {
+    Checkpointer(OpenLogs logs, SharedSyncs syncs, ReportedLosses losses, LogContext context) {
         this.logs = logs;
         this.syncs = syncs;
+        this.losses = losses;
         this.context = context;
     }
 
@@ -46,6 +49,7 @@ final class Checkpointer {
                 .<ProducerSweep.Log>map(log -> log.transactions()::makeRoom)
                 .toList();
         ProducerSweep.run(producers, context.producerBudget());
+        losses.storeChanges();
         syncs.beforeCheckpoint();
         boolean complete = flushes.flushChanged(logs.all(), isDue);
         syncs.afterCheckpoint();
@@ -54,6 +58,7 @@ final class Checkpointer {
 
     /** Flushes every log before a clean stop, which removes the journal itself. */
     boolean last() {
+        losses.storeChanges();
         boolean complete = flushes.flushAll(logs.all());
         return logs.storeRecoveryPoints() && complete;
     }

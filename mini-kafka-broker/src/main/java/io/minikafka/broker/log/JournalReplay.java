@@ -4,10 +4,13 @@ import io.minikafka.broker.log.journal.JournalEntry;
 import io.minikafka.broker.log.journal.JournalFile;
 import io.minikafka.broker.log.journal.JournalMark;
 import io.minikafka.broker.log.journal.JournalReader;
+import io.minikafka.broker.log.loss.Loss;
+import io.minikafka.broker.log.loss.UnannouncedLosses;
 import io.minikafka.broker.log.segment.SegmentFiles;
 import io.minikafka.broker.log.segment.TailRewrite;
 import io.minikafka.broker.storage.DataFolder;
 import io.minikafka.broker.storage.FileSystem;
+import io.minikafka.broker.storage.FolderListing;
 import io.minikafka.broker.storage.PartitionFolders;
 import io.minikafka.common.TopicPartition;
 import java.io.IOException;
@@ -38,31 +41,29 @@ final class JournalReplay {
     /** Entries are sorted by segment in memory, about 30 bytes for each, so that one fsync covers many. */
     private static final int MAX_PENDING = 200_000;
 
-    /**
-     * @param failures the partitions that could not be written. Their entries and marks stay
-     * @param losses what damage may have cost each partition
-     */
-    record Result(Map<TopicPartition, IOException> failures, Map<TopicPartition, String> losses) {}
-
     private record Target(TopicPartition partition, long baseOffset) {}
 
     private record Copy(int from, int to, int bytes) {}
 
     private final DataFolder data;
     private final FileSystem files;
+    private final long nowMs;
     private final Map<JournalMark, TopicPartition> marks = new LinkedHashMap<>();
     private final Map<TopicPartition, IOException> failures = new TreeMap<>();
-    private final Map<TopicPartition, String> losses = new TreeMap<>();
     private long entries;
     private long missingBytes;
 
-    JournalReplay(DataFolder data) {
+    JournalReplay(DataFolder data, long nowMs) {
+        this.nowMs = nowMs;
         this.data = data;
         this.files = data.files();
     }
 
-    /** @param partitions all that have a folder */
-    Result run(Set<TopicPartition> partitions) throws IOException {
+    /**
+     * @param partitions all that have a folder
+     * @return those that could not be written. Their entries and marks stay
+     */
+    Map<TopicPartition, IOException> run(Set<TopicPartition> partitions) throws IOException {
         for (TopicPartition partition : partitions) {
             attempt(partition, () -> findMarks(partition));
         }
@@ -87,7 +88,12 @@ final class JournalReplay {
         if (entries > 0) {
             LOG.info("Replayed {} entries of the journal; the segments lacked {} bytes", entries, missingBytes);
         }
-        return new Result(failures, losses);
+        return failures;
+    }
+
+    /** The log in the folder of {@code listing} may have had entries that are not replayed. */
+    static void addLoss(FileSystem files, FolderListing listing, long nowMs) throws IOException {
+        UnannouncedLosses.in(files, listing, nowMs).add(Loss.Kind.JOURNAL, Loss.UNKNOWN, Loss.UNKNOWN);
     }
 
     private void findMarks(TopicPartition partition) throws IOException {
@@ -129,8 +135,7 @@ final class JournalReplay {
             writePending();
             if (isDamaged) { // any log that used the journal may have had an entry there
                 for (TopicPartition partition : marks.values()) {
-                    attempt(partition, new LossMark(files, folderOf(partition))::leave);
-                    losses.put(partition, "it may have lost records, because " + file.path() + " was damaged");
+                    attempt(partition, () -> addLoss(files, new FolderListing(files, folderOf(partition)), nowMs));
                 }
             }
         }
@@ -153,7 +158,7 @@ final class JournalReplay {
             isDamaged = true;
             LOG.error(
                     "{} is damaged at position {}: {}. The {} partitions that used the journal may have lost records,"
-                            + " and doctor names them. Check the disk, and then delete {}",
+                            + " and doctor names those without another replica. Check the disk, and then delete {}",
                     file.path(),
                     position,
                     what,

@@ -90,7 +90,7 @@ public final class LogDamage {
     }
 
     /** The first damage of a replica, in words for {@code describeLogDirs}. */
-    Optional<String> loss() {
+    public Optional<String> loss() {
         return isReplicated
                 ? all().stream().findFirst().map(damage -> damage + DamagedOffsets.LOSS_SUFFIX)
                 : Optional.empty();

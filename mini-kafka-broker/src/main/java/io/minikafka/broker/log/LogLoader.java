@@ -1,5 +1,6 @@
 package io.minikafka.broker.log;
 
+import io.minikafka.broker.log.loss.UnannouncedLosses;
 import io.minikafka.broker.log.segment.LogConfig;
 import io.minikafka.broker.log.segment.OffsetIndex;
 import io.minikafka.broker.log.segment.RetentionConfig;
@@ -61,7 +62,7 @@ public final class LogLoader {
         this.context = context;
         this.files = context.files();
         this.producers = new LogProducers(partition, folder, context);
-        this.missing = new MissingOffsets(partition, files);
+        this.missing = new MissingOffsets(partition, files, context.clock().millis());
     }
 
     /** Has the gap at the start of the log, if {@link #load} has found one. */
@@ -87,11 +88,10 @@ public final class LogLoader {
             }
             long trustedUpTo = lastStop == LastStop.CLEAN ? Long.MAX_VALUE : checkpoints.recoveryPoint();
             LeaderEpochs epochs = loadEpochs(segments, trustedUpTo);
-            LogRecovery recovery = new LogRecovery(partition, segments, epochs, producers, config, context);
-            OpenedLog found = recovery.run(lastStop, checkpoints, LossMark.isIn(listing));
-            if (found.lostRecords()) {
-                new LossMark(files, folder).leave(); // before the recovery point is lowered, which would hide the loss
-            }
+            UnannouncedLosses losses =
+                    UnannouncedLosses.in(files, listing, context.clock().millis());
+            OpenedLog found = new LogRecovery(partition, segments, epochs, producers, config, context)
+                    .run(lastStop, checkpoints, losses);
             reportLostEnd(found, checkpoints);
             boolean isLost =
                     found.endOffset() < startOffset && found.outOfService().isEmpty();
@@ -119,7 +119,7 @@ public final class LogLoader {
     /** A snapshot may show a loss that the recovery point does not. A follower has such snapshots after each truncation. */
     private void reportLostEnd(OpenedLog found, LogCheckpoints checkpoints) {
         if (found.endOffset() < newestSnapshot
-                && !found.lostRecords()
+                && found.losses().isEmpty()
                 && !checkpoints.replicated()
                 && found.outOfService().isEmpty()) {
             LOG.warn(
@@ -143,8 +143,7 @@ public final class LogLoader {
                 new LeaderEpochs(),
                 progress,
                 0,
-                false,
-                false,
+                List.of(),
                 failure);
     }
 
@@ -319,8 +318,7 @@ public final class LogLoader {
                 epochs,
                 new FlushProgress(startOffset, startOffset),
                 lost.recoveredBytes(),
-                lost.lostRecords(),
-                lost.setAside(),
+                lost.losses(),
                 lost.outOfService());
     }
 

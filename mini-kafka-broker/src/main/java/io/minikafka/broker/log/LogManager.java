@@ -1,7 +1,9 @@
 package io.minikafka.broker.log;
 
 import io.minikafka.broker.log.LogLoader.LastStop;
-import io.minikafka.broker.log.journal.JournalFile;
+import io.minikafka.broker.log.loss.Loss;
+import io.minikafka.broker.log.loss.ReportedLosses;
+import io.minikafka.broker.log.loss.UnannouncedLosses;
 import io.minikafka.broker.log.segment.LogConfig;
 import io.minikafka.broker.log.segment.LogErrors;
 import io.minikafka.broker.log.sync.FlushProgress;
@@ -39,11 +41,11 @@ public final class LogManager {
     private final OpenLogs logs;
     private final SharedSyncs syncs;
     private final Checkpointer checkpointer;
-    private final UnreplayedLogs unreplayed = new UnreplayedLogs();
+    private final JournalRecovery replay;
     private final Set<TopicPartition> truncated = ConcurrentHashMap.newKeySet(); // since the start
     private final Set<TopicPartition> prepared = new HashSet<>(); // only for the thread that creates logs
     private final CleanerOffsets cleanerOffsets;
-    private final Map<TopicPartition, String> losses = new ConcurrentHashMap<>(); // since the start
+    private final ReportedLosses losses;
     private final boolean wasInCluster; // before this start
     private final Optional<EmptyLogGuard> guard;
 
@@ -55,7 +57,9 @@ public final class LogManager {
         this.syncs = new SharedSyncs(folder, context.forSyncs(), journal);
         this.folders = new LogFolders(folder, context.storage());
         this.logs = new OpenLogs(folder);
-        this.checkpointer = new Checkpointer(logs, syncs, context);
+        this.replay = new JournalRecovery(folder, context.clock());
+        this.losses = new ReportedLosses(folder, context.clock(), context.storage());
+        this.checkpointer = new Checkpointer(logs, syncs, losses, context);
         this.context = context.with(checkpointer::storeSoon, cleanerOffsets, syncs);
     }
 
@@ -68,20 +72,8 @@ public final class LogManager {
             DataFolder folder, LogContext context, JournalConfig journal, Optional<EmptyLogGuard> guard) {
         LogManager manager = new LogManager(folder, context, journal, guard);
         manager.folders.deleteLeftovers();
-        manager.replayJournal();
+        manager.replay.run(manager.folders);
         return manager;
-    }
-
-    private void replayJournal() {
-        if (folder.files().exists(folder.path().resolve(JournalFile.FOLDER))) {
-            try {
-                JournalReplay.Result result = new JournalReplay(folder).run(folders.partitions());
-                unreplayed.addAll(result.failures());
-                losses.putAll(result.losses());
-            } catch (IOException e) {
-                throw LogErrors.storageError("replaying the journal in " + folder.path(), e);
-            }
-        }
     }
 
     /** The partitions that have a folder, whether their log is open or not. */
@@ -94,21 +86,8 @@ public final class LogManager {
         return PartitionFolders.ignoresCase(folder);
     }
 
-    /** What the partition has lost, or may have lost, since the broker started; empty if nothing. */
-    public Optional<String> loss(TopicPartition partition) {
-        return Optional.ofNullable(losses.get(partition))
-                .or(() -> log(partition).flatMap(PartitionLog::gap));
-    }
-
-    /** How many partitions have a {@link #loss} from a recovery or an election. */
-    public int partitionsWithLoss() {
-        return losses.size();
-    }
-
-    /** Logs a warning, and keeps it for {@link #loss}. */
-    public void reportLoss(TopicPartition partition, String loss) {
-        LOG.warn("{}: {}", partition, loss);
-        losses.put(partition, loss);
+    public ReportedLosses losses() {
+        return losses;
     }
 
     public Optional<PartitionLog> log(TopicPartition partition) {
@@ -168,7 +147,7 @@ public final class LogManager {
             listing.invalidate();
         }
         folders.adopt(partition);
-        unreplayed.requireReplayed(partition);
+        replay.requireReplayed(partition);
         FlushProgress stored = logs.progress(partition);
         boolean isAsStopped = folder.stoppedCleanly() && !truncated.contains(partition);
         LastStop lastStop = isAsStopped ? LastStop.CLEAN : LastStop.UNCLEAN;
@@ -182,30 +161,10 @@ public final class LogManager {
                 throw e;
             }
         }
-        if (log.hasLostRecords()
-                && !spec.replicated()
-                && log.durability().outOfService().isEmpty()) {
-            keepLoss(log, stored.syncedOffset());
+        if (!spec.replicated() && log.durability().outOfService().isEmpty()) {
+            losses.add(partition, log.lossesAtOpen());
         }
         return opened(log, stored);
-    }
-
-    /** Recovery has logged the loss. What it knows for certain is added to what the replay of the journal suspects. */
-    private void keepLoss(PartitionLog log, long syncedOffset) {
-        if (log.logEndOffset() < syncedOffset) {
-            addLoss(
-                    log,
-                    "it begins again at offset " + log.logEndOffset() + ", although it had records up to offset "
-                            + (syncedOffset - 1));
-        } else if (log.setAside) {
-            addLoss(log, "recovery has found records missing or damaged, and has set aside any later ones");
-        } else {
-            losses.putIfAbsent(log.partition(), "recovery has taken damaged records out of it");
-        }
-    }
-
-    private void addLoss(PartitionLog log, String loss) {
-        losses.merge(log.partition(), loss, (earlier, added) -> earlier + "; " + added);
     }
 
     private PartitionLog open(
@@ -215,6 +174,7 @@ public final class LogManager {
             LastStop lastStop,
             FlushProgress progress,
             boolean replicated) {
+        losses.load(partition, listing);
         LogCheckpoints checkpoints =
                 new LogCheckpoints(progress, cleanerOffsets.gapsUpTo(partition), replicated, Optional.empty());
         return PartitionLog.open(partition, listing, config, context, lastStop, checkpoints);
@@ -339,7 +299,7 @@ public final class LogManager {
 
     /** The log stays open if this fails: one that is opened again would not know of its entries. */
     private void leaveJournal(PartitionLog log) {
-        unreplayed.requireReplayed(log.partition());
+        replay.requireReplayed(log.partition());
         try {
             log.durability().leaveJournal();
         } catch (IOException e) {
@@ -372,9 +332,7 @@ public final class LogManager {
         long syncedOffset = logs.progress(partition).syncedOffset();
         try {
             if (!folder.isInCluster() && !folders.exists(partition, listing) && syncedOffset == 0) {
-                folders.create(partition);
-                reportLoss(
-                        partition, "its directory was missing, so it begins at offset 0; records that it had are lost");
+                createMissingFolder(partition, listing);
             }
             Optional<String> refusal = guard.flatMap(it -> it.check(partition, spec, syncedOffset, folders, listing));
             return refusal.isPresent()
@@ -388,7 +346,25 @@ public final class LogManager {
         }
     }
 
+    /** A power cut may take the folder of a new log until a checkpoint or a sync of its first record has made the name durable. */
+    private void createMissingFolder(TopicPartition partition, FolderListing listing) {
+        folders.create(partition);
+        if (!folder.stoppedCleanly() && !logs.hasStoredRecoveryPoint(partition)) {
+            LOG.info("{}: {} had not reached the disk, and is created again", partition, listing.folder());
+            return;
+        }
+        LOG.warn("{}: {} was missing, so it begins at offset 0", partition, listing.folder());
+        try {
+            UnannouncedLosses.in(folder.files(), listing, context.clock().millis())
+                    .add(Loss.Kind.DIRECTORY, 0, Loss.UNKNOWN);
+        } catch (IOException e) {
+            throw LogErrors.storageError("creating " + listing.folder(), e);
+        }
+        listing.invalidate();
+    }
+
     private PartitionLog outOfService(TopicPartition partition, LogSpec spec, String failure) {
+        losses.load(partition, folders.listing(partition));
         LogCheckpoints known = LogCheckpoints.failed(logs.progress(partition), failure);
         return opened(
                 PartitionLog.open(partition, folders.of(partition), spec.config(), context, LastStop.UNCLEAN, known),
@@ -432,6 +408,7 @@ public final class LogManager {
      */
     public void deleteLog(TopicPartition partition) {
         forget(partition);
+        losses.forget(partition);
         cleanerOffsets.remove(partition);
         folders.remove(partition);
     }
@@ -439,10 +416,9 @@ public final class LogManager {
     private void forget(TopicPartition partition) {
         Optional<PartitionLog> log = logs.remove(partition);
         truncated.remove(partition);
-        losses.remove(partition);
         log.ifPresent(PartitionLog::close);
         log.map(PartitionLog::durability).ifPresent(syncs::deleted);
-        unreplayed.deleted(partition);
+        replay.deleted(partition);
     }
 
     /** Runs a {@link Checkpointer#full} checkpoint, and returns whether everything was flushed. */
@@ -467,7 +443,7 @@ public final class LogManager {
         closeAll();
         complete &= syncs.removeJournal(
                 openLogs().stream().map(PartitionLog::durability).toList());
-        complete &= unreplayed.isEmpty();
+        complete &= replay.isComplete();
         // A log that could not be opened after a truncation is not flushed.
         complete &= truncated.stream().allMatch(partition -> log(partition).isPresent());
         if (complete && openLogs().stream().allMatch(log -> log.recoveryPoint() >= log.logEndOffset())) {

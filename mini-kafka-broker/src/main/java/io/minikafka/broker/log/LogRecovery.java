@@ -1,5 +1,7 @@
 package io.minikafka.broker.log;
 
+import io.minikafka.broker.log.loss.Loss;
+import io.minikafka.broker.log.loss.UnannouncedLosses;
 import io.minikafka.broker.log.segment.LogConfig;
 import io.minikafka.broker.log.segment.Segment;
 import io.minikafka.broker.log.segment.SegmentAppender;
@@ -29,7 +31,6 @@ final class LogRecovery {
     private final LogConfig config;
     private final LogContext context;
     private long recoveredBytes;
-    private boolean setAside;
 
     /** @param segments oldest first, at least one; those after a damage are taken out */
     LogRecovery(
@@ -47,19 +48,20 @@ final class LogRecovery {
         this.context = context;
     }
 
-    /** @param lostEarlier whether the folder has a {@link LossMark} */
-    OpenedLog run(LogLoader.LastStop lastStop, LogCheckpoints checkpoints, boolean lostEarlier) throws IOException {
+    /** @param losses has those of earlier starts, and gets the new ones */
+    OpenedLog run(LogLoader.LastStop lastStop, LogCheckpoints checkpoints, UnannouncedLosses losses)
+            throws IOException {
         try {
-            return recover(lastStop, checkpoints, lostEarlier);
+            return recover(lastStop, checkpoints, losses);
         } catch (NotKeptException e) {
             List<Segment> later = segments.subList(segments.indexOf(e.end().segment()) + 1, segments.size());
             later.forEach(Segment::release);
             later.clear();
-            return opened(e.end(), checkpoints.progress(), lostEarlier, Optional.of(e.getMessage()));
+            return opened(e.end(), checkpoints.progress(), losses, Optional.of(e.getMessage()));
         }
     }
 
-    private OpenedLog recover(LogLoader.LastStop lastStop, LogCheckpoints checkpoints, boolean lostEarlier)
+    private OpenedLog recover(LogLoader.LastStop lastStop, LogCheckpoints checkpoints, UnannouncedLosses losses)
             throws IOException {
         long recoveryPoint = checkpoints.recoveryPoint();
         boolean clean = lastStop == LogLoader.LastStop.CLEAN;
@@ -73,7 +75,8 @@ final class LogRecovery {
         if (!clean) {
             epochs.truncate(Math.max(recoveryPoint, segments.get(0).baseOffset()));
         }
-        SegmentRecovery recovery = new SegmentRecovery(partition, epochs, producers, config, context, checkpoints);
+        SegmentRecovery recovery =
+                new SegmentRecovery(partition, epochs, producers, config, context, checkpoints, losses);
         SegmentAppender end = recovery.recover(segments.get(first), clean ? Long.MAX_VALUE : recoveryPoint);
         boolean goesOn = true;
         while (goesOn && isFollowed(end, recovery)) {
@@ -91,12 +94,12 @@ final class LogRecovery {
             throw new DamagedStateException(end.segment().path(), end.sizeInBytes(), end.nextOffset());
         }
         if (!goesOn) {
-            SetAsideSegments later = new SetAsideSegments(partition, segments, config, context);
-            end = later.after(end, recovery.rest(), checkpoints.replicated(), Math.max(0, epochs.latest()));
-            setAside = true;
+            SetAsideSegments later = new SetAsideSegments(partition, segments, config, context, losses);
+            Loss.Kind kind = recovery.isUnacknowledged(end) ? Loss.Kind.UNSYNCED : Loss.Kind.SET_ASIDE;
+            end = later.after(end, recovery.rest(), kind, checkpoints.replicated(), Math.max(0, epochs.latest()));
         }
         recoveredBytes = clean ? 0 : recovery.scannedBytes();
-        return opened(end, progress, lostEarlier || !goesOn || recovery.hasLostRecords(), Optional.empty());
+        return opened(end, progress, losses, Optional.empty());
     }
 
     private boolean isOnlyCopyOfState(LogCheckpoints checkpoints) {
@@ -115,7 +118,8 @@ final class LogRecovery {
     }
 
     private OpenedLog opened(
-            SegmentAppender end, FlushProgress progress, boolean lostRecords, Optional<String> outOfService) {
+            SegmentAppender end, FlushProgress progress, UnannouncedLosses losses, Optional<String> outOfService)
+            throws IOException {
         long endOffset = end.nextOffset();
         if (endOffset < progress.syncedOffset()) {
             LOG.warn(
@@ -123,6 +127,7 @@ final class LogRecovery {
                     partition,
                     endOffset,
                     progress.syncedOffset());
+            losses.add(Loss.Kind.END, endOffset, progress.syncedOffset()); // the checkpoint is lowered next
         }
         epochs.truncate(endOffset);
         end.resumeAge();
@@ -134,8 +139,7 @@ final class LogRecovery {
                 epochs,
                 progress.upTo(endOffset),
                 recoveredBytes,
-                lostRecords || endOffset < progress.syncedOffset(),
-                setAside,
+                losses.all(),
                 outOfService);
     }
 

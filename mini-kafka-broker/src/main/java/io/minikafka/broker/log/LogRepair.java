@@ -2,11 +2,14 @@ package io.minikafka.broker.log;
 
 import io.minikafka.broker.log.journal.JournalFile;
 import io.minikafka.broker.log.journal.JournalMark;
+import io.minikafka.broker.log.loss.Loss;
+import io.minikafka.broker.log.loss.UnannouncedLosses;
 import io.minikafka.broker.log.segment.BatchScanner;
 import io.minikafka.broker.log.segment.BatchSearch;
 import io.minikafka.broker.log.segment.BatchWalker;
 import io.minikafka.broker.log.segment.SegmentFiles;
 import io.minikafka.broker.storage.FileSystem;
+import io.minikafka.broker.storage.FolderListing;
 import io.minikafka.common.record.RecordBatch;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -105,7 +108,8 @@ public final class LogRepair {
                 changes.add(file + ": would keep " + kept.size() + " batches, and give up " + loss);
                 return;
             }
-            new LossMark(files, folder).leave();
+            UnannouncedLosses.in(files, new FolderListing(files, folder), System.currentTimeMillis())
+                    .add(Loss.Kind.DAMAGED, baseOffset, endOffset.orElse(Loss.UNKNOWN));
             SegmentFiles.copy(files, old, 0, bytes, copy);
             write(old, kept, nextOffset, missing, repaired);
             changes.add(file + ": kept " + kept.size() + " batches, and gave up " + loss + "; the old file is "

@@ -1,5 +1,6 @@
 package io.minikafka.broker.log;
 
+import io.minikafka.broker.log.loss.Loss;
 import io.minikafka.broker.log.segment.BatchWalker;
 import io.minikafka.broker.log.segment.LogConfig;
 import io.minikafka.broker.log.segment.LogView;
@@ -30,9 +31,12 @@ final class MissingOffsets {
 
     private final TopicPartition partition;
     private final FileSystem files;
-    private volatile Optional<String> found = Optional.empty(); // written by the thread that reports
+    private final long nowMs;
+    private volatile Optional<Loss> lostStart = Optional.empty(); // written by the thread that reports, like the next
+    private volatile Optional<Gap> found = Optional.empty();
 
-    MissingOffsets(TopicPartition partition, FileSystem files) {
+    MissingOffsets(TopicPartition partition, FileSystem files, long nowMs) {
+        this.nowMs = nowMs;
         this.partition = partition;
         this.files = files;
     }
@@ -40,9 +44,16 @@ final class MissingOffsets {
     /** Logs an error if an index shows that segments are missing at the start of a log. */
     void reportFirst(Set<Path> paths, long startOffset) {
         long from = Math.max(firstIndex(paths), startOffset);
-        firstSegment(paths)
-                .filter(first -> from < baseOffset(first))
-                .ifPresent(first -> report(from, baseOffset(first), first.getParent()));
+        firstSegment(paths).filter(first -> from < baseOffset(first)).ifPresent(first -> {
+            Loss loss = new Loss(Loss.Kind.START, from, baseOffset(first), nowMs);
+            LOG.error("{}: {}", partition, loss.describe(first.getParent()));
+            lostStart = Optional.of(loss);
+        });
+    }
+
+    /** What {@link #reportFirst} has found. The next start will not find it again. */
+    Optional<Loss> lostStart() {
+        return lostStart;
     }
 
     /**
@@ -104,18 +115,16 @@ final class MissingOffsets {
     }
 
     private void report(long from, long upTo, Path folder) {
-        report("offsets " + from + " to " + (upTo - 1)
-                + " are missing: no segment has them. Consumers skip them. To bring them"
-                + " back, stop the broker and put the missing segment into " + folder);
+        report(from, upTo, Loss.missingSegment(from, upTo, folder));
     }
 
-    private void report(String gap) {
+    private void report(long from, long upTo, String gap) {
         LOG.error("{}: {}", partition, gap);
-        found = found.or(() -> Optional.of(gap));
+        found = found.or(() -> Optional.of(new Gap(from, upTo, gap)));
     }
 
-    /** The first gap that was reported, with its remedy; empty if there was none. */
-    Optional<String> found() {
+    /** The first gap between segments that was reported; empty if there was none. */
+    Optional<Gap> found() {
         return found;
     }
 
@@ -129,12 +138,15 @@ final class MissingOffsets {
                 if (damage.isReplicated()) {
                     damageAt(end, segment, nextBaseOffset).ifPresent(damage::suspect);
                 } else if (end.position() < segment.sealedBytes() && !segment.isDeleted()) {
-                    report("offsets " + end.offset() + " to " + (nextBaseOffset - 1) + " cannot be read: "
-                            + segment.path()
-                            + " has no valid batch at position " + end.position()
-                            + ". Consumers stop there. Stop the broker and put the file back from a backup, or cut it to "
-                            + end.position()
-                            + " bytes to give these offsets up");
+                    report(
+                            end.offset(),
+                            nextBaseOffset,
+                            "offsets " + end.offset() + " to " + (nextBaseOffset - 1) + " cannot be read: "
+                                    + segment.path()
+                                    + " has no valid batch at position " + end.position()
+                                    + ". Consumers stop there. Stop the broker and put the file back from a backup, or cut it to "
+                                    + end.position()
+                                    + " bytes to give these offsets up");
                 } else if (end.offset() < nextBaseOffset && !segment.isDeleted()) {
                     report(end.offset(), nextBaseOffset, segment.path().getParent());
                 }

@@ -1,5 +1,7 @@
 package io.minikafka.broker.log;
 
+import io.minikafka.broker.log.loss.Loss;
+import io.minikafka.broker.log.loss.UnannouncedLosses;
 import io.minikafka.broker.log.segment.Segment;
 import io.minikafka.broker.log.segment.SegmentAppender;
 import io.minikafka.broker.log.sync.FlushProgress;
@@ -13,8 +15,7 @@ import java.util.Optional;
  * @param startOffset the first readable offset
  * @param progress how far it is on the disk
  * @param recoveredBytes how much recovery has read
- * @param lostRecords whether recovery has removed more than an append that was interrupted, see {@link LossMark}
- * @param setAside whether this recovery has found a gap, see {@link SetAsideSegments}
+ * @param losses what this recovery has found, or an earlier one; see {@link UnannouncedLosses}
  * @param outOfService why the log cannot be served; its files then have more than {@code segments}. Empty if it can
  */
 record OpenedLog(
@@ -25,8 +26,7 @@ record OpenedLog(
         LeaderEpochs epochs,
         FlushProgress progress,
         long recoveredBytes,
-        boolean lostRecords,
-        boolean setAside,
+        List<Loss> losses,
         Optional<String> outOfService) {
 
     /** The same log with a start offset of at least {@code offset}, if it goes that far. */
@@ -39,8 +39,7 @@ record OpenedLog(
                 epochs,
                 progress,
                 recoveredBytes,
-                lostRecords,
-                setAside,
+                losses,
                 outOfService);
     }
 

@@ -1,6 +1,8 @@
 package io.minikafka.broker.log;
 
 import io.minikafka.broker.log.LogLoader.LastStop;
+import io.minikafka.broker.log.loss.Loss;
+import io.minikafka.broker.log.loss.UnannouncedLosses;
 import io.minikafka.broker.log.producer.AppendResult;
 import io.minikafka.broker.log.producer.LastWrite;
 import io.minikafka.broker.log.producer.ProducerStates;
@@ -30,6 +32,7 @@ import java.util.concurrent.Executor;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /**
  * The records of one partition, in segments in a folder of its own.
@@ -52,8 +55,7 @@ public final class PartitionLog implements AutoCloseable {
     final LogTrim trim;
     private final LogTransactions transactions;
     private final LogEpochs epochs;
-    private final boolean lostRecords;
-    final boolean setAside; // see OpenedLog
+    private final List<Loss> unannouncedLosses; // when it was opened
     final long recoveredBytes;
     private final MissingOffsets missing;
     private final LogDamage damage = new LogDamage(this);
@@ -85,8 +87,7 @@ public final class PartitionLog implements AutoCloseable {
         this.transactions = new LogTransactions(partition, writer, durability, context.ageClock());
         this.epochs = new LogEpochs(writer);
         this.recoveredBytes = opened.recoveredBytes();
-        this.lostRecords = opened.lostRecords();
-        this.setAside = opened.setAside();
+        this.unannouncedLosses = opened.losses();
         this.storedRecoveryPoint = opened.recoveryPoint();
     }
 
@@ -149,17 +150,23 @@ public final class PartitionLog implements AutoCloseable {
 
     /** Whether recovery has removed records when the log was opened, because files were damaged. They may have been committed. */
     public boolean hasLostRecords() {
-        return lostRecords;
+        return !unannouncedLosses.isEmpty();
     }
 
-    /** The first range of offsets that the files lacked when the log was opened, or that a replica lacks now. */
-    Optional<String> gap() {
-        return missing.found().or(damage::loss);
+    /** What the log had lost when it was opened. */
+    public List<Loss> lossesAtOpen() {
+        return Stream.concat(missing.lostStart().stream(), unannouncedLosses.stream())
+                .toList();
     }
 
-    /** Lets the next start forget the lost records, or returns false if the log is closed. Waits for the disk. */
+    /** The first gap between the segments of a log without other replicas. A replica has its gaps in {@link #damage}. */
+    public Optional<Gap> gap() {
+        return missing.found();
+    }
+
+    /** The controller or the coordinators know of the lost records, see {@link UnannouncedLosses}. Returns false if the log is closed. Waits for the disk. */
     public boolean forgetLostRecords() throws IOException {
-        return files.whileOpen(new LossMark(context.files(), folder())::remove);
+        return files.whileOpen(() -> UnannouncedLosses.announced(context.files(), folder()));
     }
 
     public TopicPartition partition() {

@@ -1,6 +1,8 @@
 package io.minikafka.broker.log;
 
 import io.minikafka.broker.log.SetAsideSegments.Rest;
+import io.minikafka.broker.log.loss.Loss;
+import io.minikafka.broker.log.loss.UnannouncedLosses;
 import io.minikafka.broker.log.segment.BatchRuns;
 import io.minikafka.broker.log.segment.BatchScanner;
 import io.minikafka.broker.log.segment.BatchSearch;
@@ -12,6 +14,8 @@ import io.minikafka.broker.log.segment.LogConfig;
 import io.minikafka.broker.log.segment.Segment;
 import io.minikafka.broker.log.segment.SegmentAppender;
 import io.minikafka.broker.log.segment.TimestampOffset;
+import io.minikafka.broker.log.segment.UnwrittenSectors;
+import io.minikafka.broker.metadata.TopicNames;
 import io.minikafka.broker.storage.FileSystem;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.record.RecordBatch;
@@ -20,6 +24,7 @@ import java.nio.ByteBuffer;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /**
  * Finds the end of a segment after a stop, and builds its indexes again from there. Corrects a batch of which only the
@@ -39,8 +44,9 @@ final class SegmentRecovery {
     private final long recoveryPoint;
     private final long syncedOffset;
     private final long gapsUpTo;
+    private final UnannouncedLosses losses;
     private long scannedBytes;
-    private boolean lostRecords;
+    private boolean isAfterCrash;
     private Optional<Rest> rest = Optional.empty();
 
     SegmentRecovery(
@@ -49,7 +55,8 @@ final class SegmentRecovery {
             LogProducers producers,
             LogConfig config,
             LogContext context,
-            LogCheckpoints checkpoints) {
+            LogCheckpoints checkpoints,
+            UnannouncedLosses losses) {
         this.partition = partition;
         this.epochs = epochs;
         this.producers = producers;
@@ -59,15 +66,11 @@ final class SegmentRecovery {
         this.recoveryPoint = checkpoints.recoveryPoint();
         this.syncedOffset = checkpoints.syncedOffset();
         this.gapsUpTo = config.compaction().isPresent() ? Long.MAX_VALUE : checkpoints.cleanedUpTo();
+        this.losses = losses;
     }
 
     long scannedBytes() {
         return scannedBytes;
-    }
-
-    /** Whether it has cut off more than an append that was interrupted. */
-    boolean hasLostRecords() {
-        return lostRecords;
     }
 
     /** What follows the damage in the segment that was recovered last. It is still in the file. */
@@ -80,6 +83,7 @@ final class SegmentRecovery {
      * everything is checked. Returns an appender at the first damage, or at the end.
      */
     SegmentAppender recover(Segment segment, long trustedOffset) throws IOException {
+        isAfterCrash = trustedOffset != Long.MAX_VALUE;
         int bytes = segment.sealedBytes();
         SegmentAppender appender = resume(segment, bytes, trustedOffset);
         boolean sound = trustedOffset == Long.MAX_VALUE
@@ -260,25 +264,41 @@ final class SegmentRecovery {
         return new EpochRange(epoch, isKnown ? epoch : Integer.MAX_VALUE);
     }
 
+    /** Whether the damage at {@code end} is a write that a power cut has interrupted, and nothing after it was acknowledged. */
+    boolean isUnacknowledged(SegmentAppender end) throws IOException {
+        return config.flush().syncsCommits() && config.flush().messages() == 1 && isUnwritten(end);
+    }
+
+    private boolean isUnwritten(SegmentAppender end) throws IOException {
+        return isAfterCrash
+                && end.nextOffset() >= syncedOffset
+                && losses.all().stream().allMatch(loss -> loss.kind() == Loss.Kind.UNSYNCED) // the journal was whole
+                && UnwrittenSectors.explainDamage(end.segment().channel(), end.sizeInBytes());
+    }
+
     /** Removes the last thing that was written: no valid batch follows. */
     private void cut(SegmentAppender appender, int bytes, BatchScanner scanner) throws IOException {
-        if (appender.nextOffset() < syncedOffset) {
+        long offset = appender.nextOffset();
+        boolean isUnwritten = isUnwritten(appender);
+        if (offset < syncedOffset) {
             SetAsideSegments.keepDamaged(files, appender, bytes); // they had been whole on the disk
-        }
-        // A damaged length looks like an interrupted append, although the batch may have been acknowledged.
-        if (!scanner.endsInBatch() || LossMark.hasSchemaIds(partition)) {
-            lostRecords = true;
-            new LossMark(files, appender.segment().path().getParent()).leave();
+            losses.add(Loss.Kind.END, offset, syncedOffset);
+        } else if (!scanner.endsInBatch()) {
+            losses.add(isUnwritten ? Loss.Kind.UNSYNCED : Loss.Kind.DAMAGED, offset, Loss.UNKNOWN);
+        } else if (partition.topic().equals(TopicNames.SCHEMAS)) {
+            // A damaged length looks like an interrupted append, and no schema id may be given out twice.
+            losses.add(Loss.Kind.UNSYNCED, offset, Loss.UNKNOWN);
         }
         appender.cutTail();
         appender.segment().channel().force(false); // a power cut must not bring the old bytes back after new ones
-        LOG.warn(
-                "{}: {} is cut at position {}, offset {}: {}; {} bytes are dropped",
-                partition,
-                appender.segment().path(),
-                scanner.position(),
-                appender.nextOffset(),
-                scanner.damage(),
-                bytes - scanner.position());
+        LOG.atLevel(isUnwritten ? Level.INFO : Level.WARN)
+                .log(
+                        "{}: {} is cut at position {}, offset {}: {}; {} bytes are dropped",
+                        partition,
+                        appender.segment().path(),
+                        scanner.position(),
+                        offset,
+                        isUnwritten ? "a write had not reached the disk" : scanner.damage(),
+                        bytes - scanner.position());
     }
 }

@@ -1,5 +1,7 @@
 package io.minikafka.broker.log;
 
+import io.minikafka.broker.log.loss.Loss;
+import io.minikafka.broker.log.loss.UnannouncedLosses;
 import io.minikafka.broker.log.segment.BatchRuns;
 import io.minikafka.broker.log.segment.BatchSearch.Found;
 import io.minikafka.broker.log.segment.LogConfig;
@@ -38,14 +40,21 @@ final class SetAsideSegments {
     private final LogConfig config;
     private final FileSystem files;
     private final long nowMs;
+    private final UnannouncedLosses losses;
 
     /** @param segments all segments of the log, which this class changes */
-    SetAsideSegments(TopicPartition partition, List<Segment> segments, LogConfig config, LogContext context) {
+    SetAsideSegments(
+            TopicPartition partition,
+            List<Segment> segments,
+            LogConfig config,
+            LogContext context,
+            UnannouncedLosses losses) {
         this.partition = partition;
         this.segments = segments;
         this.config = config;
         this.files = context.files();
         this.nowMs = context.clock().millis();
+        this.losses = losses;
     }
 
     /**
@@ -54,7 +63,7 @@ final class SetAsideSegments {
      * @param rest in the segment of {@code end}, before the later segments
      * @throws NotKeptException if that cannot be copied; then nothing has changed
      */
-    SegmentAppender after(SegmentAppender end, Optional<Rest> rest, boolean replicated, int leaderEpoch)
+    SegmentAppender after(SegmentAppender end, Optional<Rest> rest, Loss.Kind kind, boolean replicated, int leaderEpoch)
             throws IOException {
         Path folder = end.segment().path().getParent();
         List<Segment> later = segments.subList(segments.indexOf(end.segment()) + 1, segments.size());
@@ -71,7 +80,7 @@ final class SetAsideSegments {
             keepRest(end, first);
         }
         report(end, rest, first.baseOffset(), next, replicated);
-        new LossMark(files, folder).leave();
+        losses.add(kind, missing, next > missing ? next : Loss.UNKNOWN);
         if (replicated) {
             takeOut(end, later, folder, -1);
             return end;

@@ -17,8 +17,8 @@ public record DamageMetrics(LogManager logs, LongAdder checkedBytes, LongAdder r
         meters.gauge(
                 "minikafka.log.partitions.with.loss",
                 "",
-                "Replicas on this broker that have or may have lost records in a recovery or election since its start",
-                logs::partitionsWithLoss);
+                "Replicas on this broker that have or may have lost records in a recovery or election, until an operator dismisses that",
+                logs.losses()::partitionCount);
         meters.counter(
                 "minikafka.log.checked",
                 "bytes",

@@ -130,6 +130,7 @@ public record MethodPolicy(
             // It only reads, but can keep the disk busy.
             case CHECK_LOG -> row(ALTER, OTHER, READ_ONLY, LOGGED_IN, BY_TIME);
             case DESCRIBE_DAMAGE -> row(DESCRIBE, LISTING, READ_ONLY, LOGGED_IN, BY_TIME);
+            case DISMISS_LOSSES -> row(ALTER, OTHER, AUDITED, LOGGED_IN, BY_TIME);
             case FIND_TRANSACTION -> row(CLUSTER_ACTION, OTHER, UNAUDITED, LOGGED_IN, BY_TIME);
             case DESCRIBE_BUCKET -> row(DESCRIBE, LISTING, READ_ONLY, LOGGED_IN, BY_TIME);
             case RESTORE_TOPIC -> row(ALTER, OTHER, AUDITED, LOGGED_IN, BY_TIME);

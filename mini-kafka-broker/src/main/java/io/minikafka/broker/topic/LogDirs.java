@@ -7,6 +7,7 @@ import io.minikafka.broker.storage.FileSystem.DiskSpace;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.acl.AclOperation;
 import io.minikafka.common.api.DescribeLogDirs;
+import io.minikafka.common.api.LostOffsets;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import io.minikafka.common.rpc.RpcError;
@@ -18,6 +19,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -28,13 +30,15 @@ import java.util.stream.Stream;
  */
 public final class LogDirs {
     private final TopicRegistry registry;
+    private final PartitionLosses losses;
     private final FileSystem files;
     private final Path folder;
     private final SingleFlight<DiskSpace> disk;
 
     /** @param executor asks the file system, which may block */
-    public LogDirs(TopicRegistry registry, FileSystem files, Path folder, Executor executor) {
+    public LogDirs(TopicRegistry registry, PartitionLosses losses, FileSystem files, Path folder, Executor executor) {
         this.registry = registry;
+        this.losses = losses;
         this.files = files;
         this.folder = folder;
         this.disk = new SingleFlight<>(() -> readDisk(executor));
@@ -95,13 +99,18 @@ public final class LogDirs {
     }
 
     private DescribeLogDirs.Partition of(Partition partition) {
+        List<LostOffsets> lost = losses.describe(partition);
         return new DescribeLogDirs.Partition(
                 partition.id(),
                 partition.log().logEndOffset(),
                 partition.offsets(),
                 partition.log().sizeInBytes(),
                 partition.log().segmentCount(),
-                registry.loss(partition.id()),
+                lost.isEmpty()
+                        ? partition.log().damage().loss()
+                        : Optional.of(
+                                lost.stream().map(loss -> loss.description).collect(Collectors.joining("; "))),
+                lost,
                 Optional.empty());
     }
 }

@@ -1,6 +1,7 @@
 package io.minikafka.broker.topic;
 
 import io.minikafka.broker.log.LogManager;
+import io.minikafka.broker.log.PartitionLog;
 import io.minikafka.broker.metadata.MetadataCommand.BeginLeaderEpochs;
 import io.minikafka.broker.metadata.MetadataStore;
 import io.minikafka.broker.metadata.TopicImage;
@@ -27,7 +28,9 @@ public final class LostRecords {
             if (!topic.isInternal()
                     && (afterPowerCut
                             || topic.partitions().stream()
-                                    .anyMatch(id -> logs.loss(id).isPresent()))) {
+                                    .anyMatch(id -> logs.log(id)
+                                            .filter(LostRecords::hasNewLoss)
+                                            .isPresent()))) {
                 epochs.put(topic.name(), latestEpoch(topic, logs) + 1);
             }
         }
@@ -44,13 +47,18 @@ public final class LostRecords {
     public static Map<TopicPartition, Long> ends(TopicRegistry registry, boolean afterPowerCut) {
         Map<TopicPartition, Long> ends = new HashMap<>();
         for (Partition partition : registry.partitions()) {
-            boolean mayHaveLost = afterPowerCut || registry.loss(partition.id()).isPresent();
+            boolean mayHaveLost = afterPowerCut || hasNewLoss(partition.log());
             // A log that is out of service looks empty, and a mirror copies the same records again.
             if (mayHaveLost && !partition.isOutOfService() && !partition.isMirrored()) {
                 ends.put(partition.id(), partition.log().logEndOffset());
             }
         }
         return ends;
+    }
+
+    /** A loss that is only still reported has had its consequences at an earlier start. */
+    private static boolean hasNewLoss(PartitionLog log) {
+        return !log.lossesAtOpen().isEmpty() || log.gap().isPresent();
     }
 
     private static int latestEpoch(TopicImage topic, LogManager logs) {

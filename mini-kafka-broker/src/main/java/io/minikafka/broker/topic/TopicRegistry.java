@@ -1,6 +1,7 @@
 package io.minikafka.broker.topic;
 
 import io.minikafka.broker.log.LogManager;
+import io.minikafka.broker.log.loss.ReportedLosses;
 import io.minikafka.broker.metadata.MetadataImage;
 import io.minikafka.broker.metadata.TopicIds;
 import io.minikafka.broker.metadata.TopicImage;
@@ -287,9 +288,8 @@ public final class TopicRegistry {
         return roles.leads(replica);
     }
 
-    /** See {@link LogManager#loss}. */
-    Optional<String> loss(TopicPartition id) {
-        return logs.loss(id);
+    ReportedLosses losses() {
+        return logs.losses();
     }
 
     /** See {@link LogManager#ignoresCase}. */

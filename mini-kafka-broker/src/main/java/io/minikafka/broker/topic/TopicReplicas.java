@@ -4,6 +4,7 @@ import io.minikafka.broker.health.OncePerMinute;
 import io.minikafka.broker.log.LogManager;
 import io.minikafka.broker.log.LogSpec;
 import io.minikafka.broker.log.PartitionLog;
+import io.minikafka.broker.log.loss.Loss;
 import io.minikafka.broker.metadata.BrokerConfigs;
 import io.minikafka.broker.metadata.MetadataImage;
 import io.minikafka.broker.metadata.PartitionImage;
@@ -192,11 +193,12 @@ final class TopicReplicas {
         if (now.lossyEpoch() <= before.replicas().get(number).lossyEpoch()) {
             return;
         }
-        String loss = "no replica was left that surely had all records, so it may have lost some in leader epoch "
-                + now.lossyEpoch();
-        long endOffset = replica.log().logEndOffset();
-        String goesOn = endOffset == 0 ? "; it begins again at offset 0" : "; it goes on at offset " + endOffset;
-        logs.reportLoss(replica.id(), roles.leads(replica) || now.replicas().size() == 1 ? loss + goesOn : loss);
+        boolean knowsEnd = roles.leads(replica) || now.replicas().size() == 1;
+        logs.losses()
+                .report(
+                        replica.id(),
+                        Loss.Kind.ELECTION,
+                        knowsEnd ? replica.log().logEndOffset() : Loss.UNKNOWN);
     }
 
     /** Gives the replicas the roles that they could not get before. */

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.minikafka.broker.clock.TestClock;
 import io.minikafka.broker.disk.FaultyDisk;
 import io.minikafka.broker.log.journal.JournalFile;
+import io.minikafka.broker.log.loss.Loss;
 import io.minikafka.broker.log.segment.FlushConfig;
 import io.minikafka.broker.log.segment.Segment;
 import io.minikafka.broker.storage.FileSystem;
@@ -197,7 +198,7 @@ final class JournalTest {
         assertThat(logs.filled().journalFiles()).hasSize(3);
 
         assertSurvivesAPowerCut();
-        assertThat(logs.manager.loss(A)).isEmpty();
+        assertThat(logs.manager.losses().of(A)).isEmpty();
     }
 
     @ParameterizedTest
@@ -329,7 +330,7 @@ final class JournalTest {
         logs.open();
 
         assertThat(logs.read(A)).hasSize(3);
-        assertThat(logs.manager.loss(A)).isEmpty();
+        assertThat(logs.manager.losses().of(A)).isEmpty();
     }
 
     @Test
@@ -350,7 +351,9 @@ final class JournalTest {
         assertThat(Path.of(file + ".damaged")).exists();
         for (TopicPartition partition : List.of(A, B)) {
             assertThat(logs.log(partition).hasLostRecords()).isTrue();
-            assertThat(logs.manager.loss(partition).orElseThrow()).contains(file + " was damaged");
+            assertThat(logs.manager.losses().of(partition))
+                    .extracting(Loss::kind)
+                    .contains(Loss.Kind.JOURNAL);
         }
     }
 

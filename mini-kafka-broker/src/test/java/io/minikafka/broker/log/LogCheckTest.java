@@ -193,7 +193,7 @@ final class LogCheckTest {
 
         test.log.trim.applyRetention(new RetentionConfig(0, 0), 18, Long.MAX_VALUE);
         assertRefused(6);
-        assertThat(test.log.gap().orElseThrow()).startsWith("offsets 6 to 11 are missing");
+        assertThat(test.log.damage().loss().orElseThrow()).startsWith("offsets 6 to 11 are missing");
 
         test.log.damage().giveUp(6, 12);
         test.reopenAfterCleanStop();

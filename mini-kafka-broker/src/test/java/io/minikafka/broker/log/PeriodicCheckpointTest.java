@@ -137,7 +137,9 @@ final class PeriodicCheckpointTest {
 
         PartitionLog log = restart();
 
-        assertThat(logs.loss(ORDERS)).contains("it begins again at offset 1, although it had records up to offset 2");
+        assertThat(logs.losses().of(ORDERS))
+                .extracting(loss -> loss.describe(log.folder()))
+                .containsExactly("it begins again at offset 1, although it had records up to offset 2");
         assertThat(SegmentFiles.path(log.folder(), 1, SegmentFiles.DAMAGED)).hasSize(10);
         log.forgetLostRecords();
         assertThat(restart().hasLostRecords()).isFalse();

@@ -15,14 +15,11 @@ import io.minikafka.cli.schemas.ParsedSchemas;
 import io.minikafka.cli.terminal.Amount;
 import io.minikafka.common.api.ApiMethod;
 import io.minikafka.common.api.ApiVersions;
-import io.minikafka.common.api.DamagedOffsets;
 import io.minikafka.common.api.DescribeBroker;
 import io.minikafka.common.api.DescribeQueues;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /** Checks the broker over its protocol, so it may run on any machine. */
@@ -73,7 +70,7 @@ final class BrokerChecks {
             findings.add(DiskCheck.of(logs.path(), logs.usableBytes(), logs.totalBytes(), queues));
         }
         findings.add(partitions(described, logs));
-        findings.addAll(losses(logs));
+        findings.addAll(LossChecks.findings(session));
         findings.addAll(replicas(topics, broker));
         if (broker.methods.contains(ApiMethod.LIST_TRANSACTIONS.wireName())) { // not in older brokers
             findings.addAll(new TransactionChecks(session).findings(logs));
@@ -197,31 +194,6 @@ final class BrokerChecks {
                 "not available: " + String.join(", ", out),
                 "the broker's log says why. Repair that and restart the broker;"
                         + " mini-kafka dump-log --check DIR finds damaged files");
-    }
-
-    /** One finding for all partitions that have lost the same, because a lost disk has many. */
-    private static List<Finding> losses(LogDirDescription logs) {
-        Map<String, List<String>> partitions = new LinkedHashMap<>();
-        logs.logs()
-                .forEach((id, log) -> log.loss()
-                        .filter(loss -> !loss.endsWith(DamagedOffsets.LOSS_SUFFIX)) // DamageChecks has the remedy
-                        .ifPresent(loss -> partitions
-                                .computeIfAbsent(loss, first -> new ArrayList<>())
-                                .add(id.toString())));
-        return partitions.entrySet().stream()
-                .map(loss -> Finding.warn(
-                        "records",
-                        lossText(loss.getValue(), loss.getKey()),
-                        "the broker's log says more. Write lost records again, and check the offsets of the groups that"
-                                + " read them. This warning ends when the broker restarts"))
-                .toList();
-    }
-
-    private static String lossText(List<String> partitions, String loss) {
-        String names = String.join(", ", partitions);
-        return partitions.size() == 1
-                ? names + ": " + loss
-                : "for each of " + Amount.count(partitions.size(), "partition") + ": " + loss + " (" + names + ")";
     }
 
     private static List<Finding> pausedDeletion(List<ConfigEntry> configs) {

@@ -14,6 +14,7 @@ import io.minikafka.common.api.CheckLog;
 import io.minikafka.common.api.DamagedOffsets;
 import io.minikafka.common.api.DescribeCluster;
 import io.minikafka.common.api.DescribeLogDirs;
+import io.minikafka.common.api.LostOffsets;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import io.minikafka.common.rpc.Json;
@@ -33,13 +34,14 @@ import picocli.CommandLine.Parameters;
         description = {
             "Checks all replicas for corrupt and missing records, one after the other and as fast as the disks allow."
                     + " A cluster repairs what is found. Brokers also do this slowly in the background.",
-            "The exit code is 1 if a replica is damaged or could not be checked."
+            "The exit code is 1 if a replica is damaged, reports a loss that was not dismissed, or could not be checked."
         })
 public final class TopicsCheck implements Callable<Integer> {
     private final Streams streams;
     private final Progress progress;
     private final List<DamagedOffsets> found = new ArrayList<>();
     private final List<String> unchecked = new ArrayList<>();
+    private int replicasWithLoss;
     private long allBytes;
     private long checkedBytes;
 
@@ -158,16 +160,24 @@ public final class TopicsCheck implements Callable<Integer> {
 
     /** Recovery leaves intact files, in which the check cannot see what was lost. */
     private void mentionLosses(Map<Integer, List<DescribeLogDirs.Partition>> replicas) {
+        replicas.forEach((broker, logs) -> logs.forEach(log -> printLosses(broker, log)));
         long count = replicas.values().stream()
                 .flatMap(List::stream)
-                .flatMap(log -> log.loss.stream())
-                .filter(loss -> !loss.endsWith(DamagedOffsets.LOSS_SUFFIX))
+                .filter(log -> !LossText.stored(log).isEmpty()
+                        || LossText.ofOlderBroker(log).isPresent())
                 .count();
         if (count > 0 && found.isEmpty()) {
             streams.err()
                     .println(Amount.count(count, "replica")
                             + " may have lost records before this check; mini-kafka doctor says more");
         }
+    }
+
+    /** On standard error, because scripts take each line of the output for a damage. */
+    private void printLosses(int broker, DescribeLogDirs.Partition log) {
+        List<LostOffsets> losses = LossText.stored(log);
+        losses.forEach(loss -> streams.err().println(SafeText.of(LossText.of(log.partition, broker, loss))));
+        replicasWithLoss += losses.isEmpty() ? 0 : 1;
     }
 
     private void conclude(int replicas) {
@@ -181,6 +191,12 @@ public final class TopicsCheck implements Callable<Integer> {
                     ExitCode.FAILED,
                     "found damage in " + Amount.count(found.size(), "place"),
                     DamageText.remedy(worst));
+        }
+        if (replicasWithLoss > 0) {
+            throw new CliException(
+                    ExitCode.FAILED,
+                    "found no damage in the files, but a loss in " + Amount.count(replicasWithLoss, "replica"),
+                    "the broker's log says more. " + LossText.REMEDY + ". " + LossText.DISMISS);
         }
         if (!unchecked.isEmpty()) {
             throw new CliException(

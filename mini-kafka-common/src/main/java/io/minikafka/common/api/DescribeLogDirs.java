@@ -61,8 +61,11 @@ public final class DescribeLogDirs {
         public final long sizeBytes;
 
         public final int segments;
-        /** What the partition has lost, or may have lost, since its broker started; a text for people. */
+        /** What the partition has lost, or may have lost; a text for people. */
         public final Optional<String> loss;
+
+        /** The losses that no operator has dismissed, oldest first. Older brokers send only {@link #loss}. */
+        public final List<LostOffsets> losses;
 
         public final Optional<RpcError> error;
 
@@ -84,6 +87,18 @@ public final class DescribeLogDirs {
                 int segments,
                 Optional<String> loss,
                 Optional<RpcError> error) {
+            this(partition, logEndOffset, offsets, sizeBytes, segments, loss, List.of(), error);
+        }
+
+        public Partition(
+                TopicPartition partition,
+                long logEndOffset,
+                Fetch.Offsets offsets,
+                long sizeBytes,
+                int segments,
+                Optional<String> loss,
+                List<LostOffsets> losses,
+                Optional<RpcError> error) {
             this.partition = partition;
             this.logStartOffset = offsets.logStartOffset;
             this.logEndOffset = logEndOffset;
@@ -92,6 +107,7 @@ public final class DescribeLogDirs {
             this.sizeBytes = sizeBytes;
             this.segments = segments;
             this.loss = loss;
+            this.losses = List.copyOf(losses);
             this.error = error;
         }
 
@@ -107,6 +123,7 @@ public final class DescribeLogDirs {
                     in.int64("sizeBytes"),
                     in.int32("segments"),
                     in.has("loss") ? Optional.of(in.string("loss")) : Optional.empty(),
+                    in.listOrEmpty("losses", LostOffsets::read),
                     RpcError.readFrom(in));
         }
 
@@ -121,6 +138,9 @@ public final class DescribeLogDirs {
             out.writeNumberField("segments", segments);
             if (loss.isPresent()) {
                 out.writeStringField("loss", loss.get());
+            }
+            if (!losses.isEmpty()) {
+                Lists.write(out, "losses", losses);
             }
             RpcError.writeInto(out, error);
         }

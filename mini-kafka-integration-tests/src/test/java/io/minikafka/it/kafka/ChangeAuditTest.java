@@ -119,6 +119,7 @@ final class ChangeAuditTest extends KafkaTestBase {
 
     /** Audited methods for which Kafka's protocol has no API. */
     private static final Set<ApiMethod> ONLY_IN_JSON_RPC = Set.of(
+            ApiMethod.DISMISS_LOSSES,
             ApiMethod.CREATE_USER,
             ApiMethod.CHANGE_PASSWORD,
             ApiMethod.DELETE_USER,
@@ -233,6 +234,7 @@ final class ChangeAuditTest extends KafkaTestBase {
                         "INVALID_CONFIG",
                         "{name:'move',source:'ann:" + PASSWORD + "@',schemasFrom:'http://ann:" + PASSWORD + "@',"
                                 + secret),
+                json("dismissLosses", "gone", "UNKNOWN_TOPIC_OR_PARTITION", "{topics:['gone']}"),
                 json("restoreTopic", "gone", "POLICY_VIOLATION", "{topic:'gone',atMs:1}"),
                 json("saveBucket", "timeoutMs", "POLICY_VIOLATION", "{timeoutMs:5}"),
                 json("alterMirror", "RESUME", "RESOURCE_NOT_FOUND", "{name:'move',action:'resume'," + secret));

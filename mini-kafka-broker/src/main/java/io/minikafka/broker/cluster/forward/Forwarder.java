@@ -122,6 +122,7 @@ public final class Forwarder implements Forwarding {
             case LIST_GROUPS -> everywhere(method, params, "groups");
             case LIST_TRANSACTIONS -> everywhere(method, params, "transactions");
             case DESCRIBE_LOG_DIRS -> logDirs(params);
+            case DISMISS_LOSSES -> everywhere(method, params, "replicas");
             case ELECT_LEADERS, REASSIGN_PARTITIONS, REMOVE_BROKER ->
                 to(brokers.metadata().controller(), method, params);
             case RECEIVE,

@@ -1,0 +1,74 @@
+package io.minikafka.broker.topic;
+
+import io.minikafka.broker.log.loss.Loss;
+import io.minikafka.common.api.DismissLosses;
+import io.minikafka.common.api.LostOffsets;
+import io.minikafka.common.error.BrokerException;
+import io.minikafka.common.error.ErrorCode;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.stream.Stream;
+
+/**
+ * Describes and dismisses the losses of this broker's replicas.
+ *
+ * <p>Threads: any. {@code executor} deletes the files.
+ */
+public record PartitionLosses(int brokerId, TopicRegistry registry, Executor executor) {
+    /** The stored losses, and then the first gap. */
+    List<LostOffsets> describe(Partition replica) {
+        Stream<LostOffsets> gaps = replica.log().gap().stream()
+                .map(gap ->
+                        new LostOffsets(LostOffsets.GAP, gap.firstOffset(), gap.endOffset(), -1, gap.description()));
+        return Stream.concat(describe(registry.losses().of(replica.id()), replica), gaps)
+                .toList();
+    }
+
+    private static Stream<LostOffsets> describe(List<Loss> losses, Partition replica) {
+        return losses.stream()
+                .map(loss -> new LostOffsets(
+                        loss.kind().text(),
+                        loss.firstOffset(),
+                        loss.endOffset(),
+                        loss.timeMs(),
+                        loss.describe(replica.log().folder())));
+    }
+
+    /** Dismisses nothing if a topic does not exist. */
+    public CompletableFuture<DismissLosses.Result> dismiss(DismissLosses.Request request) {
+        for (String topic : request.topics.orElse(List.of())) {
+            if (registry.partitionCount(topic) == 0) {
+                return CompletableFuture.failedFuture(new BrokerException(
+                        ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, "topic " + topic + " does not exist"));
+            }
+        }
+        try {
+            return CompletableFuture.supplyAsync(() -> dismiss(request.topics.map(HashSet::new)), executor);
+        } catch (RejectedExecutionException e) {
+            return CompletableFuture.failedFuture(new BrokerException(
+                    ErrorCode.COORDINATOR_NOT_AVAILABLE, "too many requests for this at once, or the broker stops", e));
+        }
+    }
+
+    private DismissLosses.Result dismiss(Optional<Set<String>> topics) {
+        List<DismissLosses.Replica> dismissed = new ArrayList<>();
+        for (Partition replica : registry.partitions()) {
+            if (topics.isEmpty() || topics.get().contains(replica.id().topic())) {
+                List<Loss> losses = registry.losses().dismiss(replica.id());
+                if (!losses.isEmpty()) {
+                    dismissed.add(new DismissLosses.Replica(
+                            brokerId, replica.id(), describe(losses, replica).toList()));
+                }
+            }
+        }
+        dismissed.sort(Comparator.comparing(replica -> replica.partition));
+        return new DismissLosses.Result(dismissed);
+    }
+}

@@ -1,0 +1,82 @@
+package io.minikafka.cli.topics;
+
+import io.minikafka.cli.connection.CommonOptions;
+import io.minikafka.cli.connection.Session;
+import io.minikafka.cli.failure.CliException;
+import io.minikafka.cli.failure.ExitCode;
+import io.minikafka.cli.terminal.Amount;
+import io.minikafka.cli.terminal.SafeText;
+import io.minikafka.cli.terminal.Streams;
+import io.minikafka.common.api.DismissLosses;
+import io.minikafka.common.error.BrokerException;
+import io.minikafka.common.error.ErrorCode;
+import io.minikafka.common.rpc.Json;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
+
+/** {@code topics dismiss-loss}. */
+@Command(
+        name = "dismiss-loss",
+        description = {
+            "Ends the report of lost records, after you have dealt with them.",
+            "Until then doctor, topics check and the metrics report a loss, also after a restart. This changes no records."
+                    + " A broker that is down keeps its report."
+        })
+public final class TopicsDismissLoss implements Callable<Integer> {
+    private final Streams streams;
+
+    @Mixin
+    private CommonOptions common;
+
+    @Parameters(paramLabel = "TOPIC", arity = "0..*", description = "Default: all topics, including the internal ones.")
+    private List<String> topics = List.of();
+
+    public TopicsDismissLoss(Streams streams) {
+        this.streams = streams;
+    }
+
+    @Override
+    public Integer call() {
+        List<DismissLosses.Replica> replicas;
+        try (Session session = new Session(common)) {
+            topics.forEach(topic -> session.getOfTopic(
+                    topic, session.admin().describeTopics(List.of(topic)).all()));
+            replicas = dismiss(session);
+        }
+        for (DismissLosses.Replica replica : replicas) {
+            if (common.json()) {
+                streams.out().json(Session.object(Json.text(replica)));
+            } else {
+                replica.losses.forEach(
+                        loss -> streams.out().line(SafeText.of(LossText.of(replica.partition, replica.broker, loss))));
+            }
+        }
+        if (!common.json()) {
+            streams.out()
+                    .line(
+                            replicas.isEmpty()
+                                    ? "no loss to dismiss"
+                                    : "dismissed the losses of " + Amount.count(replicas.size(), "replica"));
+        }
+        return ExitCode.OK;
+    }
+
+    private List<DismissLosses.Replica> dismiss(Session session) {
+        try {
+            return session.call(new DismissLosses.Request(topics.isEmpty() ? Optional.empty() : Optional.of(topics)))
+                    .replicas;
+        } catch (CliException e) {
+            if (e.getCause() instanceof BrokerException cause && cause.code() == ErrorCode.METHOD_NOT_FOUND) {
+                throw new CliException(
+                        ExitCode.FAILED,
+                        "a broker is too old to dismiss losses",
+                        "upgrade it; until then, it reports a loss until it restarts");
+            }
+            throw e;
+        }
+    }
+}
