@@ -33,9 +33,8 @@ final class LeaderEpochs {
 
     static LeaderEpochs load(FileSystem files, FolderListing listing) throws IOException {
         LeaderEpochs epochs = new LeaderEpochs();
-        Path file = listing.folder().resolve(FILE);
         if (listing.has(FILE)) {
-            for (String line : CheckpointText.lines(files.read(file))) {
+            for (String line : EpochsFile.read(files, listing)) {
                 String[] fields = line.split(" ", -1);
                 if (fields.length != 2) {
                     throw new IOException("two numbers expected, not \"" + line + "\"");
@@ -49,7 +48,7 @@ final class LeaderEpochs {
 
     /** Replaces the file of a closed log by one that knows only the epoch of the record at {@code offset}. */
     static void storeOnly(FileSystem files, Path folder, int epoch, long offset) throws IOException {
-        files.replace(folder.resolve(FILE), CheckpointText.of(List.of(epoch + " " + offset)));
+        EpochsFile.write(files, folder, CheckpointText.of(List.of(epoch + " " + offset)));
     }
 
     /** Deletes the file because it is outdated. Recovery then finds the epochs in the batches. */

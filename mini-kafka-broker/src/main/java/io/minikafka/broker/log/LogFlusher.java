@@ -203,7 +203,7 @@ final class LogFlusher {
         if (content.isPresent()) {
             try {
                 files.whileOpen(
-                        () -> context.files().replace(files.folder().resolve(LeaderEpochs.FILE), content.get()));
+                        () -> EpochsFile.write(context.files(), files.folder(), content.get()));
             } catch (IOException e) {
                 writer.inEpochs(epochs -> {
                     epochs.notWritten();

@@ -183,7 +183,7 @@ public final class LogLoader {
         List<Path> logs = new ArrayList<>();
         for (Path path : paths) {
             String name = path.getFileName().toString();
-            if (name.endsWith(".tmp") || name.endsWith(".deleted")) {
+            if ((name.endsWith(".tmp") && !EpochsFile.isChecksum(path)) || name.endsWith(".deleted")) {
                 files.delete(path);
             } else if (SegmentFiles.baseOffset(path, SegmentFiles.LOG).isPresent()) {
                 logs.add(path);

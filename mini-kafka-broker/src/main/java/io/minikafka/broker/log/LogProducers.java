@@ -1,5 +1,9 @@
 package io.minikafka.broker.log;
 
+import io.minikafka.broker.log.segment.TransactionIndex;
+import io.minikafka.broker.log.segment.IndexChecksum;
+import java.util.HashMap;
+import java.util.Map;
 import io.minikafka.broker.log.producer.ProducerRebuild;
 import io.minikafka.broker.log.producer.ProducerSnapshots;
 import io.minikafka.broker.log.producer.ProducerSnapshots.Loaded;
@@ -38,7 +42,6 @@ final class LogProducers {
     private final LogContext context;
     private final ProducerStates states;
     private final ProducerSnapshots snapshots;
-    private final AbortedCounts abortedCounts;
     private long readFrom = -1;
     private boolean anyTransactions; // in what recovery has read
     private ProducerRebuild older; // written once, before the log is published
@@ -50,7 +53,6 @@ final class LogProducers {
         this.states = new ProducerStates(
                 partition, context.producerIdExpiration().toMillis(), context.producerBudget(), context.clock());
         this.snapshots = new ProducerSnapshots(partition, folder, context.files());
-        this.abortedCounts = new AbortedCounts(partition, folder, context.files());
     }
 
     private ProducerStates noProducers() {
@@ -80,27 +82,61 @@ final class LogProducers {
     /**
      * Loads the state before the offset of {@link #readFrom}. Deletes snapshots after {@code trustedUpTo}, because
      * they may contain lost batches, and the entries of transaction indexes after the newest snapshot, which are made anew.
-     * If such an index has lost entries, the snapshots after the start of its segment are deleted, too.
+     * A snapshot that such an index does not match is deleted, too.
      *
      * @param trustedUpTo the log is unchanged up to this offset
      */
     void load(OpenedLog log, FolderListing listing, long trustedUpTo, TimestampType timestampType) throws IOException {
         long startOffset = log.segments().get(0).baseOffset();
-        snapshots.removeAbove(Math.min(trustedUpTo, abortedCounts.completeUpTo(log.segments(), listing)));
+        for (Segment segment : log.segments()) {
+            segment.transactionIndex().load();
+        }
+        snapshots.removeAbove(trustedUpTo);
+        if (listing.has(AbortedCounts.FILE)) {
+            snapshots.removeAbove(AbortedCounts.completeUpTo(context.files(), listing, log.segments()));
+            context.files().syncFolder(listing.folder()); // first the snapshots must be gone
+            context.files().delete(listing.folder().resolve(AbortedCounts.FILE));
+        }
         Optional<Loaded> newest = snapshots.newest(startOffset, trustedUpTo, timestampType);
+        while (newest.isPresent() && !indexesMatch(newest.get(), log.segments())) {
+            snapshots.removeAbove(newest.get().offset() - 1);
+            newest = snapshots.newest(startOffset, trustedUpTo, timestampType);
+        }
         ProducerStates loaded = noProducers();
         if (newest.isPresent()) {
-            newest.get().rows().forEach(loaded::restored);
+            newest.get().content().rows().forEach(loaded::restored);
         }
         long loadedUpTo = newest.isPresent() ? newest.get().offset() : startOffset;
         for (Segment segment : log.segments()) {
-            segment.transactionIndex().truncateFrom(loadedUpTo);
+            if (segment.baseOffset() < loadedUpTo) {
+                segment.transactionIndex().truncateFrom(loadedUpTo);
+            } else {
+                segment.transactionIndex().clear(); // nothing has verified its offsets
+            }
         }
-        abortedCounts.forgetIfOutdated(log.segments());
         states.missesOlder();
         long rebuildUpTo = anyTransactions ? log.endOffset() : readFrom;
         older = new ProducerRebuild(
                 partition, loaded, loadedUpTo, rebuildUpTo, context.clock().millis());
+    }
+
+    /** A snapshot without checksums has seen no aborted transaction, or is that of an earlier release. */
+    private boolean indexesMatch(Loaded snapshot, List<Segment> segments) throws IOException {
+        Map<Long, IndexChecksum> noted = new HashMap<>();
+        snapshot.content().indexes().forEach(index -> noted.put(index.baseOffset(), index));
+        for (Segment segment : noted.isEmpty() ? List.<Segment>of() : segments) {
+            long base = segment.baseOffset();
+            TransactionIndex index = segment.transactionIndex();
+            if (!index.matches(noted.getOrDefault(base, new IndexChecksum(base, 0, 0)), snapshot.offset())) {
+                LOG.warn(
+                        "{}: {} does not match the snapshot at offset {}, and is made again from the batches",
+                        partition,
+                        index.channel().path(),
+                        snapshot.offset());
+                return false;
+            }
+        }
+        return true;
     }
 
     /** In place of {@link #load}, for a log whose files cannot be used. */
@@ -160,22 +196,20 @@ final class LogProducers {
         return states;
     }
 
-    /** A segment ends at {@code endOffset}. */
-    void rolled(long endOffset) {
-        snapshots.rolled(states, endOffset);
+    /** The last segment of {@code now} ends at {@code endOffset}. */
+    void rolled(LogView now, long endOffset) {
+        snapshots.rolled(states, IndexChecksum.of(now), endOffset);
     }
 
     /** The snapshots that have to be written before the recovery point moves to the end of {@code now}. */
     List<Taken> take(LogView now) {
         states.forgetExpired(context.ageClock().millis());
-        abortedCounts.take(now);
-        return snapshots.take(states, now.segment(0).baseOffset(), now.logEndOffset());
+        return snapshots.take(states, IndexChecksum.of(now), now.segment(0).baseOffset(), now.logEndOffset());
     }
 
     /** After the transaction indexes are on the disk. */
     void write(List<Taken> taken) {
         snapshots.write(taken);
-        abortedCounts.write();
     }
 
     /**
@@ -195,6 +229,5 @@ final class LogProducers {
     void close() {
         closed = true;
         snapshots.close();
-        abortedCounts.close();
     }
 }

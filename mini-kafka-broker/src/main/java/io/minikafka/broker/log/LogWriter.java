@@ -285,7 +285,7 @@ final class LogWriter {
         if (restarts) {
             producers.states().forgetAll(); // the markers of their transactions may be among the missing offsets
         }
-        producers.rolled(baseOffset);
+        producers.rolled(view, baseOffset);
         appender = new SegmentAppender(next, config, nowMs);
         durability.folderChanged(); // before the new segment is published
         view = restarts ? view.restartedIn(next) : view.withSegment(next);

@@ -47,8 +47,6 @@ public final class SegmentSwap {
      * @throws UncleanableException if it is not known whether the file is there; the next start finds out
      */
     public void decide() throws IOException {
-        files.delete(
-                folder.resolve(AbortedCounts.FILE)); // the cleaned segment may have fewer; the next flush counts again
         files.syncFolder(folder); // the names of the cleaned files have to be on the disk first
         try {
             files.replace(folder.resolve(FILE), CheckpointText.of(List.of(baseOffset + " " + endOffset)));

@@ -1,5 +1,6 @@
 package io.minikafka.broker.storage;
 
+import java.util.zip.CRC32C;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -32,5 +33,12 @@ public final class CheckpointText {
             throw new IOException("the last line is not complete");
         }
         return all.subList(2, all.size());
+    }
+
+    /** The CRC-32C of a text. */
+    public static long checksum(byte[] content) {
+        CRC32C crc = new CRC32C();
+        crc.update(content);
+        return crc.getValue();
     }
 }

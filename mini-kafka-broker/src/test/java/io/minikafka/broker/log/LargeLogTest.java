@@ -86,7 +86,7 @@ final class LargeLogTest {
     private void writeSnapshot(long offset) throws IOException {
         Files.write(
                 SegmentFiles.path(data.resolve(PARTITION.toString()), offset, SegmentFiles.SNAPSHOT),
-                ProducerSnapshot.of(new ProducerStates(PARTITION, 1)));
+                ProducerSnapshot.of(new ProducerStates(PARTITION, 1), List.of()));
     }
 
     /** Each batch has its header and, for a body, a hole in the file. */

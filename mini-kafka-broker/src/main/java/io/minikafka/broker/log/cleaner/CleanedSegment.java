@@ -111,6 +111,7 @@ final class CleanedSegment {
                 segment.timeIndex().file().count(),
                 segment.transactionIndex().count());
         Segment moved = new Segment(files, folder, baseOffset(), config.indexIntervalBytes(), entries);
+        moved.transactionIndex().takeOver(segment.transactionIndex());
         moved.seal(sizeInBytes(), appender.maxTimestamp());
         moved.completed();
         return moved;

@@ -1,5 +1,6 @@
 package io.minikafka.broker.log.producer;
 
+import io.minikafka.broker.log.segment.IndexChecksum;
 import io.minikafka.common.record.RecordBatch;
 import io.minikafka.common.record.TimestampType;
 import java.io.IOException;
@@ -12,6 +13,9 @@ import java.util.zip.CRC32C;
  * The content of a snapshot file: Apache Kafka's producer snapshot, version 1 (ProducerSnapshot.json). Kafka writes one
  * row per producer, with its last batch. Here each remembered batch has a row, oldest first; Kafka uses the last row of
  * each producer. The timestamp is the time of the append. The open transaction is in all rows of its producer.
+ *
+ * <p>If the log has aborted transactions, the number of their indexes and an {@link IndexChecksum} for each follow the rows. Kafka
+ * ignores these bytes.
  */
 public final class ProducerSnapshot {
     private static final short VERSION = 1;
@@ -32,11 +36,14 @@ public final class ProducerSnapshot {
         }
     }
 
+    /** What a file has. {@code indexes} is empty if an earlier release has written it. */
+    public record Content(List<Row> rows, List<IndexChecksum> indexes) {}
+
     private ProducerSnapshot() {}
 
-    public static byte[] of(ProducerStates states) {
+    public static byte[] of(ProducerStates states, List<IndexChecksum> indexes) {
         int rows = states.rowCount();
-        ByteBuffer content = ByteBuffer.allocate(ROWS_AT + rows * ROW_BYTES);
+        ByteBuffer content = ByteBuffer.allocate(ROWS_AT + rows * ROW_BYTES + (int) bytesOfIndexes(indexes.size()));
         content.putShort(VERSION).putInt(0).putInt(rows);
         states.forEach(producer -> {
             if (producer.batchCount() == 0) {
@@ -44,8 +51,17 @@ public final class ProducerSnapshot {
             }
             producer.forEach(batch -> put(content, producer, batch));
         });
+        if (!indexes.isEmpty()) {
+            content.putInt(indexes.size());
+            indexes.forEach(index -> index.write(content));
+        }
         content.putInt(CRC_AT, crc(content.array()));
         return content.array();
+    }
+
+    /** How many bytes follow the rows if the log has so many transaction indexes. */
+    public static long bytesOfIndexes(int count) {
+        return count <= 0 ? 0 : Integer.BYTES + (long) count * IndexChecksum.BYTES;
     }
 
     private static void put(ByteBuffer content, ProducerState producer, BatchMetadata batch) {
@@ -71,12 +87,12 @@ public final class ProducerSnapshot {
     }
 
     /**
-     * Reads the rows of a snapshot.
+     * Reads a snapshot.
      *
      * @param timestampType the log's timestamp type, which is not in the snapshot
      * @throws IOException if the content is invalid; the message says why
      */
-    static List<Row> read(byte[] bytes, TimestampType timestampType) throws IOException {
+    static Content read(byte[] bytes, TimestampType timestampType) throws IOException {
         ByteBuffer content = ByteBuffer.wrap(bytes);
         if (bytes.length < ROWS_AT) {
             throw new IOException(bytes.length + " bytes are none, at least " + ROWS_AT + " expected");
@@ -88,14 +104,20 @@ public final class ProducerSnapshot {
             throw new IOException("its CRC is wrong");
         }
         long count = content.getInt(COUNT_AT);
-        if (count < 0 || bytes.length - ROWS_AT != count * ROW_BYTES) {
+        long rowsEnd = ROWS_AT + count * ROW_BYTES;
+        int indexCount = count >= 0 && rowsEnd + Integer.BYTES <= bytes.length ? content.getInt((int) rowsEnd) : 0;
+        if (count < 0 || bytes.length != rowsEnd + bytesOfIndexes(indexCount)) {
             throw new IOException(count + " producers announced in " + bytes.length + " bytes");
         }
         List<Row> rows = new ArrayList<>();
-        for (int at = ROWS_AT; at < bytes.length; at += ROW_BYTES) {
+        for (int at = ROWS_AT; at < rowsEnd; at += ROW_BYTES) {
             rows.add(row(content.position(at), timestampType));
         }
-        return rows;
+        List<IndexChecksum> indexes = new ArrayList<>();
+        for (int at = (int) rowsEnd + Integer.BYTES; at < bytes.length; at += IndexChecksum.BYTES) {
+            indexes.add(IndexChecksum.read(content.position(at)));
+        }
+        return new Content(rows, indexes);
     }
 
     private static Row row(ByteBuffer row, TimestampType timestampType) {

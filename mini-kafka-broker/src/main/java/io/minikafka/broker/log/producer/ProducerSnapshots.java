@@ -1,5 +1,6 @@
 package io.minikafka.broker.log.producer;
 
+import io.minikafka.broker.log.segment.IndexChecksum;
 import io.minikafka.broker.health.FailureLog;
 import io.minikafka.broker.log.segment.LogView;
 import io.minikafka.broker.log.segment.SegmentFiles;
@@ -25,7 +26,7 @@ import org.slf4j.LoggerFactory;
  * is an offset; it covers the batches before that offset. A log without idempotent producers has empty snapshots, which
  * say so.
  *
- * <p>A snapshot only saves time. It has a CRC. If it is damaged or missing, an older one is used, and the batch headers
+ * <p>A snapshot only saves time. It has a CRC. If it is damaged or missing, or a transaction index does not match it, an older one is used, and the batch headers
  * after it. So only snapshots at the end of a segment are fsynced.
  *
  * <p>Threads: the holder of the log's append lock takes snapshots. {@code lock} guards the files; it is held while one
@@ -44,14 +45,15 @@ public final class ProducerSnapshots {
     private boolean closed;
     private volatile boolean missed; // a write failed; set under lock, cleared under the append lock
     private Optional<Taken> ofRoll = Optional.empty(); // of the last roll, not yet written; guarded by the append lock
-    private long takenUpTo = -1; // guarded by the append lock
+    private long takenUpTo = -1; // guarded by the append lock, as the next one
+    private List<IndexChecksum> takenIndexes = List.of();
 
     /** A snapshot that has to be written. */
     @SuppressWarnings("ArrayRecordComponent") // never compared
     public record Taken(long offset, byte[] content, boolean durable) {}
 
     /** A snapshot that was read. */
-    public record Loaded(long offset, List<ProducerSnapshot.Row> rows) {}
+    public record Loaded(long offset, ProducerSnapshot.Content content) {}
 
     public ProducerSnapshots(TopicPartition partition, Path folder, FileSystem files) {
         this.partition = partition;
@@ -98,22 +100,26 @@ public final class ProducerSnapshots {
     }
 
     /** Takes a snapshot at the end of a segment; the next flush writes it. */
-    public void rolled(ProducerStates states, long endOffset) {
+    public void rolled(ProducerStates states, List<IndexChecksum> indexes, long endOffset) {
         if (states.isComplete()) {
-            ofRoll = Optional.of(new Taken(endOffset, ProducerSnapshot.of(states), true));
+            ofRoll = Optional.of(new Taken(endOffset, ProducerSnapshot.of(states, indexes), true));
+            takenIndexes = indexes;
             takenUpTo = endOffset;
         }
     }
 
     /** Takes the snapshots that the next flush has to write. */
-    public List<Taken> take(ProducerStates states, long startOffset, long endOffset) {
+    public List<Taken> take(ProducerStates states, List<IndexChecksum> indexes, long startOffset, long endOffset) {
         List<Taken> taken = new ArrayList<>();
         ofRoll.ifPresent(taken::add);
         ofRoll = Optional.empty();
-        boolean isNew = endOffset != takenUpTo || missed;
+        // After a compaction, the snapshot that is replaced may be the durable one of a roll.
+        boolean isReplaced = endOffset == takenUpTo && !indexes.equals(takenIndexes);
+        boolean isNew = endOffset != takenUpTo || missed || isReplaced;
         boolean tellsAnything = endOffset > startOffset || states.size() > 0;
         if (states.isComplete() && isNew && tellsAnything) {
-            taken.add(new Taken(endOffset, ProducerSnapshot.of(states), false));
+            taken.add(new Taken(endOffset, ProducerSnapshot.of(states, indexes), isReplaced));
+            takenIndexes = indexes;
             takenUpTo = endOffset;
             missed = false;
         }

@@ -12,7 +12,7 @@ import org.slf4j.LoggerFactory;
 /**
  * A file of sorted entries of equal size, to which entries are appended: the base of both indexes. The newest entries
  * stay in memory until there are enough of them, or until a flush or a roll. A crash loses them, and recovery rebuilds
- * them.
+ * them. An index that is more than a hint keeps {@link EntryChecksums}, and verifies all that it reads from its file.
  *
  * <p>Threads: one writer at a time (the holder of the log's append lock). Any thread may search at the same time.
  */
@@ -32,7 +32,10 @@ public final class IndexFile {
         final byte[] tail;
         final int tailBytes;
 
-        State(int entriesInFile, byte[] tail, int tailBytes) {
+        final EntryChecksums checksums; // of the entries in the file; null unless they are kept
+
+        State(int entriesInFile, byte[] tail, int tailBytes, EntryChecksums checksums) {
+            this.checksums = checksums;
             this.entriesInFile = entriesInFile;
             this.tail = tail;
             this.tailBytes = tailBytes;
@@ -51,7 +54,7 @@ public final class IndexFile {
     IndexFile(LazyChannel file, int entryBytes, int entriesInFile) {
         this.file = file;
         this.entryBytes = entryBytes;
-        this.state = new State(entriesInFile, new byte[0], 0);
+        this.state = new State(entriesInFile, new byte[0], 0, null);
     }
 
     public void create() throws IOException {
@@ -62,6 +65,39 @@ public final class IndexFile {
         return count(state);
     }
 
+    /** Computes the checksums of what the file has now, and keeps them from now on. Before the first append. */
+    void keepChecksums() throws IOException {
+        int entries = state.entriesInFile;
+        EntryChecksums checksums = new EntryChecksums(entryBytes);
+        for (int first = 0; first < entries; first += BLOCK_ENTRIES) {
+            checksums = checksums.plus(readUnverified(first, Math.min(BLOCK_ENTRIES, entries - first)));
+        }
+        state = new State(entries, new byte[0], 0, checksums);
+    }
+
+    /** Has no entries any more, and keeps checksums from now on. The file must be empty or missing. */
+    void restartWithChecksums() {
+        state = new State(0, new byte[0], 0, new EntryChecksums(entryBytes));
+    }
+
+    /** Takes the entries and checksums of an index whose file has got this one's name. */
+    void takeOver(IndexFile renamed) {
+        state = renamed.state;
+    }
+
+    /** The checksum of all entries. It reads nothing. */
+    int checksum() {
+        State now = state;
+        return now.checksums.sum(now.entriesInFile, ByteBuffer.wrap(now.tail, 0, now.tailBytes));
+    }
+
+    /** The checksum of the first {@code entries} in the file. */
+    int checksumOfFirst(int entries) throws IOException {
+        State now = state;
+        int block = blockStart(entries);
+        return now.checksums.sum(block, read(now, block, entries - block));
+    }
+
     /** Appends an entry. If the disk is full, the entry stays in memory until the next flush. */
     void append(ByteBuffer entry) {
         State now = state;
@@ -70,7 +106,7 @@ public final class IndexFile {
             tail = Arrays.copyOf(tail, Math.max(16 * entryBytes, 2 * tail.length));
         }
         entry.get(tail, now.tailBytes, entryBytes);
-        state = new State(now.entriesInFile, tail, now.tailBytes + entryBytes);
+        state = new State(now.entriesInFile, tail, now.tailBytes + entryBytes, now.checksums);
         if (state.tailBytes >= TAIL_BYTES && state.tailBytes % TAIL_BYTES < entryBytes) {
             tryFlush();
         }
@@ -91,7 +127,9 @@ public final class IndexFile {
         if (now.tailBytes > 0) {
             FileSystem.writeFully(
                     file.get(), ByteBuffer.wrap(now.tail, 0, now.tailBytes), (long) now.entriesInFile * entryBytes);
-            state = new State(now.entriesInFile + now.tailBytes / entryBytes, new byte[0], 0);
+            EntryChecksums checksums =
+                    now.checksums == null ? null : now.checksums.plus(ByteBuffer.wrap(now.tail, 0, now.tailBytes));
+            state = new State(count(now), new byte[0], 0, checksums);
             changed = true;
         }
     }
@@ -118,10 +156,13 @@ public final class IndexFile {
         State now = state;
         if (entries > now.entriesInFile && entries < count(now)) {
             int bytes = (entries - now.entriesInFile) * entryBytes;
-            state = new State(now.entriesInFile, Arrays.copyOf(now.tail, bytes), bytes);
+            state = new State(now.entriesInFile, Arrays.copyOf(now.tail, bytes), bytes, now.checksums);
         } else if (entries < count(now)) {
+            int block = blockStart(entries);
+            EntryChecksums checksums =
+                    now.checksums == null ? null : now.checksums.before(block).plus(read(now, block, entries - block));
             file.get().truncate((long) entries * entryBytes);
-            state = new State(entries, new byte[0], 0);
+            state = new State(entries, new byte[0], 0, checksums);
             changed = true;
         }
     }
@@ -154,13 +195,13 @@ public final class IndexFile {
         int high = now.entriesInFile; // entries from here on have greater keys
         while (high - low > BLOCK_ENTRIES) {
             int middle = (low + high) >>> 1;
-            if (key.of(read(middle, 1), 0) <= most) {
+            if (key.of(read(now, middle, 1), 0) <= most) {
                 low = middle + 1;
             } else {
                 high = middle;
             }
         }
-        return high == low ? low : low + search(read(low, high - low), high - low, key, most);
+        return high == low ? low : low + search(read(now, low, high - low), high - low, key, most);
     }
 
     /** The entries from {@code index} on that can be read at once; empty after the last one. */
@@ -168,7 +209,7 @@ public final class IndexFile {
         State now = state;
         int inTail = index - now.entriesInFile;
         return inTail < 0
-                ? read(index, Math.min(BLOCK_ENTRIES, -inTail))
+                ? read(now, index, Math.min(BLOCK_ENTRIES, -inTail))
                 : ByteBuffer.wrap(now.tail, inTail * entryBytes, now.tailBytes - inTail * entryBytes)
                         .slice();
     }
@@ -176,7 +217,7 @@ public final class IndexFile {
     private ByteBuffer entry(State now, int index) throws IOException {
         int inTail = index - now.entriesInFile;
         return inTail < 0
-                ? read(index, 1)
+                ? read(now, index, 1)
                 : ByteBuffer.wrap(now.tail, inTail * entryBytes, entryBytes).slice();
     }
 
@@ -198,7 +239,24 @@ public final class IndexFile {
         return low;
     }
 
-    private ByteBuffer read(int first, int entries) throws IOException {
+    private ByteBuffer read(State now, int first, int entries) throws IOException {
+        if (now.checksums == null || entries == 0) {
+            return readUnverified(first, entries);
+        }
+        int from = blockStart(first);
+        int upTo = Math.min(now.entriesInFile, blockStart(first + entries - 1) + EntryChecksums.BLOCK_ENTRIES);
+        ByteBuffer blocks = readUnverified(from, upTo - from);
+        if (!now.checksums.match(from, blocks)) {
+            throw SegmentChangedException.content(file.path(), (long) upTo * entryBytes);
+        }
+        return blocks.slice((first - from) * entryBytes, entries * entryBytes);
+    }
+
+    private static int blockStart(int entry) {
+        return entry - entry % EntryChecksums.BLOCK_ENTRIES;
+    }
+
+    private ByteBuffer readUnverified(int first, int entries) throws IOException {
         ByteBuffer target = ByteBuffer.allocate(entries * entryBytes);
         FileSystem.readFully(file.get(), target, (long) first * entryBytes);
         return target.flip();

@@ -24,4 +24,8 @@ public final class SegmentChangedException extends IOException {
     static SegmentChangedException missing(Path file) {
         return new SegmentChangedException("something else deleted or moved " + file);
     }
+
+    static SegmentChangedException unreadable(Path file, IOException cause) {
+        return new SegmentChangedException("something else damaged " + file + ": " + cause.getMessage());
+    }
 }

@@ -1,5 +1,8 @@
 package io.minikafka.broker.log.segment;
 
+import java.nio.channels.ClosedChannelException;
+import org.slf4j.LoggerFactory;
+import org.slf4j.Logger;
 import io.minikafka.broker.storage.FileSystem;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -13,16 +16,19 @@ import java.util.Optional;
  * entry has Kafka's format: an int16, version 0, and four int64, see {@link AbortedEntry}.
  *
  * <p>The other indexes are only hints. Without this one, {@code read_committed} consumers would get aborted records. So it is
- * fsynced before a snapshot of the producers is written, and a start makes the entries after its snapshot anew.
+ * fsynced before a snapshot of the producers is written, and a start makes the entries after its snapshot anew. It verifies the
+ * earlier ones with the {@link IndexChecksum} in that snapshot, and each later read is verified too.
  *
  * <p>Threads: as {@link IndexFile}.
  */
 public final class TransactionIndex {
     public static final int ENTRY_BYTES = 34;
 
+    private static final Logger LOG = LoggerFactory.getLogger(TransactionIndex.class);
     private static final short VERSION = 0;
     private static final IndexFile.Key BY_LAST_OFFSET = (entries, at) -> entries.getLong(at + 18);
 
+    private final FileSystem files;
     private final LazyChannel channel;
     private final IndexFile entries;
     private boolean synced = true; // used by the writer only
@@ -30,6 +36,38 @@ public final class TransactionIndex {
     TransactionIndex(FileSystem files, Path path, int entriesInFile) {
         this.channel = LazyChannel.creating(files, path);
         this.entries = new IndexFile(channel, ENTRY_BYTES, entriesInFile);
+        this.files = files;
+        if (entriesInFile == 0) {
+            entries.restartWithChecksums();
+        }
+    }
+
+    /** Reads the file of a log that is being opened. One that cannot be read is deleted, so that it does not {@link #matches match}. */
+    public void load() throws IOException {
+        try {
+            entries.keepChecksums();
+        } catch (IOException e) {
+            LOG.warn("{} cannot be read, and is deleted: {}", channel.path(), e.toString());
+            channel.closeUntilUsed();
+            files.delete(channel.path());
+            entries.restartWithChecksums();
+        }
+    }
+
+    /** Whether the entries before {@code offset} are exactly those that a snapshot at this offset has noted. After {@link #load}. */
+    public boolean matches(IndexChecksum noted, long offset) throws IOException {
+        return count() >= noted.entries()
+                && entries.checksumOfFirst(noted.entries()) == noted.checksum()
+                && countBefore(offset) == noted.entries();
+    }
+
+    int checksum() {
+        return entries.checksum();
+    }
+
+    /** Continues the finished index of a compaction, whose file has got this one's name. */
+    public void takeOver(TransactionIndex renamed) {
+        entries.takeOver(renamed.entries);
     }
 
     public LazyChannel channel() {
@@ -67,11 +105,22 @@ public final class TransactionIndex {
 
     /** Removes the entries of markers at {@code offset} or later. */
     public void truncateFrom(long offset) throws IOException {
-        int left = count() == 0 ? 0 : entries.countUpTo(BY_LAST_OFFSET, offset - 1);
+        truncate(countBefore(offset));
+    }
+
+    public void clear() throws IOException {
+        truncate(0);
+    }
+
+    private void truncate(int left) throws IOException {
         if (left < count()) {
             entries.truncate(left);
             synced = false; // or a power cut could bring the old entries back
         }
+    }
+
+    private int countBefore(long offset) throws IOException {
+        return count() == 0 ? 0 : entries.countUpTo(BY_LAST_OFFSET, offset - 1);
     }
 
     /** Writes all new entries to the files. Returns the segments for {@link #sync}. For the writer. */
@@ -140,12 +189,22 @@ public final class TransactionIndex {
                 }
                 try {
                     more = segment.transactionIndex().collect(from, upTo, limit, found);
+                } catch (ClosedChannelException | SegmentChangedException e) {
+                    throw e;
+                } catch (IOException e) {
+                    throw segment.transactionIndex().unreadable(e);
                 } finally {
                     segment.release();
                 }
             }
         }
         return Optional.of(found);
+    }
+
+    /** Only opening the log again rebuilds the index. That is not necessary if the file just cannot be opened now. */
+    private IOException unreadable(IOException failure) throws IOException {
+        channel.get();
+        return SegmentChangedException.unreadable(channel.path(), failure);
     }
 
     /** Returns whether later segments may have more. */

@@ -1,5 +1,8 @@
 package io.minikafka.broker.tool.dump;
 
+import io.minikafka.broker.storage.OffsetCheckpoint;
+import java.util.ArrayList;
+import java.util.List;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -55,8 +58,14 @@ final class CheckpointDump {
             }
             long position = version.length() + 1L + (announced == null ? 0 : announced.length() + 1);
             int count = 0;
+            List<String> rows = new ArrayList<>();
             for (String line = lines.readLine(); line != null; line = lines.readLine()) {
-                line(position, line);
+                if (!line.startsWith(OffsetCheckpoint.CHECKSUM)) {
+                    line(position, line);
+                } else if (count > 0 && !line.equals(OffsetCheckpoint.checksumRow(rows))) {
+                    report.problem(file.path(), position, "the checksum is wrong, so the broker ignores this file");
+                }
+                rows.add(line);
                 position += line.getBytes(StandardCharsets.UTF_8).length + 1L;
                 count++;
             }

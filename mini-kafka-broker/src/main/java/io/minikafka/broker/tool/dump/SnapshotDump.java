@@ -1,5 +1,6 @@
 package io.minikafka.broker.tool.dump;
 
+import io.minikafka.broker.log.producer.ProducerSnapshot;
 import java.io.EOFException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -18,6 +19,7 @@ final class SnapshotDump {
     private static final int HEAD_BYTES = 10;
     private static final int ROW_BYTES = 46;
     private static final int WINDOW_ROWS = 1024;
+    private static final int WINDOW_BYTES = WINDOW_ROWS * ROW_BYTES;
 
     private final LogFile file;
     private final Report report;
@@ -45,8 +47,10 @@ final class SnapshotDump {
                 report.problem(file.path(), 0, "version " + head.getShort(0) + " of snapshots is not known, must be 1");
                 return;
             }
-            long rows = (size - HEAD_BYTES) / ROW_BYTES;
-            if (head.getInt(COUNT_AT) * (long) ROW_BYTES != size - HEAD_BYTES) {
+            long announcedEnd = HEAD_BYTES + head.getInt(COUNT_AT) * (long) ROW_BYTES;
+            boolean isWhole = size == announcedEnd || hasIndexesAt(channel, announcedEnd, size);
+            long rows = ((isWhole ? announcedEnd : size) - HEAD_BYTES) / ROW_BYTES;
+            if (!isWhole) {
                 report.problem(
                         file.path(),
                         COUNT_AT,
@@ -56,7 +60,9 @@ final class SnapshotDump {
             crc.update(head.position(COUNT_AT));
             rows(channel, rows);
             long expected = Integer.toUnsignedLong(head.getInt(CRC_AT));
-            crc.update(read(channel, HEAD_BYTES + rows * ROW_BYTES, (int) ((size - HEAD_BYTES) % ROW_BYTES)));
+            for (long at = HEAD_BYTES + rows * ROW_BYTES; at < size; at += WINDOW_BYTES) {
+                crc.update(read(channel, at, (int) Math.min(WINDOW_BYTES, size - at)));
+            }
             if (crc.getValue() != expected) {
                 report.problem(
                         file.path(),
@@ -64,6 +70,15 @@ final class SnapshotDump {
                         String.format("the snapshot has CRC 0x%08x, its content has 0x%08x", expected, crc.getValue()));
             }
         }
+    }
+
+    /** Whether the rest of the file has the size of the checksums of transaction indexes that it announces. */
+    private static boolean hasIndexesAt(FileChannel channel, long position, long size) throws IOException {
+        return position >= HEAD_BYTES
+                && position + Integer.BYTES <= size
+                && size - position
+                        == ProducerSnapshot.bytesOfIndexes(
+                                read(channel, position, Integer.BYTES).getInt());
     }
 
     private void rows(FileChannel channel, long rows) throws IOException {

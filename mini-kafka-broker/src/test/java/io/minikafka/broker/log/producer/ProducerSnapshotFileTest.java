@@ -8,6 +8,7 @@ import io.minikafka.common.record.TimestampType;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.HexFormat;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** The content of a snapshot file. */
@@ -19,7 +20,7 @@ final class ProducerSnapshotFileTest {
         states.appended(new BatchMetadata(9, (short) 0, 4, 15, 4, 200, TimestampType.CREATE_TIME), false);
         states.appended(new BatchMetadata(7, (short) 1, 2, 22, 1, 400, TimestampType.CREATE_TIME), false);
 
-        byte[] content = ProducerSnapshot.of(states);
+        byte[] content = ProducerSnapshot.of(states, List.of());
 
         assertThat(HexFormat.of().formatHex(content))
                 .isEqualTo("0001" + "1d41d641" + "00000003"
@@ -29,7 +30,7 @@ final class ProducerSnapshotFileTest {
                         + "000000000000012c" + "ffffffff" + "ffffffffffffffff"
                         + "0000000000000007" + "0001" + "00000002" + "0000000000000016" + "00000001"
                         + "0000000000000190" + "ffffffff" + "ffffffffffffffff");
-        assertThat(ProducerSnapshot.read(content, TimestampType.CREATE_TIME))
+        assertThat(ProducerSnapshot.read(content, TimestampType.CREATE_TIME).rows())
                 .extracting(row -> row.batch().lastOffset())
                 .containsExactly(15L, 20L, 22L);
     }
@@ -38,7 +39,7 @@ final class ProducerSnapshotFileTest {
     void noDamageOfTheFileGoesUnnoticed() {
         ProducerStates states = new ProducerStates(TestLog.PARTITION, 1000);
         states.appended(new BatchMetadata(7, (short) 1, 2, 22, 1, 400, TimestampType.CREATE_TIME), false);
-        byte[] content = ProducerSnapshot.of(states);
+        byte[] content = ProducerSnapshot.of(states, List.of());
 
         for (int bytes = 0; bytes < content.length; bytes++) {
             byte[] cut = Arrays.copyOf(content, bytes);
