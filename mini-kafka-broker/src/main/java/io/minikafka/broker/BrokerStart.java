@@ -232,7 +232,7 @@ final class BrokerStart {
         logs.startCleaner(registry, cluster == null ? OtherReplicas.NONE : cluster.compaction(logs));
         LongAdder repaired = DamageStart.start(context, logs, registry);
         if (cluster != null) {
-            cluster.startRepairs(registry, logs.cleanerThread(), repaired::increment);
+            cluster.startRepairs(registry, logs, repaired::increment);
         }
         return registry;
     }

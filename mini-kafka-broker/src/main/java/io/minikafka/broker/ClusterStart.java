@@ -12,6 +12,7 @@ import io.minikafka.broker.cluster.Peers;
 import io.minikafka.broker.cluster.RaftRelay;
 import io.minikafka.broker.cluster.RemovalFile;
 import io.minikafka.broker.cluster.forward.Forwarder;
+import io.minikafka.broker.cluster.repair.NewCopies;
 import io.minikafka.broker.cluster.repair.OtherCopies;
 import io.minikafka.broker.cluster.repair.RepairContext;
 import io.minikafka.broker.cluster.repair.Repairs;
@@ -44,6 +45,7 @@ import io.minikafka.broker.topic.Partition;
 import io.minikafka.broker.topic.Tier;
 import io.minikafka.broker.topic.TopicRegistry;
 import io.minikafka.broker.transaction.TransactionRouting;
+import io.minikafka.common.TopicPartition;
 import io.minikafka.common.api.ApiMethod;
 import io.minikafka.common.api.CheckCompaction;
 import io.minikafka.common.api.ReadIntact;
@@ -56,10 +58,12 @@ import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Builds what only a broker of a cluster has.
@@ -83,6 +87,7 @@ final class ClusterStart {
     private final RetentionStart retention;
     private InetSocketAddress address; // null before the port is open
     private ClientThread forwarder; // null before requests are forwarded
+    private volatile Set<TopicPartition> withdrawn = Set.of(); // see NewCopies; written at the start
     private Repairs repairs; // null before the cleaner runs
     private ReplicaManager replicas; // null before the logs are opened
 
@@ -234,7 +239,8 @@ final class ClusterStart {
 
     /** Lets damaged replicas copy their records from the others. */
     @SuppressWarnings("FutureReturnValueIgnored") // no exception gets there
-    void startRepairs(TopicRegistry registry, EventExecutor cleaner, Runnable onRepaired) {
+    void startRepairs(TopicRegistry registry, LogsStart logs, Runnable onRepaired) {
+        EventExecutor cleaner = logs.cleanerThread();
         OtherCopies others = new OtherCopies(context.brokerId(), mode.metadata(), registry, mode.newPeers());
         start.dispatcher.with(
                 ApiMethod.READ_INTACT,
@@ -242,7 +248,10 @@ final class ClusterStart {
                         (access, request) -> CompletableFuture.supplyAsync(() -> others.answer(request), cleaner)));
         TimerClock clock = start.clock.clients();
         TokenBucket throttle = new TokenBucket(config.moveBytesPerSecond(), clock.nanos());
-        repairs = new Repairs(registry, new RepairContext(others, replicas, throttle, clock, cleaner), onRepaired);
+        RepairContext repair = new RepairContext(others, replicas, throttle, clock, cleaner);
+        NewCopies newCopies = new NewCopies(repair, logs.logs(), mode::reportedDamage);
+        withdrawn = newCopies.withdrawn();
+        repairs = new Repairs(registry, repair, newCopies, onRepaired);
         clock.schedule(cleaner, 0, REPAIRS.toNanos(), PeriodicTasks.surviving("repairs", repairs::poll));
     }
 
@@ -256,7 +265,8 @@ final class ClusterStart {
 
     /** Lets the other brokers lead what this one cannot serve, until it can. */
     void reportOffline(TopicRegistry registry) {
-        mode.reportOffline(registry::offlineReplicas);
+        mode.reportOffline(() -> Stream.concat(registry.offlineReplicas().stream(), withdrawn.stream())
+                .toList());
         mode.reportDamaged(() -> registry.partitions().stream()
                 .filter(replica -> !replica.log().damage().pending().isEmpty())
                 .map(Partition::id)

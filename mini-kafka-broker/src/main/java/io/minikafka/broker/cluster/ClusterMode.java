@@ -168,6 +168,11 @@ public final class ClusterMode implements AutoCloseable {
         offline = partitions;
     }
 
+    /** The replicas of all brokers that wait for a repair, as the controller has last reported them. On any thread. */
+    public ReportedDamage reportedDamage() {
+        return requests.damage();
+    }
+
     /** Sets where to find the replicas that wait for a repair. Intact ones should lead their partitions. */
     public void reportDamaged(Supplier<List<TopicPartition>> partitions) {
         damaged = partitions;

@@ -31,6 +31,13 @@ final class DamageFile {
                         Damage.Kind.valueOf(fields[2]),
                         Boolean.parseBoolean(fields[3])));
             }
+            long end = 0;
+            for (Damage damage : all) {
+                if (damage.from() < end || damage.upTo() <= damage.from()) {
+                    throw new IOException("rising offsets expected, not " + all);
+                }
+                end = damage.upTo();
+            }
             return all;
         } catch (IOException | IllegalArgumentException e) {
             LOG.warn("{} cannot be read and is ignored: {}", folder.resolve(FILE), e.toString());

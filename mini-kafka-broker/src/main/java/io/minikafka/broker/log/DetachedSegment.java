@@ -101,7 +101,7 @@ public final class DetachedSegment {
 
     private LogReader reader(long from) {
         LogView visible = view.withStart(from);
-        return new LogReader(partition, segment.path().getParent(), () -> visible, broken -> {});
+        return new LogReader(partition, segment.path().getParent(), () -> visible, broken -> {}, FailedReads.IGNORED);
     }
 
     /** Whether a region of it has not been closed yet. */

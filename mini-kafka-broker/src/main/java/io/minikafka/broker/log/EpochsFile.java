@@ -66,6 +66,7 @@ final class EpochsFile {
     }
 
     private static void create(FileSystem files, Path checksum) throws IOException {
-        files.open(checksum, StandardOpenOption.CREATE, StandardOpenOption.WRITE).close();
+        files.open(checksum, StandardOpenOption.CREATE, StandardOpenOption.WRITE)
+                .close();
     }
 }

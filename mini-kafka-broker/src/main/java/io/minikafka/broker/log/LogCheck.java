@@ -19,7 +19,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Checks parts of a log, and records the results in its {@link LogDamage}. Failures are {@link BrokerException}s.
  *
- * <p>Threads: the cleaner's, so that no segment is replaced during a check. {@link #requireIntact} is for any thread.
+ * <p>Threads: the cleaner's, so that no segment is replaced during a check. {@link #search} is for any thread.
  */
 public final class LogCheck {
     private static final Logger LOG = LoggerFactory.getLogger(LogCheck.class);
@@ -28,7 +28,11 @@ public final class LogCheck {
     private final LogView view;
 
     /** The result of {@link #step}. The damage, if any, ends at {@code nextOffset}. */
-    public record Step(long nextOffset, int bytes, Optional<Damage> damage) {}
+    public record Step(long nextOffset, int bytes, Optional<Damage> damage) {
+        static Step unchecked(long offset) {
+            return new Step(offset, 0, Optional.empty());
+        }
+    }
 
     /**
      * What a replica has from some offset up to {@code nextOffset}.
@@ -53,7 +57,7 @@ public final class LogCheck {
         this.view = log.view();
     }
 
-    /** Checks about {@code maxBytes} of one segment from {@code offset} on, and stops after the first damage. */
+    /** Checks about {@code maxBytes} of one segment on the disk from {@code offset} on, and stops after the first damage. */
     public Step step(long offset, int maxBytes) {
         return step(offset, maxBytes, batch -> {});
     }
@@ -69,7 +73,7 @@ public final class LogCheck {
         }
         int index = view.indexOf(from);
         Step step;
-        try (FileChannel channel = view.segment(index).openPrivately()) {
+        try (FileChannel channel = view.segment(index).openUncached()) {
             SegmentCheck check = new SegmentCheck(log, view, index, channel, maxBytes);
             step = view.segment(index).whileUsed(() -> scan(check, from, maxBytes, intact));
         } catch (NoSuchFileException e) {
@@ -153,40 +157,59 @@ public final class LogCheck {
         return new Part(true, nextOffset, batches.flip());
     }
 
-    /** Refuses a read that would meet damage, unless no other replica can repair that segment. Returns the checked bytes. */
-    int requireIntact(long offset, int maxBytes) {
+    /**
+     * Checks what a read of about {@code maxBytes} gets, up to the first damage. It checks nothing in a segment that no other replica can
+     * repair.
+     */
+    Step search(long offset, int maxBytes) {
         int index = view.indexOf(offset);
         Segment segment = view.segment(index);
         if (offset < view.logStartOffset()
                 || offset >= view.logEndOffset()
                 || log.damage().isLostBetween(segment.baseOffset(), view.endOffsetOf(index))
                 || !segment.tryRetain()) {
-            return 0;
+            return Step.unchecked(offset);
         }
         Step step;
         try {
             step = upToDamage(new SegmentCheck(log, view, index, segment.channel(), maxBytes), offset, maxBytes);
-        } catch (IOException e) { // the repair begins with another check, which shows whether the failure lasts
-            LOG.warn("{} cannot be read: {}", segment.path(), e.toString());
-            step = new Step(offset + 1, 0, Optional.of(new Damage(offset, offset + 1, Damage.Kind.CORRUPT)));
+        } catch (IOException e) { // the process may only lack file descriptors, which a repair finds out first
+            LOG.warn("{} cannot be opened: {}", segment.path(), e.toString());
+            boolean isSuspect = log.damage().isReplicated() || e instanceof NoSuchFileException;
+            step = isSuspect ? unreadable(offset, index) : Step.unchecked(offset);
         } finally {
             segment.release();
         }
         if (step.damage.isPresent()) {
             requireOpen();
             log.damage().suspect(step.damage.get());
-            throw log.damage().refusal(step.damage.get());
         }
-        return step.bytes;
+        return step;
     }
 
-    private static Step upToDamage(SegmentCheck check, long offset, int maxBytes) throws IOException {
+    private Step upToDamage(SegmentCheck check, long offset, int maxBytes) {
+        try {
+            return readUpToDamage(check, offset, maxBytes);
+        } catch (ClosedChannelException e) {
+            return Step.unchecked(offset); // no failure of the disk
+        } catch (IOException e) {
+            int index = view.indexOf(offset);
+            if (!log.damage().isKnownAt(Math.max(offset, check.nextOffset()))) {
+                LOG.warn("{} cannot be read: {}", view.segment(index).path(), e.toString());
+            }
+            return unreadable(Math.max(offset, check.nextOffset()), index);
+        }
+    }
+
+    private Step readUpToDamage(SegmentCheck check, long offset, int maxBytes) throws IOException {
         check.seek(offset);
         int bytes = 0;
         while (bytes < Math.max(1, maxBytes)) {
             Optional<SegmentCheck.Batch> batch = check.next();
             if (batch.isEmpty()) {
-                Optional<Damage> damage = check.damage();
+                // A repair finds the end of the damage. Without one, it is searched once, for the operator.
+                boolean needsEnd = !log.damage().isReplicated() && !log.damage().isKnownAt(check.nextOffset());
+                Optional<Damage> damage = needsEnd ? check.skipDamage() : check.damage();
                 return new Step(damage.map(Damage::upTo).orElse(check.nextOffset()), bytes, damage);
             }
             bytes += batch.get().nextOffset() > offset ? batch.get().bytes() : 0;

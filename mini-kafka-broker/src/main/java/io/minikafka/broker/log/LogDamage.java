@@ -27,12 +27,15 @@ public final class LogDamage {
 
     /** Beyond this number, the ranges of a segment are merged. */
     private static final int MAX_RANGES = 100;
+    /** The search for the cause of a failed read runs on the reader's thread. The background check finds what it misses. */
+    private static final int MAX_SEARCH_BYTES = 16 << 20;
 
     private final PartitionLog log;
     private final ReentrantLock lock = new ReentrantLock();
     private volatile List<Damage> known = List.of(); // sorted and disjoint
     private volatile boolean isReplicated; // written by the metadata thread
     private volatile boolean areGapsKnown; // written once
+    private volatile Damage unconfirmed; // null if the start of the log was known when it was opened
 
     LogDamage(PartitionLog log) {
         this.log = log;
@@ -42,6 +45,11 @@ public final class LogDamage {
     void open(MissingOffsets missing, FolderListing listing) throws IOException {
         if (log.logEndOffset() > 0 && log.durability().outOfService().isEmpty() && listing.has(DamageFile.FILE)) {
             known = without(DamageFile.load(log.files(), log.folder()), log.logEndOffset(), Long.MAX_VALUE);
+        }
+        if (unconfirmed != null) {
+            List<Damage> all = new ArrayList<>(List.of(unconfirmed));
+            all.addAll(without(known, 0, unconfirmed.upTo()));
+            known = List.copyOf(all);
         }
         if (log.segmentCount() == 1 || !log.context.onStorageThread(log.partition(), () -> findGaps(missing))) {
             findGaps(missing);
@@ -106,9 +114,9 @@ public final class LogDamage {
     }
 
     /**
-     * Refuses a read that another replica may serve better. Readers that keep up pay nothing. For a follower, which reads without a limit
-     * and would spread damage, it checks all batches that a checkpoint has synced or that are in closed segments. For a consumer, it checks those in closed
-     * segments within the {@link ReadCheckBudget}.
+     * Refuses a read that another replica may serve better. Readers that keep up pay nothing: only batches in closed segments and those
+     * that a checkpoint has synced are checked. For a follower, which reads without a limit and would spread damage, it checks all of
+     * them, and for a consumer as many as the {@link ReadCheckBudget} allows.
      */
     void checkRead(long offset, int maxBytes, long upToOffset) {
         if (!isReplicated || offset < log.logStartOffset()) {
@@ -116,12 +124,13 @@ public final class LogDamage {
         }
         requireNonePendingFrom(offset);
         LogView view = log.view();
-        boolean isInClosedSegment =
-                offset < view.segment(view.segmentCount() - 1).baseOffset();
-        if (upToOffset == Long.MAX_VALUE
-                && (isInClosedSegment || offset < log.flusher.progress().syncedOffset())) {
+        long activeOffset = view.segment(view.segmentCount() - 1).baseOffset();
+        if (offset >= Math.max(activeOffset, log.flusher.progress().syncedOffset())) {
+            return;
+        }
+        if (upToOffset == Long.MAX_VALUE) {
             requireIntact(offset, maxBytes);
-        } else if (isInClosedSegment) {
+        } else {
             checkWithinBudget(offset, maxBytes);
         }
     }
@@ -131,19 +140,58 @@ public final class LogDamage {
         ReadCheckBudget budget = log.context.readChecks();
         int bytesLeft = budget.bytesLeft(log.context.clock().millis());
         if (bytesLeft > 0 || !areGapsKnown) {
-            log.durability().requireInService();
-            budget.spend(new LogCheck(log).requireIntact(offset, Math.min(maxBytes, bytesLeft)));
+            budget.spend(requireIntact(offset, Math.min(maxBytes, bytesLeft)).bytes());
         }
         requireNonePendingFrom(offset); // the search for gaps may just have ended
     }
 
-    /** Refuses a read that another replica may serve better, and checks all its batches. */
-    void requireIntact(long offset, int maxBytes) {
-        if (isReplicated) {
-            log.durability().requireInService();
-            requireNonePendingFrom(offset);
-            new LogCheck(log).requireIntact(offset, maxBytes);
+    /**
+     * Checks all batches of a read, and refuses it if another replica may serve it better. The result has no bytes if there is no such
+     * replica.
+     */
+    public LogCheck.Step requireIntact(long offset, int maxBytes) {
+        if (!isReplicated) {
+            return LogCheck.Step.unchecked(offset);
         }
+        log.durability().requireInService();
+        requireNonePendingFrom(offset);
+        LogCheck.Step step = new LogCheck(log).search(offset, maxBytes);
+        if (step.damage().isPresent()) {
+            throw refusal(step.damage().get());
+        }
+        return step;
+    }
+
+    /** See {@link FailedReads#report}. */
+    Optional<BrokerException> readFailed(long offset, int bytes) {
+        try {
+            return new LogCheck(log)
+                    .search(offset, Math.min(bytes, MAX_SEARCH_BYTES))
+                    .damage()
+                    .filter(damage -> isReplicated)
+                    .map(this::refusal);
+        } catch (BrokerException closed) {
+            return Optional.of(closed);
+        }
+    }
+
+    boolean isKnownAt(long offset) {
+        return known.stream().anyMatch(damage -> damage.overlaps(offset, offset + 1));
+    }
+
+    /** See {@link UnconfirmedStart}. To be called first. */
+    void presumeMissing(Damage gap) {
+        unconfirmed = gap;
+    }
+
+    /** Whether nothing has shown yet that the records before the first segment were deleted on purpose. */
+    public boolean isStartUnconfirmed() {
+        return unconfirmed != null && log.logStartOffset() == unconfirmed.from();
+    }
+
+    /** Whether these offsets are only presumed to be missing. If no other replica has them either, retention has deleted them. */
+    public boolean isUnconfirmed(Damage damage) {
+        return isStartUnconfirmed() && damage.upTo() <= unconfirmed.upTo();
     }
 
     /** @throws BrokerException KAFKA_STORAGE_ERROR if damage is pending at or after {@code offset} */

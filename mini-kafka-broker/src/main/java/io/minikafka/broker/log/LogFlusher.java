@@ -202,8 +202,7 @@ final class LogFlusher {
         Optional<byte[]> content = writer.inEpochs(LeaderEpochs::takeChanged);
         if (content.isPresent()) {
             try {
-                files.whileOpen(
-                        () -> EpochsFile.write(context.files(), files.folder(), content.get()));
+                files.whileOpen(() -> EpochsFile.write(context.files(), files.folder(), content.get()));
             } catch (IOException e) {
                 writer.inEpochs(epochs -> {
                     epochs.notWritten();

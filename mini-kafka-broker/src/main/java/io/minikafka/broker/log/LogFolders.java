@@ -119,6 +119,11 @@ final class LogFolders {
         adopted.add(partition);
     }
 
+    /** Takes back {@link #adopt}. */
+    void disown(TopicPartition partition) {
+        adopted.remove(partition);
+    }
+
     private List<Path> list() {
         try {
             return files.list(data.path());

@@ -53,6 +53,7 @@ public final class LogLoader {
     private final MissingOffsets missing;
     private final List<Path> broughtBack = new ArrayList<>(); // marks of segments that are in the log again
     private long newestSnapshot;
+    private Optional<Damage> unconfirmed = Optional.empty();
 
     LogLoader(TopicPartition partition, FolderListing listing, LogConfig config, LogContext context) {
         this.partition = partition;
@@ -70,6 +71,11 @@ public final class LogLoader {
         return missing;
     }
 
+    /** The offsets that {@link #load} presumes to be missing; see {@link UnconfirmedStart}. */
+    Optional<Damage> unconfirmed() {
+        return unconfirmed;
+    }
+
     OpenedLog load(LastStop lastStop, LogCheckpoints checkpoints) throws IOException {
         if (checkpoints.failure().isPresent()) {
             return withoutFiles(checkpoints.progress(), checkpoints.failure());
@@ -78,9 +84,12 @@ public final class LogLoader {
             files.createFolders(folder);
         }
         SegmentSwap.recover(files, listing, partition);
+        UnconfirmedStart.removePlaceholder(files, listing);
+        boolean needsMark =
+                checkpoints.replicated() && StartMark.find(listing.paths()).isEmpty();
         List<Segment> segments = new ArrayList<>();
         try {
-            long startOffset = storedStart(checkpoints);
+            long startOffset = LogStart.load(files, listing, partition, checkpoints);
             findSegments(segments, listFiles(startOffset, checkpoints));
             removeBefore(startOffset, segments);
             if (segments.isEmpty()) {
@@ -96,8 +105,15 @@ public final class LogLoader {
             boolean isLost =
                     found.endOffset() < startOffset && found.outOfService().isEmpty();
             OpenedLog opened = isLost ? beginAnew(startOffset, found) : found.startingAt(startOffset);
+            if (needsMark
+                    && startOffset < opened.startOffset()
+                    && opened.outOfService().isEmpty()) {
+                unconfirmed = Optional.of(new Damage(startOffset, opened.startOffset(), Damage.Kind.MISSING));
+                opened = opened.withFirst(
+                        UnconfirmedStart.createPlaceholder(files, segments.get(0), startOffset, config));
+            }
             long unchangedUpTo = lastStop == LastStop.CLEAN ? opened.endOffset() : opened.recoveryPoint();
-            producers.load(opened, listing, Math.min(unchangedUpTo, firstBroughtBack()), config.timestampType());
+            producers.load(opened, listing, Math.min(unchangedUpTo, firstBroughtBack()), config);
             forgetBroughtBack();
             return opened;
         } catch (IOException | RuntimeException e) {
@@ -105,15 +121,6 @@ public final class LogLoader {
             producers.states().close();
             throw e;
         }
-    }
-
-    private long storedStart(LogCheckpoints checkpoints) throws IOException {
-        if (!listing.has(LogStart.FILE)) {
-            return 0;
-        }
-        return checkpoints.replicated()
-                ? LogStart.loadChecked(files, listing, partition)
-                : LogStart.load(files, folder, partition);
     }
 
     /** A snapshot may show a loss that the recovery point does not. A follower has such snapshots after each truncation. */
@@ -164,18 +171,17 @@ public final class LogLoader {
         }
     }
 
-    /** Leaves out the {@link StartMark} of a replica. That of any other log is deleted as a temporary file. */
+    /** Leaves out the {@link StartMark} if the log keeps it up to date. Otherwise it is deleted as a temporary file. */
     private Set<Path> listFiles(long startOffset, LogCheckpoints checkpoints) throws IOException {
-        Set<Path> paths = new LinkedHashSet<>(listing.paths());
         if (!checkpoints.replicated()) {
-            missing.reportFirst(paths, startOffset);
-            return paths;
-        }
-        if (missing.keepStart(paths, startOffset, config)) {
+            missing.reportFirst(listing.paths(), startOffset);
+        } else if (missing.keepStart(listing.paths(), startOffset, config)) {
             listing.invalidate();
-            paths = new LinkedHashSet<>(listing.paths());
         }
-        paths.removeIf(path -> StartMark.offsetOf(path).isPresent());
+        Set<Path> paths = new LinkedHashSet<>(listing.paths());
+        if (checkpoints.replicated() || listing.has(LogStart.FILE)) {
+            paths.removeIf(path -> StartMark.offsetOf(path).isPresent());
+        }
         return paths;
     }
 

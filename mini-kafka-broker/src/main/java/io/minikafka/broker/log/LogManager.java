@@ -258,6 +258,38 @@ public final class LogManager {
         });
     }
 
+    /** Closes a follower's log and recovers it, as a start after a crash would. The result may be out of service. */
+    public PartitionLog reopen(PartitionLog log, LogSpec spec) {
+        leaveJournal(log);
+        logs.withdraw(log.partition(), log.flusher.progress());
+        truncated.add(log.partition());
+        log.close();
+        folders.disown(log.partition()); // if its topic id is damaged, it is kept as a stray
+        return openAtStart(log.partition(), spec);
+    }
+
+    /**
+     * Keeps the folder of a follower's log as a stray, without reading or changing its files. Returns an empty log.
+     *
+     * @throws BrokerException KAFKA_STORAGE_ERROR; then the log is closed, and this call has to be repeated
+     */
+    public PartitionLog replaceWithEmpty(PartitionLog log, LogSpec spec) {
+        TopicPartition partition = log.partition();
+        forget(partition);
+        cleanerOffsets.remove(partition);
+        try {
+            if (!logs.storeRecoveryPoints()) {
+                throw notStored();
+            }
+            if (folders.exists(partition)) {
+                folders.replace(partition, spec.topicId());
+            }
+        } catch (IOException e) {
+            throw LogErrors.storageError("setting " + log.folder() + " aside", e);
+        }
+        return openLog(partition, spec);
+    }
+
     /** Makes a repaired segment part of a follower's log, and returns the log to use from now on. Fails as {@link #cutTo} does. */
     public PartitionLog install(RepairedSegment segment) {
         PartitionLog log = segment.log();

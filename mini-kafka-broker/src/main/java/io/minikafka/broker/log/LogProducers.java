@@ -1,29 +1,31 @@
 package io.minikafka.broker.log;
 
-import io.minikafka.broker.log.segment.TransactionIndex;
-import io.minikafka.broker.log.segment.IndexChecksum;
-import java.util.HashMap;
-import java.util.Map;
 import io.minikafka.broker.log.producer.ProducerRebuild;
 import io.minikafka.broker.log.producer.ProducerSnapshots;
 import io.minikafka.broker.log.producer.ProducerSnapshots.Loaded;
 import io.minikafka.broker.log.producer.ProducerSnapshots.Taken;
 import io.minikafka.broker.log.producer.ProducerStates;
 import io.minikafka.broker.log.segment.AbortedCounts;
+import io.minikafka.broker.log.segment.IndexChecksum;
+import io.minikafka.broker.log.segment.LogConfig;
 import io.minikafka.broker.log.segment.LogView;
 import io.minikafka.broker.log.segment.Segment;
+import io.minikafka.broker.log.segment.TransactionIndex;
 import io.minikafka.broker.storage.FolderListing;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.record.RecordBatch;
 import io.minikafka.common.record.TimestampType;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /**
  * The idempotent producers of one log. At a start their state comes from three sources: the newest valid snapshot, the
@@ -86,7 +88,8 @@ final class LogProducers {
      *
      * @param trustedUpTo the log is unchanged up to this offset
      */
-    void load(OpenedLog log, FolderListing listing, long trustedUpTo, TimestampType timestampType) throws IOException {
+    void load(OpenedLog log, FolderListing listing, long trustedUpTo, LogConfig config) throws IOException {
+        TimestampType timestampType = config.timestampType();
         long startOffset = log.segments().get(0).baseOffset();
         for (Segment segment : log.segments()) {
             segment.transactionIndex().load();
@@ -98,7 +101,7 @@ final class LogProducers {
             context.files().delete(listing.folder().resolve(AbortedCounts.FILE));
         }
         Optional<Loaded> newest = snapshots.newest(startOffset, trustedUpTo, timestampType);
-        while (newest.isPresent() && !indexesMatch(newest.get(), log.segments())) {
+        while (newest.isPresent() && !indexesMatch(newest.get(), log.segments(), config)) {
             snapshots.removeAbove(newest.get().offset() - 1);
             newest = snapshots.newest(startOffset, trustedUpTo, timestampType);
         }
@@ -121,18 +124,20 @@ final class LogProducers {
     }
 
     /** A snapshot without checksums has seen no aborted transaction, or is that of an earlier release. */
-    private boolean indexesMatch(Loaded snapshot, List<Segment> segments) throws IOException {
+    private boolean indexesMatch(Loaded snapshot, List<Segment> segments, LogConfig config) throws IOException {
         Map<Long, IndexChecksum> noted = new HashMap<>();
         snapshot.content().indexes().forEach(index -> noted.put(index.baseOffset(), index));
         for (Segment segment : noted.isEmpty() ? List.<Segment>of() : segments) {
             long base = segment.baseOffset();
             TransactionIndex index = segment.transactionIndex();
             if (!index.matches(noted.getOrDefault(base, new IndexChecksum(base, 0, 0)), snapshot.offset())) {
-                LOG.warn(
-                        "{}: {} does not match the snapshot at offset {}, and is made again from the batches",
-                        partition,
-                        index.channel().path(),
-                        snapshot.offset());
+                // A crash can come between a compaction and the next snapshot.
+                LOG.atLevel(config.compaction().isPresent() ? Level.INFO : Level.WARN)
+                        .log(
+                                "{}: {} does not match the snapshot at offset {}, and is made again from the batches",
+                                partition,
+                                index.channel().path(),
+                                snapshot.offset());
                 return false;
             }
         }
@@ -152,7 +157,8 @@ final class LogProducers {
      *
      * @param whenDone runs under the lock
      */
-    void complete(Supplier<LogView> view, ReentrantLock appendLock, Runnable whenDone) {
+    void complete(Supplier<LogView> view, ReentrantLock appendLock, FailedReads failures, Runnable whenDone) {
+        older.onFailure(offset -> failures.report(offset, Integer.MAX_VALUE));
         if (isShort(view.get()) || !context.onStorageThread(partition, () -> goOn(view, appendLock, whenDone))) {
             while (!older.isDone()) {
                 older.step(view.get(), appendLock);

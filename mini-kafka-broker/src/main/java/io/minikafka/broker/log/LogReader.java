@@ -5,6 +5,7 @@ import io.minikafka.broker.log.segment.LogErrors;
 import io.minikafka.broker.log.segment.LogView;
 import io.minikafka.broker.log.segment.Segment;
 import io.minikafka.broker.log.segment.SegmentBatches;
+import io.minikafka.broker.log.segment.SegmentChangedException;
 import io.minikafka.broker.log.segment.TimestampOffset;
 import io.minikafka.broker.log.segment.TimestampSearch;
 import io.minikafka.broker.log.segment.TransactionIndex;
@@ -36,8 +37,15 @@ final class LogReader {
     private final Path folder;
     private final Supplier<LogView> view;
     private final Consumer<Segment> onBrokenIndex;
+    private final FailedReads failures;
 
-    LogReader(TopicPartition partition, Path folder, Supplier<LogView> view, Consumer<Segment> onBrokenIndex) {
+    LogReader(
+            TopicPartition partition,
+            Path folder,
+            Supplier<LogView> view,
+            Consumer<Segment> onBrokenIndex,
+            FailedReads failures) {
+        this.failures = failures;
         this.partition = partition;
         this.folder = folder;
         this.view = view;
@@ -184,20 +192,30 @@ final class LogReader {
             LogRegion region = new LogRegion(
                     segment,
                     segment.channel(),
-                    start,
-                    end - start,
-                    readEnd.offset() - from,
-                    naming.in(now, from, readEnd.offset()));
+                    new LogRegion.Extent(start, end - start, from, readEnd.offset() - from),
+                    naming.in(now, from, readEnd.offset()),
+                    failures);
             handedOver = true;
             return region;
         } catch (IOException e) {
-            throw LogErrors.storageError("read of " + partition + " at offset " + offset + " in " + folder, e);
+            throw failed(
+                    "read of " + partition + " at offset " + offset,
+                    Math.max(offset, segment.baseOffset()),
+                    maxBytes,
+                    e);
         } finally {
             reportIfBroken(segment);
             if (!handedOver) {
                 segment.release();
             }
         }
+    }
+
+    /** A segment that something else has changed takes the whole log out of service instead. */
+    private BrokerException failed(String what, long offset, int bytes, IOException e) {
+        Optional<BrokerException> refusal =
+                e instanceof SegmentChangedException ? Optional.empty() : failures.report(offset, bytes);
+        return refusal.orElseGet(() -> LogErrors.storageError(what + " in " + folder, e));
     }
 
     private static LogRegion.Transactions aborted(LogView now, long from, long upTo) throws IOException {
@@ -244,7 +262,8 @@ final class LogReader {
         try {
             return search.in(segment, now.endOffsetOf(index));
         } catch (IOException e) {
-            throw LogErrors.storageError("search of " + partition + " by time in " + folder, e);
+            long from = Math.max(now.logStartOffset(), segment.baseOffset());
+            throw failed("search of " + partition + " by time", from, now.bytesOf(index), e);
         } finally {
             reportIfBroken(segment);
             segment.release();

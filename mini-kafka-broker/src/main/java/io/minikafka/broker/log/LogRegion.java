@@ -1,14 +1,17 @@
 package io.minikafka.broker.log;
 
+import io.minikafka.broker.log.segment.LogErrors;
 import io.minikafka.broker.log.segment.Segment;
 import io.minikafka.broker.storage.FileSystem;
 import io.minikafka.common.error.BrokerException;
-import io.minikafka.common.error.ErrorCode;
 import io.minikafka.common.record.AbortedTransaction;
+import io.minikafka.common.record.RecordBatch;
+import io.minikafka.common.record.RecordBatches;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
@@ -25,16 +28,21 @@ public final class LogRegion implements AutoCloseable {
      */
     public static final int MANY_ABORTED = 1000;
 
-    private static final LogRegion EMPTY = new LogRegion(null, null, 0, 0, 0, Transactions.NONE);
+    private static final LogRegion EMPTY =
+            new LogRegion(null, null, new Extent(0, 0, 0, 0), Transactions.NONE, FailedReads.IGNORED);
+    /** More than the kernel moves to a socket at once. */
+    private static final int PROBE_BYTES = 128 << 10;
 
     private final Segment segment; // null in the empty region, and in memory
     private final FileChannel channel;
     private final ByteBuffer memory; // null unless the region is in memory
-    private final int position;
-    private final int sizeInBytes;
-    private final long offsetCount;
+    private final Extent extent;
     private final Transactions transactions;
+    private final FailedReads failures;
     private final AtomicBoolean closed = new AtomicBoolean();
+
+    /** Where a region is in its file, and which offsets its reader gets. */
+    record Extent(int position, int bytes, long firstOffset, long offsetCount) {}
 
     /** The transactions with records in a region, as far as the reader wants to know. */
     record Transactions(List<AbortedTransaction> aborted, List<AbortedTransaction> open) {
@@ -42,18 +50,11 @@ public final class LogRegion implements AutoCloseable {
     }
 
     /** Takes over a reference to {@code segment} and releases it in {@link #close}. */
-    LogRegion(
-            Segment segment,
-            FileChannel channel,
-            int position,
-            int sizeInBytes,
-            long offsetCount,
-            Transactions transactions) {
+    LogRegion(Segment segment, FileChannel channel, Extent extent, Transactions transactions, FailedReads failures) {
         this.segment = segment;
         this.channel = channel;
-        this.position = position;
-        this.sizeInBytes = sizeInBytes;
-        this.offsetCount = offsetCount;
+        this.extent = extent;
+        this.failures = failures;
         this.transactions = transactions;
         this.memory = null;
     }
@@ -61,9 +62,8 @@ public final class LogRegion implements AutoCloseable {
     private LogRegion(ByteBuffer memory) {
         this.segment = null;
         this.channel = null;
-        this.position = 0;
-        this.sizeInBytes = memory.remaining();
-        this.offsetCount = 0;
+        this.extent = new Extent(0, memory.remaining(), 0, 0);
+        this.failures = FailedReads.IGNORED;
         this.transactions = Transactions.NONE;
         this.memory = memory;
     }
@@ -84,18 +84,18 @@ public final class LogRegion implements AutoCloseable {
     }
 
     public boolean isEmpty() {
-        return sizeInBytes == 0;
+        return extent.bytes == 0;
     }
 
     public int sizeInBytes() {
-        return sizeInBytes;
+        return extent.bytes;
     }
 
     /**
      * The number of offsets from the requested one to the end; the number of records, unless compaction removed some.
      */
     public long offsetCount() {
-        return offsetCount;
+        return extent.offsetCount;
     }
 
     /**
@@ -118,7 +118,7 @@ public final class LogRegion implements AutoCloseable {
 
     /** The position of the first batch in {@link #channel}. */
     public long position() {
-        return position;
+        return extent.position;
     }
 
     /** The open file, for positional reads only; the caller must not close it. The empty region has none. */
@@ -129,21 +129,44 @@ public final class LogRegion implements AutoCloseable {
         return channel;
     }
 
-    /** Gives this region away for one with only the batches between two positions of the file, which have so many offsets. */
-    LogRegion narrowTo(int start, int end, long offsets) {
+    /** Gives this region away for one with only some of its batches. */
+    LogRegion narrowTo(Extent part) {
         closed.set(true);
-        return new LogRegion(segment, channel, start, end - start, offsets, transactions);
-    }
-
-    /** Copies the bytes into a new buffer. */
-    public ByteBuffer readFully() {
-        ByteBuffer bytes = ByteBuffer.allocate(sizeInBytes);
-        readFully(bytes);
-        return bytes.flip();
+        return new LogRegion(segment, channel, part, transactions, failures);
     }
 
     /**
-     * Copies all its bytes to where {@code target} is.
+     * Copies the bytes into a new buffer, for a reader in the broker. It can have corrupt batches only if no other replica may serve
+     * them better.
+     *
+     * @throws BrokerException KAFKA_STORAGE_ERROR
+     */
+    public ByteBuffer readFully() {
+        ByteBuffer bytes = ByteBuffer.allocate(extent.bytes);
+        readFully(bytes);
+        bytes.flip();
+        Optional<BrokerException> refusal = segment == null || areIntact(bytes) ? Optional.empty() : reportFailure();
+        if (refusal.isPresent()) {
+            throw refusal.get();
+        }
+        return bytes;
+    }
+
+    /** Whether the buffer has nothing but whole batches with the right CRC. */
+    static boolean areIntact(ByteBuffer batches) {
+        int intactBytes = 0;
+        try {
+            for (RecordBatch batch : RecordBatches.in(batches)) {
+                intactBytes += batch.isCrcValid() ? batch.sizeInBytes() : 0;
+            }
+        } catch (BrokerException invalidHeader) {
+            return false;
+        }
+        return intactBytes == batches.remaining();
+    }
+
+    /**
+     * Copies all its bytes to where {@code target} is, and does not check them.
      *
      * @throws BrokerException KAFKA_STORAGE_ERROR naming the file, where it cannot be read or is too short
      */
@@ -154,17 +177,28 @@ public final class LogRegion implements AutoCloseable {
         if (segment == null) {
             return;
         }
-        ByteBuffer bytes = target.slice(target.position(), sizeInBytes);
         try {
-            FileSystem.readFully(segment.channel(), bytes, position);
+            FileSystem.readFully(segment.channel(), target.slice(target.position(), extent.bytes), extent.position);
         } catch (IOException e) {
-            throw new BrokerException(
-                    ErrorCode.KAFKA_STORAGE_ERROR,
-                    "reading " + sizeInBytes + " bytes at position " + position + " of " + segment.path() + ": "
-                            + e.getMessage(),
-                    e);
+            String what = "reading " + extent.bytes + " bytes at position " + extent.position + " of " + segment.path();
+            throw reportFailure().orElseGet(() -> LogErrors.storageError(what, e));
         }
-        target.position(target.position() + sizeInBytes);
+        target.position(target.position() + extent.bytes);
+    }
+
+    /** To be called before {@link #close} if a transfer has ended early, which the disk or the socket may have caused. */
+    public void transferEnded(long sentBytes) {
+        try {
+            ByteBuffer next = ByteBuffer.allocate((int) Math.min(PROBE_BYTES, extent.bytes - sentBytes));
+            FileSystem.readFully(channel, next, extent.position + sentBytes);
+        } catch (IOException e) {
+            reportFailure();
+        }
+    }
+
+    /** See {@link FailedReads#report}. */
+    Optional<BrokerException> reportFailure() {
+        return failures.report(extent.firstOffset, extent.bytes);
     }
 
     @Override

@@ -39,25 +39,24 @@ final class LogStart {
     }
 
     /**
-     * The same for a replica. The file has no checksum, and followers would adopt a start that damage has raised. So it counts only up to
-     * the {@link StartMark}, which always moves first.
+     * The offset before which records were deleted on purpose. The file has no checksum, so it counts only up to the {@link StartMark},
+     * which always moves first. For a replica the mark alone decides, because it also records what retention has deleted.
      */
-    static long loadChecked(FileSystem files, FolderListing listing, TopicPartition partition) throws IOException {
+    static long load(FileSystem files, FolderListing listing, TopicPartition partition, LogCheckpoints checkpoints)
+            throws IOException {
         Path folder = listing.folder();
-        long stored = load(files, folder, partition);
-        long marked = stored == 0 ? 0 : StartMark.find(listing.paths()).orElse(stored);
-        if (stored <= marked) {
-            return stored;
+        long stored = listing.has(FILE) ? load(files, folder, partition) : 0;
+        long marked = StartMark.find(listing.paths()).orElse(stored);
+        if (stored > marked) {
+            LOG.warn(
+                    "{}: {} has offset {}, but the log begins at {}; it is corrected", partition, FILE, stored, marked);
+            files.freeRoom(() -> store(files, folder, marked));
         }
-        LOG.warn("{}: {} has offset {}, but the log begins at {}; it is corrected", partition, FILE, stored, marked);
-        files.freeRoom(() -> store(files, folder, marked));
-        return marked;
+        return checkpoints.replicated() ? marked : Math.min(stored, marked);
     }
 
     static void store(FileSystem files, Path folder, long offset) throws IOException {
-        if (StartMark.find(files.list(folder)).isPresent()) {
-            StartMark.set(files, folder, offset);
-        }
+        StartMark.set(files, folder, offset);
         files.replace(folder.resolve(FILE), CheckpointText.of(List.of(Long.toString(offset))));
         files.syncFolder(folder.getParent()); // a new folder could be lost with all that is in it
     }

@@ -28,7 +28,7 @@ final class LogTrim {
     private final FileSystem files;
     private final LogContext context;
     private final Retention retention;
-    private volatile boolean marksStart; // once the log has had other replicas
+    private volatile boolean marksStart; // once the log has had other replicas, or a stored start
     private volatile long markedStart = -1; // written by markStart
     private volatile long startBeforeStore = STORED; // kept after a failure; written by whoever moves the start
 
@@ -190,7 +190,10 @@ final class LogTrim {
 
     /** Writes the first mark once the log has a closed segment, or its start has moved. Does not wait. */
     void markStartSoon() {
-        if (marksStart && markedStart < 0 && (log.segmentCount() > 1 || log.logStartOffset() > 0)) {
+        if (marksStart
+                && markedStart < 0
+                && (log.segmentCount() > 1 || log.logStartOffset() > 0)
+                && !log.damage().isStartUnconfirmed()) {
             context.onStorageThread(log.partition(), () -> {
                 try {
                     log.whileOpen(this::markStart);
@@ -211,6 +214,7 @@ final class LogTrim {
     }
 
     private void store(long startOffset) throws IOException {
+        marksStart = true;
         files.freeRoom(() -> LogStart.store(files, log.folder(), startOffset));
     }
 

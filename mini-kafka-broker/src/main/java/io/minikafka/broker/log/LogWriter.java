@@ -329,10 +329,11 @@ final class LogWriter {
     }
 
     /** Reads from the log what no snapshot says about its producers; in the background if that takes long. */
-    void completeProducers() {
+    void completeProducers(FailedReads failures) {
         producers.complete(
                 this::view,
                 appendLock,
+                failures,
                 () -> view = view.withEnd(
                         view.logEndOffset(), appender.sizeInBytes(), openTransactions(view.logEndOffset())));
     }

@@ -67,17 +67,27 @@ final class MissingOffsets {
         if (first.isEmpty()) {
             return false;
         }
-        long from = Math.max(StartMark.find(paths).orElse(firstIndex(paths)), startOffset);
+        long from = StartMark.find(paths).isPresent() ? startOffset : Math.max(firstIndex(paths), startOffset);
         if (from >= baseOffset(first.get())) {
             return false;
         }
-        Path folder = first.get().getParent();
-        Segment empty = Segment.create(files, folder, from, config);
-        empty.release();
-        files.setLastModifiedMs(
-                empty.path(), files.lastModifiedMs(first.get())); // for retention, if nobody has the records
-        files.syncFolder(folder);
+        createPlaceholder(files, first.get(), from, config).release();
         return true;
+    }
+
+    /** An empty segment before {@code next}. It is as old as that one, for retention if nobody has the records. */
+    static Segment createPlaceholder(FileSystem files, Path next, long baseOffset, LogConfig config)
+            throws IOException {
+        Segment empty = Segment.create(files, next.getParent(), baseOffset, config);
+        try {
+            files.setLastModifiedMs(empty.path(), files.lastModifiedMs(next));
+            files.syncFolder(next.getParent());
+        } catch (IOException e) {
+            empty.release();
+            throw e;
+        }
+        empty.seal(0);
+        return empty;
     }
 
     private static Optional<Path> firstSegment(Set<Path> paths) {
@@ -130,7 +140,7 @@ final class MissingOffsets {
 
     /** Logs an error for each gap between two segments of {@code view}. Those of a replica go to {@code damage}, to be repaired. */
     void report(LogView view, LogDamage damage) {
-        for (int i = 0; i < view.segmentCount() - 1; i++) {
+        for (int i = damage.isStartUnconfirmed() ? 1 : 0; i < view.segmentCount() - 1; i++) {
             Segment segment = view.segment(i);
             long nextBaseOffset = view.endOffsetOf(i);
             try {

@@ -31,16 +31,18 @@ record OpenedLog(
 
     /** The same log with a start offset of at least {@code offset}, if it goes that far. */
     OpenedLog startingAt(long offset) {
+        return withStart(Math.max(startOffset, Math.min(offset, endOffset())));
+    }
+
+    /** The same log, which begins with {@code earlier} now. */
+    OpenedLog withFirst(Segment earlier) {
+        segments.add(0, earlier);
+        return withStart(earlier.baseOffset());
+    }
+
+    private OpenedLog withStart(long offset) {
         return new OpenedLog(
-                segments,
-                appender,
-                Math.max(startOffset, Math.min(offset, endOffset())),
-                producers,
-                epochs,
-                progress,
-                recoveredBytes,
-                losses,
-                outOfService);
+                segments, appender, offset, producers, epochs, progress, recoveredBytes, losses, outOfService);
     }
 
     long recoveryPoint() {

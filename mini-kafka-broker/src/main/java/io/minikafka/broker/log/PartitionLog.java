@@ -80,8 +80,12 @@ public final class PartitionLog implements AutoCloseable {
                 context.sharedSyncs(),
                 this::view);
         this.writer = new LogWriter(partition, folder, config, context, opened, durability, this::flushSoon);
-        this.reader =
-                new LogReader(partition, folder, writer::view, new IndexRebuild(partition, context, writer)::schedule);
+        this.reader = new LogReader(
+                partition,
+                folder,
+                writer::view,
+                new IndexRebuild(partition, context, writer)::schedule,
+                damage::readFailed);
         this.flusher = new LogFlusher(partition, files, context, writer, opened, durability);
         this.trim = new LogTrim(this, flusher, context);
         this.transactions = new LogTransactions(partition, writer, durability, context.ageClock());
@@ -119,7 +123,8 @@ public final class PartitionLog implements AutoCloseable {
             LogLoader loader = new LogLoader(partition, listing, config, context);
             OpenedLog opened = loader.load(lastStop, checkpoints);
             PartitionLog log = new PartitionLog(partition, folder, config, context, opened, loader.missing());
-            opened.outOfService().ifPresent(log.durability::takeOutOfService);
+            opened.outOfService().ifPresent(log.durability::failedToOpen);
+            loader.unconfirmed().ifPresent(log.damage::presumeMissing);
             try {
                 log.start(checkpoints, listing);
             } catch (IOException e) {
@@ -134,9 +139,12 @@ public final class PartitionLog implements AutoCloseable {
 
     private void start(LogCheckpoints checkpoints, FolderListing listing) throws IOException {
         damage.setReplicated(checkpoints.replicated());
-        writer.completeProducers();
+        if (listing.has(LogStart.FILE) && durability.outOfService().isEmpty()) {
+            trim.keepStartMark();
+        }
         durability.start();
         damage.open(missing, listing);
+        writer.completeProducers(damage::readFailed);
     }
 
     private void flushSoon() {

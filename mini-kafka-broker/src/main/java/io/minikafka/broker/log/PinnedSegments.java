@@ -10,6 +10,7 @@ import io.minikafka.common.error.BrokerException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The segments of a log at one moment, for a backup. They stay readable until {@link #close}, also below the log start offset, and also
@@ -106,6 +107,11 @@ public final class PinnedSegments implements AutoCloseable {
                 ByteBuffer chunk = bytes.slice(at, Math.min(CHUNK_BYTES, bytes.capacity() - at));
                 FileSystem.readFully(segment.channel(), chunk, (long) start + at);
             }
+            Optional<BrokerException> refusal =
+                    LogRegion.areIntact(bytes) ? Optional.empty() : log.damage().readFailed(from, bytes.remaining());
+            if (refusal.isPresent()) {
+                throw refusal.get();
+            }
             return bytes;
         });
     }
@@ -134,7 +140,11 @@ public final class PinnedSegments implements AutoCloseable {
             return result;
         } catch (IOException e) {
             requireOpen();
-            throw LogErrors.storageError("read of " + log.partition() + " at offset " + offset, e);
+            IOException failure = log.durability().reportFailure(e);
+            throw log.damage()
+                    .readFailed(offset, Integer.MAX_VALUE)
+                    .orElseGet(() ->
+                            LogErrors.storageError("read of " + log.partition() + " at offset " + offset, failure));
         }
     }
 

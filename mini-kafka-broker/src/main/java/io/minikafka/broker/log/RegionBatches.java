@@ -56,10 +56,11 @@ public final class RegionBatches {
             }
         } catch (IOException | BrokerException e) {
             if (seen.isEmpty()) {
-                throw new BrokerException(
-                        ErrorCode.KAFKA_STORAGE_ERROR,
-                        "reading at position " + region.position() + " of a segment: " + e.getMessage(),
-                        e);
+                throw region.reportFailure()
+                        .orElseGet(() -> new BrokerException(
+                                ErrorCode.KAFKA_STORAGE_ERROR,
+                                "reading at position " + region.position() + " of a segment: " + e.getMessage(),
+                                e));
             }
         }
         return false;
@@ -94,6 +95,7 @@ public final class RegionBatches {
         while (seen.get(to).first > last) {
             to--;
         }
-        return region.narrowTo(seen.get(from).start, seen.get(to).end, last - first + 1);
+        int start = seen.get(from).start;
+        return region.narrowTo(new LogRegion.Extent(start, seen.get(to).end - start, first, last - first + 1));
     }
 }

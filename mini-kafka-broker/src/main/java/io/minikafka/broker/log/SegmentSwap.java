@@ -1,6 +1,5 @@
 package io.minikafka.broker.log;
 
-import io.minikafka.broker.log.segment.AbortedCounts;
 import io.minikafka.broker.log.segment.SegmentFiles;
 import io.minikafka.broker.storage.CheckpointText;
 import io.minikafka.broker.storage.FileSystem;

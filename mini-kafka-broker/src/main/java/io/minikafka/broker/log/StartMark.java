@@ -12,8 +12,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The empty file {@code start-OFFSET.tmp} of a replica. It distinguishes lost first segments from those that retention
- * has deleted. Renaming it takes no disk space. Releases that would not keep it up to date delete it because of its suffix.
+ * The empty file {@code start-OFFSET.tmp} of a replica, or of a log with a {@link LogStart}. It distinguishes lost first segments from
+ * those that retention has deleted. Renaming it takes no disk space. Releases that would not keep it up to date delete it because of its suffix.
  *
  * <p>Threads: the one that changes the files of the log.
  */

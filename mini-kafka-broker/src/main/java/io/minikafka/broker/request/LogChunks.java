@@ -39,6 +39,9 @@ final class LogChunks extends ChunkedNioFile {
 
     @Override
     public void close() {
+        if (progress() < length()) {
+            region.transferEnded(progress());
+        }
         region.close();
     }
 }

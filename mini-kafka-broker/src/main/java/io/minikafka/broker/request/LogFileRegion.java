@@ -37,6 +37,9 @@ final class LogFileRegion extends DefaultFileRegion {
 
     @Override
     protected void deallocate() {
+        if (transferred() < count()) {
+            region.transferEnded(transferred());
+        }
         region.close();
     }
 }

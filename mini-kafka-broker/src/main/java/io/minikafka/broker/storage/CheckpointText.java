@@ -1,9 +1,9 @@
 package io.minikafka.broker.storage;
 
-import java.util.zip.CRC32C;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.zip.CRC32C;
 
 /** Kafka's text format for small tables: a line with version 0, a line with the number of rows, and the rows. */
 public final class CheckpointText {

@@ -25,6 +25,12 @@ import java.util.Set;
  */
 public interface FileSystem {
 
+    /** What {@link #open} takes besides Java's options. */
+    enum Option implements OpenOption {
+        /** Opens a file for positional reads from the disk itself, where the file system can bypass the page cache. */
+        UNCACHED
+    }
+
     /** Opens a file. The caller closes it. */
     FileChannel open(Path file, OpenOption... options) throws IOException;
 

@@ -52,7 +52,8 @@ public final class LocalFileSystem implements FileSystem {
 
     @Override
     public FileChannel open(Path file, OpenOption... options) throws IOException {
-        return FileChannel.open(file, Set.of(options), FILE);
+        Set<OpenOption> asked = Set.of(options);
+        return asked.contains(Option.UNCACHED) ? UncachedChannel.open(file) : FileChannel.open(file, asked, FILE);
     }
 
     @Override

@@ -1,10 +1,10 @@
 package io.minikafka.broker.storage;
 
-import java.util.ArrayList;
-import java.util.List;
 import io.minikafka.common.TopicPartition;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -37,7 +37,9 @@ public final class OffsetCheckpoint {
         Map<TopicPartition, Long> offsets = new TreeMap<>();
         List<String> rows = CheckpointText.lines(folder.files().read(file));
         int last = rows.size() - 1;
-        if (last > 0 && rows.get(last).startsWith(CHECKSUM) && !rows.get(last).equals(checksumRow(rows.subList(0, last)))) {
+        if (last > 0
+                && rows.get(last).startsWith(CHECKSUM)
+                && !rows.get(last).equals(checksumRow(rows.subList(0, last)))) {
             throw new IOException("its checksum is wrong");
         }
         for (String line : rows) {
@@ -57,7 +59,8 @@ public final class OffsetCheckpoint {
 
     public void store(Map<TopicPartition, Long> offsets) throws IOException {
         List<String> rows = new ArrayList<>();
-        offsets.forEach((partition, offset) -> rows.add(partition.topic() + " " + partition.partition() + " " + offset));
+        offsets.forEach(
+                (partition, offset) -> rows.add(partition.topic() + " " + partition.partition() + " " + offset));
         if (!rows.isEmpty()) {
             rows.add(checksumRow(rows));
         }

@@ -197,7 +197,7 @@ final class CompactionCrashTest {
             int swaps = swapsIn(Content.of(test), true);
             assertThat(FileSystem.local().list(test.folder))
                     .extracting(Path::toString)
-                    .allMatch(name -> name.matches(".*([.]log|index|checkpoint|snapshot|aborted-counts)"));
+                    .allMatch(name -> name.matches(".*([.]log|index|checkpoint|snapshot|epochs-[0-9]+[.]tmp)"));
             test.compact();
             assertThat(Content.of(test)).isEqualTo(after);
             return swaps;

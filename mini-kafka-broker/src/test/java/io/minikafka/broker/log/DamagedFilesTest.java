@@ -216,23 +216,34 @@ final class DamagedFilesTest {
     }
 
     @Test
-    void aReplicaThatCannotBeOpenedKeepsItsFilesAndLeavesThePartitionToOthers() throws IOException {
-        try (TestCluster cluster = new TestCluster(temporary, 3, Map.of("offsets.topic.num.partitions", "1"))) {
+    void aReplicaThatCannotBeOpenedKeepsItsFilesUntilTwoOthersAreInSync() throws IOException {
+        try (TestCluster cluster = new TestCluster(temporary, 3, Map.of("offsets.topic.num.partitions", "1"));
+                CapturedLog said = new CapturedLog()) {
             cluster.start(1, 2, 3);
             Topics.Spec spec = new Topics.Spec("orders", 1, 3, Map.of(), List.of(List.of(3, 1, 2)), Optional.empty());
             cluster.broker(3).state().topics().create(Access.BROKER, spec).join();
             cluster.stop(3);
             Path swap = Files.writeString(cluster.dataFolder(3).resolve("orders-0/compaction-swap"), "");
+            cluster.stop(2);
 
             cluster.start(3);
 
             assertThat(cluster.broker(3).state().registry().offlineReplicas()).containsExactly(TestLog.PARTITION);
-            await().until(() -> isr(cluster, "__consumer_offsets").size() == 3);
-            assertThat(isr(cluster, "orders")).containsExactly(1, 2);
-            cluster.stop(3);
-            Files.delete(swap);
-            cluster.start(3);
-            await().until(() -> isr(cluster, "orders").size() == 3);
+            await().atMost(Duration.ofMinutes(1))
+                    .ignoreExceptions() // a broker may be logging
+                    .until(() -> said.warnings().stream()
+                                    .filter(warning -> warning.startsWith("orders-0 is out of service"))
+                                    .count()
+                            == 2);
+            assertThat(isr(cluster, "orders")).containsExactly(1);
+            assertThat(swap).exists();
+
+            cluster.start(2);
+
+            await().atMost(Duration.ofMinutes(1))
+                    .until(() -> isr(cluster, "orders").size() == 3);
+            assertThat(cluster.dataFolder(3).resolve("orders-0.0-stray/compaction-swap"))
+                    .exists();
         }
     }
 

@@ -149,6 +149,72 @@ final class LogCheckTest {
     }
 
     @ParameterizedTest
+    @ValueSource(longs = {0, 18}) // the first one has recovery read the whole log
+    void aReplicaThatCannotShowWhyItStartsLaterPresumesAGapAndKeepsItsRecords(long recoveryPoint) throws IOException {
+        test.reopenAfterCleanStop().close();
+        StartMark.remove(test.files, test.folder);
+        SegmentFiles.delete(test.files, test.folder, 0);
+
+        for (int start = 0; start < 2; start++) {
+            test.open(LogLoader.LastStop.UNCLEAN, recoveryPoint);
+
+            assertThat(test.log.logStartOffset()).isZero();
+            assertThat(test.log.logEndOffset()).isEqualTo(18);
+            assertThat(test.log.damage().pending()).containsExactly(new Damage(0, 6, Damage.Kind.MISSING));
+            test.close();
+        }
+
+        test.open(LogLoader.LastStop.UNCLEAN, recoveryPoint).deleteRecordsBefore(6); // as the leader says
+        assertThat(test.reopenAfterCleanStop().damage().all()).isEmpty();
+        assertThat(texts(test.log)).hasSize(12);
+    }
+
+    @Test
+    void aConsumersReadOfSyncedBatchesInTheActiveSegmentIsChecked() throws IOException {
+        test.log.append(batch(test.clock.millis(), "a=9", "b=9"), 2);
+        test.log.flush();
+        flipLastByte(18);
+
+        assertThatThrownBy(() -> test.log.read(18, 1, 20).close())
+                .hasMessageContaining("another replica has to serve them");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aCorruptBatchThatTheBrokerItselfReadsIsReported(boolean isReplicated) throws IOException {
+        test.log.damage().setReplicated(isReplicated);
+        test.log.append(batch(test.clock.millis(), "a=9", "b=9"), 2);
+        flipLastByte(18);
+
+        try (LogRegion region = test.log.read(18, 1, 20)) {
+            if (isReplicated) {
+                assertThatThrownBy(region::readFully).hasMessageContaining("another replica has to serve them");
+            } else {
+                assertThat(RecordBatch.at(region.readFully(), 0).isCrcValid()).isFalse();
+            }
+        }
+
+        assertThat(test.log.damage().all())
+                .containsExactly(new Damage(18, isReplicated ? 19 : 20, Damage.Kind.CORRUPT));
+    }
+
+    private void flipLastByte(long baseOffset) throws IOException {
+        byte[] bytes = Files.readAllBytes(segment(baseOffset));
+        bytes[bytes.length - 1] ^= 1;
+        Files.write(segment(baseOffset), bytes, StandardOpenOption.WRITE);
+    }
+
+    @Test
+    void aSegmentThatSomethingElseHasDeletedDoesNotHoldUpLaterDeletions() throws IOException {
+        test.reopenAfterCleanStop();
+        Files.delete(segment(0));
+
+        test.log.deleteRecordsBefore(12);
+
+        assertThat(test.files(SegmentFiles.LOG)).containsExactly(segment(12), segment(18));
+    }
+
+    @ParameterizedTest
     @ValueSource(longs = {2, 19}) // the second one leaves a single segment
     void aChangedBitInTheStoredStartDeletesNothing(long start) throws IOException {
         test.log.append(batch(test.clock.millis(), "a=9", "b=9"), 2);

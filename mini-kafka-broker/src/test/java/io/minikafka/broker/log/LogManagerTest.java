@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.minikafka.broker.clock.BrokerClock;
 import io.minikafka.broker.clock.TestClock;
+import io.minikafka.broker.disk.Checkpoints;
 import io.minikafka.broker.disk.FaultyDisk;
 import io.minikafka.broker.log.segment.LogConfig;
 import io.minikafka.broker.log.segment.SegmentFiles;
@@ -69,7 +70,7 @@ final class LogManagerTest {
         assertThat(logs.checkpoint()).isTrue();
 
         assertThat(Files.readString(data.resolve("recovery-point-offset-checkpoint")))
-                .isEqualTo("0\n2\nmy-events 12 0\norders 0 2\n");
+                .isEqualTo(Checkpoints.of("my-events 12 0", "orders 0 2"));
         assertThat(logs.onDisk()).containsExactly(EVENTS, ORDERS);
     }
 
@@ -127,7 +128,7 @@ final class LogManagerTest {
         PartitionLog cut = logs.cutTo(ORDERS, 1);
 
         assertThat(Files.readString(data.resolve("recovery-point-offset-checkpoint")))
-                .isEqualTo("0\n1\norders 0 1\n");
+                .isEqualTo(Checkpoints.of("orders 0 1"));
         assertThat(logs.log(ORDERS)).containsSame(cut);
         assertThat(logs.cutTo(ORDERS, 1)).isSameAs(cut);
         cut.append(batch(1, "c"), 1);
@@ -262,7 +263,7 @@ final class LogManagerTest {
         }
 
         assertThat(Files.readString(data.resolve("recovery-point-offset-checkpoint")))
-                .isEqualTo("0\n1\norders 0 1\n");
+                .isEqualTo(Checkpoints.of("orders 0 1"));
     }
 
     @Test

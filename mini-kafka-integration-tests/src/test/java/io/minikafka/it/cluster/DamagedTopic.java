@@ -62,7 +62,7 @@ record DamagedTopic(Path folder, String name) {
         return this;
     }
 
-    private Path directory(int broker) {
+    Path directory(int broker) {
         return folder.resolve("broker-" + broker).resolve(name + "-0");
     }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.minikafka.broker.Broker;
+import io.minikafka.broker.disk.Checkpoints;
 import io.minikafka.common.record.Compression;
 import io.minikafka.doubles.BrokerProcess;
 import io.minikafka.doubles.RawClient;
@@ -180,10 +181,7 @@ final class KafkasFilesTest {
 
     /** Writes the checkpoint that a clean stop would leave for this log. */
     private void writeCheckpoint(long end) throws IOException {
-        Path file = data.resolve("recovery-point-offset-checkpoint");
-        String text = Files.readString(file);
-        assertThat(text).contains("\norders 0 0\n");
-        Files.writeString(file, text.replace("\norders 0 0\n", "\norders 0 " + end + "\n"));
+        Checkpoints.replaceRow(data.resolve("recovery-point-offset-checkpoint"), "orders 0 0", "orders 0 " + end);
     }
 
     private void assertThatAllIsServed(RawClient client) throws IOException {

@@ -3,6 +3,7 @@ package io.minikafka.it.storage;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.minikafka.broker.Broker;
+import io.minikafka.broker.disk.Checkpoints;
 import io.minikafka.broker.log.LogRegion;
 import io.minikafka.broker.log.segment.OpenTransaction;
 import io.minikafka.broker.security.Access;
@@ -68,9 +69,7 @@ final class KafkasTransactionsTest {
         }
         long end = fillWithKafkasLog(data.resolve("orders-0"));
         if (cleanStop) {
-            Path checkpoint = data.resolve("recovery-point-offset-checkpoint");
-            String text = Files.readString(checkpoint);
-            Files.writeString(checkpoint, text.replace("\norders 0 0\n", "\norders 0 " + end + "\n"));
+            Checkpoints.replaceRow(data.resolve("recovery-point-offset-checkpoint"), "orders 0 0", "orders 0 " + end);
         } else {
             Files.delete(data.resolve("clean-shutdown"));
         }

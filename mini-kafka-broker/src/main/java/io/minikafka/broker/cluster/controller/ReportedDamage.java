@@ -24,6 +24,10 @@ public record ReportedDamage(Map<Integer, Set<TopicPartition>> byBroker) {
                 .toList();
     }
 
+    public boolean has(int broker, TopicPartition partition) {
+        return byBroker.getOrDefault(broker, Set.of()).contains(partition);
+    }
+
     /** The partitions of {@code broker} whose other running in-sync replicas are all damaged. */
     List<TopicPartition> dependingOn(int broker, Draft draft) {
         return draft.partitions((id, partition) -> {
@@ -32,9 +36,7 @@ public record ReportedDamage(Map<Integer, Set<TopicPartition>> byBroker) {
                     .toList();
             return partition.replicas().contains(broker)
                     && !others.isEmpty()
-                    && others.stream()
-                            .allMatch(other ->
-                                    byBroker.getOrDefault(other, Set.of()).contains(id));
+                    && others.stream().allMatch(other -> has(other, id));
         });
     }
 }

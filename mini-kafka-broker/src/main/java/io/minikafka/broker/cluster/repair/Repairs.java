@@ -10,12 +10,14 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Repairs the damaged replicas of this broker, one segment at a time. Damage that cannot be repaired now does not hold up the rest.
+ * {@link NewCopies} takes over where a repair keeps failing.
  *
  * <p>Threads: the cleaner's.
  */
@@ -35,26 +37,33 @@ public final class Repairs {
     private final TopicRegistry registry;
     private final RepairContext context;
     private final Map<Place, Retry> retries = new HashMap<>();
+    private final NewCopies newCopies;
     private final Runnable onRepaired;
     private SegmentRepair running; // null between repairs
 
-    public Repairs(TopicRegistry registry, RepairContext context, Runnable onRepaired) {
+    public Repairs(TopicRegistry registry, RepairContext context, NewCopies newCopies, Runnable onRepaired) {
+        this.newCopies = newCopies;
         this.onRepaired = onRepaired;
         this.registry = registry;
         this.context = context;
     }
 
     /** Begins a repair if one is due and none is running. */
-    @SuppressWarnings("FutureReturnValueIgnored") // the callback gets the failure
     public void poll() {
         assert context.cleaner().inEventLoop();
-        if (running != null) {
-            return;
+        newCopies.poll();
+        if (running == null) {
+            beginRepair();
         }
+    }
+
+    @SuppressWarnings("FutureReturnValueIgnored") // the callback gets the failure
+    private void beginRepair() {
         Map<Place, Partition> damaged = new LinkedHashMap<>();
         for (Partition replica : registry.partitions()) {
             LogDamage known = replica.log().damage();
-            if (!known.all().isEmpty() && known.isReplicated() && !replica.isOutOfService()) {
+            boolean asksOthers = known.isReplicated() || known.isStartUnconfirmed();
+            if (!known.all().isEmpty() && asksOthers && !replica.isOutOfService()) {
                 long start = replica.log().logStartOffset();
                 known.all()
                         .forEach(damage ->
@@ -80,6 +89,7 @@ public final class Repairs {
         if (failure != null && !reason.equals(before.reason)) {
             LOG.warn("{}: {}, and cannot be repaired yet: {}", place.partition, place.damage, reason);
         }
+        newCopies.repairEnded(place.partition, Optional.ofNullable(failure));
         if (outcome == SegmentRepair.Outcome.REPAIRED) {
             onRepaired.run();
         }
@@ -87,7 +97,7 @@ public final class Repairs {
                 ? LOST_RETRY_NANOS
                 : Math.min(LAST_RETRY_NANOS, Math.max(FIRST_RETRY_NANOS, 2 * before.pauseNanos));
         retries.put(place, new Retry(context.clock().nanos() + pauseNanos, pauseNanos, reason));
-        poll();
+        beginRepair();
     }
 
     /** Closes the file of the running repair. Also for the thread that stops the broker, after the cleaner's has ended. */

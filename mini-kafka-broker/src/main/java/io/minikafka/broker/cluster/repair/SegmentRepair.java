@@ -169,8 +169,16 @@ final class SegmentRepair {
 
     private void install() throws IOException {
         copy.finish(offset);
+        boolean wasUnconfirmed = log.damage().isUnconfirmed(damage);
         then(copy.flushLog().thenCompose(flushed -> context.replicas().install(copy)), installed -> {
-            if (damage.upTo() <= copy.baseOffset()) {
+            if (wasUnconfirmed) {
+                LOG.warn(
+                        "{}: offsets {} to {} were missing in {}, and are copied again",
+                        replica.id(),
+                        copy.baseOffset(),
+                        offset - 1,
+                        log.folder());
+            } else if (damage.upTo() <= copy.baseOffset()) {
                 LOG.info("{}: the corrupt bytes before offset {} are removed", replica.id(), copy.baseOffset());
             } else {
                 LOG.info(
@@ -184,6 +192,12 @@ final class SegmentRepair {
     }
 
     private void giveUp() {
+        if (log.damage().isUnconfirmed(damage)) {
+            LOG.info("{}: no replica has offsets before {}, so the log begins there", replica.id(), damage.upTo());
+            log.deleteRecordsBefore(damage.upTo());
+            outcome.complete(Outcome.UNNECESSARY);
+            return;
+        }
         log.damage().giveUp(damage.from(), damage.upTo());
         outcome.complete(Outcome.LOST);
     }

@@ -21,6 +21,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -49,6 +50,8 @@ final class FollowerRole implements PartitionRole {
     private volatile Optional<ReplicationThrottle> throttle = Optional.empty(); // written by the metadata thread
     private volatile boolean isMoving; // written by the metadata thread
     private volatile boolean lacksCommitted; // the leader's log; written by the thread for slow work
+    private volatile boolean needsSuccessor; // written by the thread for slow work
+    private volatile boolean hasCaughtUp; // written by the fetcher's event loop
 
     /**
      * For a log to which nobody appends any more.
@@ -157,6 +160,9 @@ final class FollowerRole implements PartitionRole {
     boolean append(ByteBuffer batches, Fetch.Records answer) {
         long before = highWatermark.offset();
         boolean appended = tryAppend(batches, answer);
+        if (appended && !hasCaughtUp && highWatermark.offset() >= answer.offsets.highWatermark) {
+            hasCaughtUp = true;
+        }
         if (highWatermark.offset() > before) {
             partition.wakeReaders(); // consumers nearby
         }
@@ -289,14 +295,42 @@ final class FollowerRole implements PartitionRole {
         }
     }
 
-    /** The leader counts on the records up to {@code end}. If recovery has cut the log before, the replica goes offline. */
+    /** The leader counts on the records up to {@code end}, and recovery may have cut the log before. */
     private void reopenAt(long end) {
         reopen();
         if (partition.log().logEndOffset() < end) {
-            LOG.error("{} is offline on this broker until it restarts: its newest records are damaged too", id());
-            lacksCommitted = true;
-            end().thenRun(() -> fetcher.ifPresent(now -> now.leave(this)));
+            LOG.warn("{}: its newest records are damaged too, and are copied again", id());
+            giveWay();
         }
+    }
+
+    /** Ends this role, and lets the partition use another log. On the thread for slow work. */
+    void replaceLog(UnaryOperator<PartitionLog> replacement) {
+        change(() -> {
+            giveWay();
+            use(replacement.apply(partition.log()));
+        });
+        if (!needsSuccessor) {
+            throw new BrokerException(ErrorCode.NOT_LEADER_OR_FOLLOWER, "the leader has just changed");
+        }
+    }
+
+    /** Responses that are under way do not fit the log any more, so a new role has to begin with what the log has. */
+    @SuppressWarnings("FutureReturnValueIgnored") // the successor waits for it
+    private void giveWay() {
+        needsSuccessor = true;
+        end();
+        fetcher.ifPresent(now -> now.leave(this));
+    }
+
+    /** Whether it has ended although the leader epoch goes on. */
+    boolean needsSuccessor() {
+        return needsSuccessor;
+    }
+
+    /** Whether the log has had all committed records at some time in this role. */
+    boolean hasCaughtUp() {
+        return hasCaughtUp && !needsSuccessor;
     }
 
     /** The state refuses to remove committed records. Then only another leader, or an administrator, can help. */

@@ -29,6 +29,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -58,7 +59,7 @@ public final class ReplicaManager implements ReplicaRoles, AutoCloseable {
     private final Map<TopicPartition, HighWatermark> lostTails = new ConcurrentHashMap<>();
 
     private final Set<TopicPartition> markedLosses = ConcurrentHashMap.newKeySet(); // in the folders of their logs
-    private Consumer<String> onDelayed = topic -> {};
+    private volatile Consumer<String> onDelayed = topic -> {};
     private boolean copies = true;
     private volatile MetadataImage image = MetadataImage.EMPTY;
 
@@ -124,7 +125,10 @@ public final class ReplicaManager implements ReplicaRoles, AutoCloseable {
             isrChanges.count(leader.isr(), next.isr());
             leader.throttleWith(leaderThrottle.covering(topic, replica.id()));
             leader.apply(topic, next);
-        } else if (!leads && role instanceof FollowerRole follower && replica.leaderEpoch() == next.leaderEpoch()) {
+        } else if (!leads
+                && role instanceof FollowerRole follower
+                && replica.leaderEpoch() == next.leaderEpoch()
+                && !follower.needsSuccessor()) {
             follower.apply(next, followerThrottle.covering(topic, replica.id()));
         } else {
             CompletableFuture<HighWatermark> ended = endRole(replica, refusal(replica.id(), next));
@@ -204,14 +208,13 @@ public final class ReplicaManager implements ReplicaRoles, AutoCloseable {
         HighWatermark known = stored.getOrDefault(replica.id(), HighWatermark.NONE);
         if (replica.log().hasLostRecords() || replica.log().logEndOffset() < known.offset()) {
             LOG.warn("{} may lack committed records, so other replicas should lead it", replica.id());
-            lostTails.put(replica.id(), known);
-            markedLosses.add(replica.id()); // after that: a checkpoint removes marks of losses that were told
+            reportLostTail(replica.id(), known);
         }
         return CompletableFuture.completedFuture(known);
     }
 
     /**
-     * The replicas that lacked committed records when the broker started. Whoever tells the controller takes them out. On any
+     * The replicas that may lack committed records. Whoever tells the controller takes them out. On any
      * thread.
      */
     public Set<TopicPartition> lostTails() {
@@ -255,13 +258,49 @@ public final class ReplicaManager implements ReplicaRoles, AutoCloseable {
 
     /** Makes a repaired segment part of its log. Fails unless this broker follows the partition. On any thread. */
     public CompletableFuture<Void> install(RepairedSegment segment) {
-        TopicPartition id = segment.log().partition();
+        return change(segment.log().partition(), follower -> follower.install(segment));
+    }
+
+    /** Gives a follower another log, which may lack any records. Fails as {@link #install} does. On any thread. */
+    public CompletableFuture<Void> replaceLog(TopicPartition id, UnaryOperator<PartitionLog> replacement) {
+        return change(id, follower -> follower.replaceLog(replacement));
+    }
+
+    private CompletableFuture<Void> change(TopicPartition id, Consumer<FollowerRole> change) {
         return CompletableFuture.runAsync(
-                () -> Optional.ofNullable(followers.get(id))
-                        .orElseThrow(() -> new BrokerException(
-                                ErrorCode.NOT_LEADER_OR_FOLLOWER, "this broker does not follow " + id + " now"))
-                        .install(segment),
+                () -> {
+                    FollowerRole follower = followers.get(id);
+                    if (follower == null || follower.needsSuccessor()) {
+                        throw new BrokerException(
+                                ErrorCode.NOT_LEADER_OR_FOLLOWER, "this broker does not follow " + id + " now");
+                    }
+                    try {
+                        change.accept(follower);
+                    } finally {
+                        if (follower.needsSuccessor()) {
+                            reportLostTail(id, follower.known());
+                            onDelayed.accept(id.topic());
+                        }
+                    }
+                },
                 threads.offload());
+    }
+
+    /** Has the controller told that a follower may lack committed records; see {@link #lostTails}. On any thread. */
+    public void reportLostTail(TopicPartition id) {
+        FollowerRole follower = followers.get(id);
+        reportLostTail(id, follower == null ? HighWatermark.NONE : follower.known());
+    }
+
+    private void reportLostTail(TopicPartition id, HighWatermark known) {
+        lostTails.put(id, known);
+        markedLosses.add(id); // after that: a checkpoint removes marks of losses that were told
+    }
+
+    /** Whether a follower has had all committed records since it got its role. On any thread. */
+    public boolean hasCaughtUp(TopicPartition id) {
+        FollowerRole follower = followers.get(id);
+        return follower != null && follower.hasCaughtUp();
     }
 
     /** On any thread. */

@@ -36,12 +36,7 @@ final class BatchExcerpts {
      * half of that batch, and otherwise the region.
      */
     LogRegion cut(LeaderLog log, Header batch, LogRegion region, long first, long last) {
-        long wanted = last - first + 1;
-        long offsets = batch.last() - batch.first() + 1;
-        if (last > batch.last()
-                || wanted > offsets / 2
-                || region.sizeInBytes() > maxBytes / 4
-                || region.sizeInBytes() * wanted / offsets > MAX_EXCERPT_BYTES) {
+        if (last > batch.last() || !isWorthCutting(batch, last - first + 1)) {
             return region;
         }
         Optional<ByteBuffer> excerpt =
@@ -51,6 +46,20 @@ final class BatchExcerpts {
         }
         region.close();
         return LogRegion.inMemory(excerpt.get());
+    }
+
+    /** Whether so many offsets of this batch would be sent from a copy whose checksum is verified. */
+    boolean serves(LeaderLog log, Header batch, long wanted) {
+        return isWorthCutting(batch, wanted)
+                && cached.getOrDefault(new Key(log, batch), Optional.empty()).isPresent();
+    }
+
+    private boolean isWorthCutting(Header batch, long wanted) {
+        long offsets = batch.last() - batch.first() + 1;
+        int batchBytes = batch.end() - batch.start();
+        return wanted <= offsets / 2
+                && batchBytes <= maxBytes / 4
+                && batchBytes * wanted / offsets <= MAX_EXCERPT_BYTES;
     }
 
     void clear() {

@@ -1,6 +1,8 @@
 package io.minikafka.broker.feature.queue;
 
 import io.minikafka.broker.feature.queue.core.QueueLog;
+import io.minikafka.broker.log.LogCheck;
+import io.minikafka.broker.log.LogDamage;
 import io.minikafka.broker.log.LogRegion;
 import io.minikafka.broker.log.segment.TimestampOffset;
 import io.minikafka.broker.topic.NotLocalException;
@@ -56,6 +58,11 @@ record LeaderLog(Partition partition, int leaderEpoch, IsolationLevel isolation)
             throw deposed();
         }
         return region;
+    }
+
+    /** See {@link LogDamage#requireIntact}. */
+    LogCheck.Step requireIntact(long offset, int maxBytes) {
+        return partition.log().damage().requireIntact(offset, maxBytes);
     }
 
     BrokerException deposed() {

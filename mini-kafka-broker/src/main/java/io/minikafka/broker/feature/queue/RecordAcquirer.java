@@ -5,6 +5,7 @@ import io.minikafka.broker.feature.queue.core.Batch;
 import io.minikafka.broker.feature.queue.core.Claim;
 import io.minikafka.broker.feature.queue.core.QueuePartition;
 import io.minikafka.broker.feature.queue.core.QueueTime;
+import io.minikafka.broker.log.LogCheck;
 import io.minikafka.broker.log.LogRegion;
 import io.minikafka.broker.log.RegionBatches;
 import io.minikafka.broker.topic.NotLocalException;
@@ -15,7 +16,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** Locks the records of one file region for a claim. It reads batch headers, and copies records only for {@link BatchExcerpts}. On the thread of the queues. */
+/** Locks the records of one file region for a claim. It reads batch headers, and copies records only for {@link BatchExcerpts}. A worker rejects a corrupt batch, so with other replicas each batch is checked before its records are locked. On the thread of the queues. */
 final class RecordAcquirer {
     static final Acquired NOTHING = new Acquired(List.of(), 0, false);
 
@@ -69,12 +70,13 @@ final class RecordAcquirer {
         int readBytes = log.isolation() == IsolationLevel.READ_COMMITTED ? maxBytes : Integer.MAX_VALUE;
         try (LogRegion region = log.read(from, end, readBytes)) {
             if (region.isEmpty()) {
+                log.requireIntact(from, 1); // a damaged offset can look like a gap
                 return state.acquire(
                         claim, from, List.of(new Batch(from, end - 1, false)).iterator(), now);
             }
             RegionBatches batches = new RegionBatches(region);
             long firstNew = state.firstNew();
-            Acquired acquired = state.acquire(claim, from, new Fitting(batches, region.position() + maxBytes), now);
+            Acquired acquired = state.acquire(claim, from, new Fitting(batches, region.position(), from), now);
             List<Acquired.Range> ranges = claim.isMember()
                     ? MemberRanges.of(
                             batches.seen(), acquired.ranges(), markers(batches, firstNew, acquired), batchSize)
@@ -100,9 +102,13 @@ final class RecordAcquirer {
     }
 
     /** Only the first part of a response can be an excerpt, which bounds the heap of the response. */
+    private boolean mayGetExcerpt() {
+        return !claim.wholeBatches() && claim.emptyHanded();
+    }
+
     private LogRegion cut(RegionBatches batches, long first, long last) {
         LogRegion region = batches.cut(first, last);
-        if (claim.wholeBatches() || !claim.emptyHanded()) {
+        if (!mayGetExcerpt()) {
             return region;
         }
         RegionBatches.Header batch = batches.seen().stream()
@@ -123,13 +129,17 @@ final class RecordAcquirer {
     /** The batches that fit into the response. Its first one may have any size. */
     private final class Fitting implements Iterator<Batch> {
         private final RegionBatches batches;
-        private final long endPosition;
+        private final long startPosition;
+        private long checkedPosition;
+        private long checkedOffset;
         private boolean hasNext;
         private boolean isOver;
 
-        Fitting(RegionBatches batches, long endPosition) {
+        Fitting(RegionBatches batches, long startPosition, long startOffset) {
             this.batches = batches;
-            this.endPosition = endPosition;
+            this.startPosition = startPosition;
+            this.checkedPosition = startPosition;
+            this.checkedOffset = startOffset;
         }
 
         @Override
@@ -137,10 +147,34 @@ final class RecordAcquirer {
             if (!hasNext && !isOver) {
                 hasNext = batches.count() < Queues.MAX_RECORDS
                         && batches.advance()
-                        && (batches.current().end() <= endPosition || (claim.emptyHanded() && batches.count() == 1));
+                        && (batches.current().end() <= startPosition + maxBytes
+                                || (claim.emptyHanded() && batches.count() == 1))
+                        && isIntact(batches.current());
                 isOver = !hasNext;
             }
             return hasNext;
+        }
+
+        /** Checks as many bytes as it has checked before, so that a few jobs cost a small read, and many jobs few reads. */
+        private boolean isIntact(RegionBatches.Header batch) {
+            boolean isFirst = batches.count() == 1;
+            if (batch.end() <= checkedPosition
+                    || !log.partition().log().damage().isReplicated()
+                    || (isFirst && mayGetExcerpt() && excerpts.serves(log, batch, claim.maxRecords()))) {
+                return true;
+            }
+            try {
+                long bytes = Math.max(batch.end() - checkedPosition, checkedPosition - startPosition);
+                LogCheck.Step step = log.requireIntact(checkedOffset, (int) bytes);
+                checkedPosition = step.bytes() == 0 ? Long.MAX_VALUE : checkedPosition + step.bytes();
+                checkedOffset = step.nextOffset();
+                return true;
+            } catch (BrokerException e) {
+                if (isFirst) {
+                    throw e;
+                }
+                return false; // the earlier batches are locked already
+            }
         }
 
         @Override

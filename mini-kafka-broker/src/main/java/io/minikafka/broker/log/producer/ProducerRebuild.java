@@ -10,6 +10,7 @@ import io.minikafka.common.record.RecordBatch;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.LongConsumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -27,7 +28,9 @@ public final class ProducerRebuild {
     private final long endOffset;
     private final long nowMs;
     private long nextOffset;
+    private long readOffset; // after the last batch that was read
     private boolean epochsDecrease; // already logged
+    private LongConsumer onFailure = offset -> {};
 
     /**
      * @param states the producers before {@code startOffset}
@@ -40,6 +43,11 @@ public final class ProducerRebuild {
         this.nextOffset = startOffset;
         this.endOffset = Math.max(startOffset, endOffset);
         this.nowMs = nowMs;
+    }
+
+    /** {@code listener} gets the offset after which a batch cannot be read or a marker is corrupt. Before the first step. */
+    public void onFailure(LongConsumer listener) {
+        onFailure = listener;
     }
 
     /** The producers up to {@link #endOffset}, after {@link #isDone}. */
@@ -80,6 +88,7 @@ public final class ProducerRebuild {
             walk(segment, view.bytesOf(index), appendLock);
         } catch (IOException | BrokerException e) {
             LOG.warn("{}: {} does not tell all of its producers: {}", partition, segment.path(), e.toString());
+            onFailure.accept(readOffset);
         } finally {
             segment.release();
         }
@@ -89,6 +98,7 @@ public final class ProducerRebuild {
     }
 
     private void walk(Segment segment, int bytes, ReentrantLock appendLock) throws IOException {
+        readOffset = Math.max(nextOffset, segment.baseOffset());
         Optional<BatchWalker> batch = segment.batches().at(nextOffset, bytes);
         boolean more = batch.isPresent();
         while (more && batch.get().baseOffset() < endOffset) {
@@ -102,13 +112,18 @@ public final class ProducerRebuild {
                         walker.baseOffset());
             }
             if (walker.isControl()) {
-                Optional<AbortedEntry> aborted = states.appended(walker.read(), nowMs);
+                RecordBatch marker = walker.read();
+                if (!marker.isCrcValid()) {
+                    onFailure.accept(readOffset);
+                }
+                Optional<AbortedEntry> aborted = states.appended(marker, nowMs);
                 aborted.ifPresent(entry -> index(segment, entry, appendLock));
                 states.open(Long.MAX_VALUE);
             } else if (walker.producerId() >= 0 && walker.baseSequence() != RecordBatch.NO_SEQUENCE) {
                 states.appended(BatchMetadata.at(walker, nowMs), walker.isTransactional())
                         .stamped(walker.maxTimestamp());
             }
+            readOffset = walker.lastOffset() + 1;
             more = walker.advance();
         }
         if (batch.isPresent() && !more && !batch.get().atLimit()) {

@@ -1,7 +1,7 @@
 package io.minikafka.broker.log.producer;
 
-import io.minikafka.broker.log.segment.IndexChecksum;
 import io.minikafka.broker.health.FailureLog;
+import io.minikafka.broker.log.segment.IndexChecksum;
 import io.minikafka.broker.log.segment.LogView;
 import io.minikafka.broker.log.segment.SegmentFiles;
 import io.minikafka.broker.storage.FileSystem;

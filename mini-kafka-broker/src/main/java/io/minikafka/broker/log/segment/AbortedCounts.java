@@ -45,7 +45,8 @@ public final class AbortedCounts {
             for (String line : CheckpointText.lines(files.read(file))) {
                 int space = line.indexOf(' ');
                 counts.put(
-                        Long.valueOf(line.substring(0, Math.max(0, space))), Integer.valueOf(line.substring(space + 1)));
+                        Long.valueOf(line.substring(0, Math.max(0, space))),
+                        Integer.valueOf(line.substring(space + 1)));
             }
             return counts;
         } catch (IOException | NumberFormatException e) {

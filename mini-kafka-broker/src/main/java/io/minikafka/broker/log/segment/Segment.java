@@ -120,6 +120,11 @@ public final class Segment {
         return files.open(path(), StandardOpenOption.READ);
     }
 
+    /** Like {@link #openPrivately}, but for a check: the page cache can have bytes that the disk has lost. */
+    public FileChannel openUncached() throws IOException {
+        return files.open(path(), FileSystem.Option.UNCACHED);
+    }
+
     public OffsetIndex offsetIndex() {
         return offsetIndex;
     }
@@ -337,7 +342,11 @@ public final class Segment {
      * renamed, nothing has changed.
      */
     public void delete(Executor storage) throws IOException {
-        log.rename(deletedName(log));
+        try {
+            log.rename(deletedName(log));
+        } catch (NoSuchFileException e) {
+            LOG.warn("something else has already deleted {}", path());
+        }
         holders.endLending();
         for (LazyChannel index : channels().subList(1, 4)) {
             try {

@@ -1,15 +1,15 @@
 package io.minikafka.broker.log.segment;
 
-import java.nio.channels.ClosedChannelException;
-import org.slf4j.LoggerFactory;
-import org.slf4j.Logger;
 import io.minikafka.broker.storage.FileSystem;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.channels.ClosedChannelException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The aborted transactions whose marker is in a segment, by the offset of the marker. The file exists only if there are any. Each

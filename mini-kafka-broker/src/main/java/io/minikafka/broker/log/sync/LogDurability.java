@@ -172,7 +172,12 @@ public final class LogDurability {
 
     /** @param reason what happened, and what to do before a restart */
     public void takeOutOfService(String reason) {
-        segments.takeOutOfService(reason);
+        segments.takeOutOfService(reason, false);
+    }
+
+    /** Like {@link #takeOutOfService}, for a log whose files could not be recovered. A follower tries that again. */
+    public void failedToOpen(String reason) {
+        segments.takeOutOfService(reason, true);
     }
 
     /** Requests no further sync, and fails the futures that wait for one. */

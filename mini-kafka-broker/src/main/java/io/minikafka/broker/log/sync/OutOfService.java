@@ -13,8 +13,10 @@ import java.time.Instant;
  *
  * @param reason what happened to which file or folder, and what to do
  * @param durableOffset the records below it are on the disk
+ * @param mayReopen whether a follower may recover the log without a restart. After a failed fsync, the disk needs a check first
  */
-public record OutOfService(TopicPartition partition, Instant since, String reason, long durableOffset) {
+public record OutOfService(
+        TopicPartition partition, Instant since, String reason, long durableOffset, boolean mayReopen) {
 
     public String message() {
         return partition + " is out of service since " + since + ": " + reason + ", then restart the broker";

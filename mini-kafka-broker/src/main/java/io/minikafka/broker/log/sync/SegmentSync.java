@@ -306,7 +306,7 @@ final class SegmentSync {
     }
 
     private OutOfService takeOutOfService(IOException e) {
-        OutOfService state = takeOutOfService(reason(e));
+        OutOfService state = takeOutOfService(reason(e), !(e instanceof SyncFailedException));
         if (e instanceof SyncFailedException) {
             stats.flushFailed();
             leaveMark(state);
@@ -315,10 +315,10 @@ final class SegmentSync {
     }
 
     /** @param reason what happened, and what to do before a restart */
-    OutOfService takeOutOfService(String reason) {
+    OutOfService takeOutOfService(String reason, boolean mayReopen) {
         syncLock.lock();
         try {
-            outOfService = new OutOfService(partition, clock.instant(), reason, durableOffset());
+            outOfService = new OutOfService(partition, clock.instant(), reason, durableOffset(), mayReopen);
             LOG.error("{}", outOfService.message());
             return outOfService;
         } finally {

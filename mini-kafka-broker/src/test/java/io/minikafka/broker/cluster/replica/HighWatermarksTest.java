@@ -2,9 +2,12 @@ package io.minikafka.broker.cluster.replica;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.minikafka.broker.disk.Checkpoints;
+import io.minikafka.broker.log.CapturedLog;
 import io.minikafka.broker.storage.DataFolder;
 import io.minikafka.broker.storage.FileSystem;
 import io.minikafka.common.TopicPartition;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
@@ -29,8 +32,32 @@ final class HighWatermarksTest {
             assertThat(new HighWatermarks(folder).load()).isEqualTo(Map.of(new TopicPartition("orders", 0), known));
         }
         assertThat(Files.readString(data.resolve("replication-offset-checkpoint")))
-                .isEqualTo("0\n1\norders 0 7\n");
+                .isEqualTo(Checkpoints.of("orders 0 7"));
         assertThat(Files.readString(data.resolve("replication-epoch-checkpoint")))
-                .isEqualTo("0\n1\norders 0 3\n");
+                .isEqualTo(Checkpoints.of("orders 0 3"));
+    }
+
+    @Test
+    void noChangedBitIsBelieved() throws IOException {
+        Map<TopicPartition, HighWatermark> stored = Map.of(new TopicPartition("orders", 0), new HighWatermark(70, 3));
+        Path file = data.resolve("replication-offset-checkpoint");
+        try (DataFolder folder = DataFolder.open(data, 1, FileSystem.local());
+                CapturedLog said = new CapturedLog()) {
+            new HighWatermarks(folder).store(stored);
+            byte[] intact = Files.readAllBytes(file);
+
+            for (int bit = 0; bit < 8 * "0\n2\norders 0 70\n".length(); bit++) {
+                byte[] changed = intact.clone();
+                changed[bit / 8] ^= (byte) (1 << (bit % 8));
+                Files.write(file, changed);
+
+                assertThat(new HighWatermarks(folder).load()).as("bit %s", bit).isEmpty();
+            }
+            assertThat(said.warnings()).anyMatch(warning -> warning.contains("its checksum is wrong"));
+
+            // As an earlier release writes it again.
+            Files.writeString(file, "0\n2\n!checksum 0 1\norders 0 70\n");
+            assertThat(new HighWatermarks(folder).load()).isEqualTo(stored);
+        }
     }
 }

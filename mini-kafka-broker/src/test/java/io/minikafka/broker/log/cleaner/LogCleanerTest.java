@@ -2,6 +2,7 @@ package io.minikafka.broker.log.cleaner;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.minikafka.broker.disk.Checkpoints;
 import io.minikafka.broker.log.CapturedLog;
 import io.minikafka.broker.log.CopyGoal;
 import io.minikafka.broker.log.Keyed;
@@ -29,7 +30,7 @@ final class LogCleanerTest extends LogCleanerTestBase {
         clock.advance(BACKOFF.multipliedBy(2));
 
         assertThat(Keyed.texts(log)).hasSize(2).first().isEqualTo("18:a=9");
-        assertThat(checkpoint()).isEqualTo("0\n1\norders 0 20\n");
+        assertThat(checkpoint()).isEqualTo(Checkpoints.of("orders 0 20"));
         assertThat(cleaner.statuses())
                 .containsExactlyInAnyOrder(
                         new CompactionStatus(ORDERS, 20, 0, 0, Optional.empty()),
@@ -139,7 +140,7 @@ final class LogCleanerTest extends LogCleanerTestBase {
         clock.advance(BACKOFF);
 
         assertThat(Keyed.texts(log)).containsExactly("20:a=0", "21:b=" + "v".repeat(200));
-        assertThat(checkpoint()).isEqualTo("0\n1\norders 0 22\n");
+        assertThat(checkpoint()).isEqualTo(Checkpoints.of("orders 0 22"));
     }
 
     @Test
@@ -289,7 +290,7 @@ final class LogCleanerTest extends LogCleanerTestBase {
 
         assertThat(log.logStartOffset()).isEqualTo(25);
         assertThat(Keyed.readAll(log)).hasSize(20).allMatch(record -> record.offset() >= 40);
-        assertThat(checkpoint()).isEqualTo("0\n1\norders 0 60\n");
+        assertThat(checkpoint()).isEqualTo(Checkpoints.of("orders 0 60"));
     }
 
     @Test

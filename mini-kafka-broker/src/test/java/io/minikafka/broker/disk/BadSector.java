@@ -1,0 +1,103 @@
+package io.minikafka.broker.disk;
+
+import io.minikafka.broker.storage.FileSystem;
+import io.minikafka.broker.storage.OpenFiles;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.channels.WritableByteChannel;
+import java.nio.file.Files;
+import java.nio.file.OpenOption;
+import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.util.List;
+
+/** A disk on which one position of one file cannot be read. A file that replaces it is not affected. Threads: any. */
+public final class BadSector implements FileSystem {
+    private record Place(Object file, long position) {}
+
+    private final FileSystem below;
+    private volatile Place bad = new Place("none", -1);
+
+    public BadSector(FileSystem below) {
+        this.below = below;
+    }
+
+    public void breakAt(Path file, long position) throws IOException {
+        bad = new Place(identityOf(file), position);
+    }
+
+    private static Object identityOf(Path file) throws IOException {
+        BasicFileAttributes attributes = Files.readAttributes(file, BasicFileAttributes.class);
+        return attributes.fileKey() == null ? attributes.creationTime() : attributes.fileKey();
+    }
+
+    @Override
+    public FileChannel open(Path file, OpenOption... options) throws IOException {
+        FileChannel real = below.open(file, options);
+        Object identity = identityOf(file);
+        return new ForwardingChannel(real) {
+            @Override
+            public int read(ByteBuffer target, long position) throws IOException {
+                requireReadable(position, target.remaining());
+                return super.read(target, position);
+            }
+
+            @Override
+            public long transferTo(long position, long count, WritableByteChannel target) throws IOException {
+                requireReadable(position, count);
+                return super.transferTo(position, count, target);
+            }
+
+            private void requireReadable(long position, long bytes) throws IOException {
+                Place now = bad;
+                if (now.file.equals(identity) && position <= now.position && now.position < position + bytes) {
+                    throw new IOException("Input/output error");
+                }
+            }
+        };
+    }
+
+    @Override
+    public OpenFiles openFiles() {
+        return below.openFiles();
+    }
+
+    @Override
+    public List<Path> list(Path folder) throws IOException {
+        return below.list(folder);
+    }
+
+    @Override
+    public boolean exists(Path path) {
+        return below.exists(path);
+    }
+
+    @Override
+    public long size(Path file) throws IOException {
+        return below.size(file);
+    }
+
+    @Override
+    public void createFolders(Path folder) throws IOException {
+        below.createFolders(folder);
+    }
+
+    @Override
+    public void rename(Path from, Path to) throws IOException {
+        if (below.exists(to) && identityOf(to).equals(bad.file)) {
+            bad = new Place("none", -1); // a new file may get its inode number
+        }
+        below.rename(from, to);
+    }
+
+    @Override
+    public void delete(Path path) throws IOException {
+        below.delete(path);
+    }
+
+    @Override
+    public void syncFolder(Path folder) throws IOException {
+        below.syncFolder(folder);
+    }
+}
