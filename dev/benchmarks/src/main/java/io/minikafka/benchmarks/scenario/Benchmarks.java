@@ -31,6 +31,8 @@ public final class Benchmarks {
             "kafka-synced-cluster",
             "kafka-synced-latency",
             "kafka-tail",
+            "kafka-sparse",
+            "kafka-min-bytes",
             "kafka-commits",
             "transactions-10x10",
             "send-to-receipt",
@@ -72,6 +74,7 @@ public final class Benchmarks {
     public static List<Benchmark> all() {
         List<Benchmark> all = new ArrayList<>(KafkaToolsBenchmark.all());
         all.addAll(EverydayBenchmark.all());
+        all.addAll(WakeUpBenchmark.all());
         all.addAll(SyncedBenchmark.all());
         all.addAll(withKafkaClients());
         all.add(new ReceiptBenchmark());

@@ -30,6 +30,7 @@ public final class Worker {
             Map.entry("consume", ConsumeTask::run),
             Map.entry("consumeOnce", ConsumeTask::once),
             Map.entry("roundTrips", RoundTripTask::run),
+            Map.entry("wakeUps", WakeUpTask::run),
             Map.entry("session", (clients, parameters) -> SessionTask.run(parameters)),
             Map.entry("rate", RateTask::run),
             Map.entry("follow", FollowTask::run),
