@@ -144,6 +144,7 @@ final class RatisStateMachine extends BaseStateMachine {
 
     @Override
     public void reinitialize() throws IOException {
+        snapshots.syncReceived();
         getLifeCycle().startAndTransition(this::load);
     }
 

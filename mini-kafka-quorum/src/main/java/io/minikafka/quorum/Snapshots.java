@@ -4,8 +4,10 @@ import io.minikafka.broker.metadata.MetadataImage;
 import io.minikafka.broker.metadata.MetadataJson;
 import io.minikafka.broker.storage.FileSystem;
 import java.io.IOException;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -67,6 +69,18 @@ final class Snapshots extends SimpleStateMachineStorage {
         files.replace(file, MetadataJson.bytes(image));
         MD5Hash checksum = MD5FileUtil.computeAndSaveMd5ForFile(file.toFile());
         updateLatestSnapshot(new SingleFileSnapshotInfo(new FileInfo(file, checksum), last));
+    }
+
+    /** Ratis does not sync the snapshot that another voter has sent. After a power cut, this voter could not start without it. */
+    void syncReceived() throws IOException {
+        Path folder = getSnapshotFile(0, 0).toPath().getParent();
+        for (Path file : files.list(folder)) {
+            try (FileChannel channel = files.open(file, StandardOpenOption.WRITE)) {
+                channel.force(true);
+            }
+        }
+        files.syncFolder(folder);
+        files.syncFolder(folder.getParent()); // Ratis has replaced the whole folder
     }
 
     /** Reads the newest one, which another voter may have sent. */
