@@ -104,6 +104,7 @@ final class ControllerLink {
         if (id.isPresent()) {
             BrokerImage broker = image.get().brokers().get(id.getAsInt());
             if (broker != null) {
+                found = broker.address(); // so that moveTo ends what waits there
                 return CompletableFuture.completedFuture(broker.address());
             }
         }

@@ -50,7 +50,7 @@ final class RelayedConnection extends ChannelInboundHandlerAdapter implements Se
 
     @Override
     public void channelInactive(ChannelHandlerContext ctx) {
-        closeWhenWritten(log);
+        connected.addListener(done -> closeWhenWritten(log)); // after the first bytes
     }
 
     static void closeWhenWritten(Channel channel) {
