@@ -59,11 +59,15 @@ final class ProcessCluster implements AutoCloseable {
         }
     }
 
+    void kill(int id) {
+        running.remove(id).close();
+    }
+
     String bootstrap() {
         return addresses(running.keySet());
     }
 
-    private String addresses(Collection<Integer> ids) {
+    String addresses(Collection<Integer> ids) {
         return ids.stream().map(id -> "127.0.0.1:" + ports.get(id - 1)).collect(Collectors.joining(","));
     }
 
@@ -88,6 +92,8 @@ final class ProcessCluster implements AutoCloseable {
     void awaitInSync() {
         for (int id : running.keySet()) {
             eventually()
+                    .ignoreExceptionsInstanceOf(
+                            IOException.class) // a broker refuses clients for a while after its disk has hung
                     .untilAsserted(() -> assertThat(get(id, "/health/in-sync")).contains("\"in sync\""));
         }
     }

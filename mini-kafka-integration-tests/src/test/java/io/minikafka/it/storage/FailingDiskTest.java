@@ -1,0 +1,111 @@
+package io.minikafka.it.storage;
+
+import static io.minikafka.it.AcknowledgedRecords.LIMIT;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.minikafka.doubles.BrokerProcess;
+import io.minikafka.it.AcknowledgedRecords;
+import io.minikafka.it.FailingDisk;
+import io.minikafka.it.cli.CliTestBase;
+import io.minikafka.it.cli.Ran;
+import io.minikafka.it.compatibility.KafkaClients;
+import io.netty.util.NetUtil;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A single broker with the flush policy {@code commit}, on a real file system over a disk that fails. */
+@Tag("disk")
+@Timeout(300)
+final class FailingDiskTest {
+    @TempDir
+    private Path folder;
+
+    private Path data;
+    private FailingDisk disk;
+    private BrokerProcess broker;
+    private KafkaClients clients;
+
+    @BeforeEach
+    void mountAndStart() throws IOException {
+        data = folder.resolve("data");
+        disk = FailingDisk.mountAt(data);
+        start();
+    }
+
+    @AfterEach
+    void stopAndUnmount() throws IOException {
+        try (FailingDisk mounted = disk) {
+            if (mounted != null && broker != null) {
+                broker.close();
+            }
+        }
+    }
+
+    private void start() throws IOException {
+        broker = BrokerProcess.start(data, "--set", "log.flush.policy=commit");
+        clients = new KafkaClients(NetUtil.toSocketAddressString(broker.address()));
+    }
+
+    private void write(AcknowledgedRecords records, int count) {
+        try (KafkaProducer<String, String> producer = clients.producer()) {
+            records.write(producer, count);
+        }
+    }
+
+    /** With six partitions, the records are synced through the journal. */
+    @Test
+    void powerCutsLoseNoAcknowledgedRecord() throws Exception {
+        AcknowledgedRecords records = new AcknowledgedRecords(clients.topic("orders", 6), 6);
+
+        for (int cut = 0; cut < 3; cut++) {
+            KafkaProducer<String, String> producer = clients.producer();
+            try {
+                records.write(producer, 300);
+                CompletableFuture<Void> powerless = CompletableFuture.runAsync(disk::cutPower);
+                await().atMost(LIMIT)
+                        .pollInSameThread()
+                        .pollInterval(Duration.ofMillis(2))
+                        .until(() -> {
+                            records.send(producer, 12);
+                            return powerless.isDone();
+                        });
+                powerless.join();
+                broker.close();
+            } finally {
+                producer.close(Duration.ZERO);
+            }
+            disk.reboot();
+            start();
+
+            records.assertAllAreRead(clients);
+        }
+    }
+
+    @Test
+    void theCheckFindsDamageThatThePageCacheHides() throws Exception {
+        String topic = clients.topic("orders", 1);
+        AcknowledgedRecords records = new AcknowledgedRecords(topic, 1);
+        write(records, 100);
+        assertThat(check(topic).status()).isZero();
+
+        disk.flipBitOf(data.resolve(topic + "-0/00000000000000000000.log"), AcknowledgedRecords.key(35));
+        Ran check = check(topic);
+
+        assertThat(check.status()).as(check.out()).isNotZero();
+        assertThat(check.out() + check.err()).contains(topic).containsIgnoringCase("corrupt");
+    }
+
+    private Ran check(String topic) {
+        return CliTestBase.run("topics", "check", topic, "--bootstrap-server", clients.address());
+    }
+}
