@@ -7,7 +7,6 @@ import io.minikafka.broker.log.journal.JournalReader;
 import io.minikafka.broker.log.loss.Loss;
 import io.minikafka.broker.log.loss.UnannouncedLosses;
 import io.minikafka.broker.log.segment.SegmentFiles;
-import io.minikafka.broker.log.segment.TailRewrite;
 import io.minikafka.broker.storage.DataFolder;
 import io.minikafka.broker.storage.FileSystem;
 import io.minikafka.broker.storage.FolderListing;
@@ -194,14 +193,11 @@ final class JournalReplay {
             }
         }
 
-        /** A failure is reported only once, and also concerns the batches that the journal does not have. */
         private void force(FileChannel segment, Path path) throws IOException {
             try {
                 segment.force(false);
             } catch (IOException e) {
-                IOException failure = FileSystem.syncFailed(path, e);
-                new TailRewrite(files, path.getParent()).ask(failure.getMessage());
-                throw failure;
+                throw FileSystem.syncFailed(path, e);
             }
         }
 

@@ -126,6 +126,9 @@ public final class PartitionLog implements AutoCloseable {
             opened.outOfService().ifPresent(log.durability::failedToOpen);
             loader.unconfirmed().ifPresent(log.damage::presumeMissing);
             try {
+                if (lastStop == LastStop.UNCLEAN) {
+ log.durability.rewriteUnsynced();
+}
                 log.start(checkpoints, listing);
             } catch (IOException e) {
                 log.close();

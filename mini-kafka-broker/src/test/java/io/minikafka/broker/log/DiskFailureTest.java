@@ -131,16 +131,8 @@ final class DiskFailureTest {
                 .map(OutOfService::durableOffset)
                 .contains(2L);
         assertThat(test.log.recoveryPoint()).isEqualTo(2);
-        assertThat(test.folder.resolve("out-of-service")).hasContent(why);
 
-        test.disk.takeForced();
         test.reopenAfterCrash();
-
-        assertThat(test.disk.takeForced())
-                .as("what the disk may not have got is written and synced again")
-                .contains("00000000000000000000.log");
-        assertThat(test.log.durability().durableOffset()).isEqualTo(3);
-        assertThat(test.folder.resolve("out-of-service")).doesNotExist();
 
         assertThat(test.log.append(batch(300, "d"), 0).baseOffset()).isEqualTo(3);
         test.log.flush();
@@ -149,16 +141,16 @@ final class DiskFailureTest {
     }
 
     @Test
-    void aDiskThatFailsAgainWhenTheLogIsOpenedLeavesItOutOfService() {
+    void aDiskThatFailsAgainAfterTheRestartTakesTheLogOutOfServiceAgain() {
         test.disk.failForce(path -> path.toString().endsWith(".log"));
         assertThatThrownBy(() -> test.log.flush()).isInstanceOf(IOException.class);
 
         test.reopenAfterCrash();
 
+        assertThatThrownBy(() -> test.log.flush()).isInstanceOf(IOException.class);
         assertThat(test.log.durability().outOfService())
                 .map(OutOfService::durableOffset)
                 .contains(0L);
-        assertThat(test.folder.resolve("out-of-service")).exists();
     }
 
     @Test

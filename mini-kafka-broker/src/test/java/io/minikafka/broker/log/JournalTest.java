@@ -219,6 +219,25 @@ final class JournalTest {
     }
 
     @Test
+    void aFailedSyncLeavesNoHoleAlthoughTheDiskTookNoOtherWrite() {
+        logs.filled().manager.checkpoint();
+        logs.append(A, 100_000);
+        logs.power.breakSync(file -> true);
+        logs.disk.failWrite(file -> true);
+        logs.threads.run();
+        assertThat(logs.log(A).durability().outOfService()).isPresent();
+        logs.close();
+        logs.power.breakSync(file -> false);
+        logs.disk.failWrite(file -> false);
+
+        logs.open();
+        logs.write();
+
+        assertThat(logs.acknowledged.get(A)).containsKey(5L);
+        assertSurvivesAPowerCut();
+    }
+
+    @Test
     void aFailedSyncOfTheReplayLeavesNoHoleBeforeLaterRecords() {
         logs.filled().append(A, 20_000);
         logs.close();

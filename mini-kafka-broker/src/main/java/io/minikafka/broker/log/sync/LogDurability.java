@@ -37,6 +37,14 @@ public final class LogDurability {
         this.scheduler = new FlushScheduler(log.partition(), config, context.threads(), segments, view, shared);
     }
 
+    /**
+     * Lets the first sync write the batches after the stored synced offset again, so that its fsync covers them. To be called before
+     * {@link #start} after any unclean stop: an fsync may have failed, and a failing disk cannot be trusted with a note of that.
+     */
+    public void rewriteUnsynced() {
+        segments.rewriteUnsynced(view.get().logEndOffset());
+    }
+
     /** Applies the flush policy to what recovery has found, see {@link SegmentSync#opened}. Waits for the disk. */
     public void start() throws IOException {
         segments.onSync(scheduler::completeWaiting);

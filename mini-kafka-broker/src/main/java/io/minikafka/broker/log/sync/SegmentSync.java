@@ -48,6 +48,7 @@ final class SegmentSync {
     private volatile LogView journaledView; // written by one round of the journal at a time, like the next
     private volatile long journaledOffset;
     private volatile long failedAppendOffset = -1; // written under the append lock
+    private volatile long rewriteUpTo; // written before the first sync
     private volatile boolean closed; // written by close
     private volatile Runnable listener = () -> {};
 
@@ -143,35 +144,24 @@ final class SegmentSync {
         folderChanged = true;
     }
 
+    /** See {@link LogDurability#rewriteUnsynced}. */
+    void rewriteUnsynced(long endOffset) {
+        rewriteUpTo = endOffset;
+    }
+
     /**
-     * Handles the records that recovery found after the recovery point, which may be in the page cache only. After a
-     * failed fsync they are written again. With {@link FlushConfig#syncsCommits} they are synced before anybody can read
-     * them.
+     * With {@link FlushConfig#syncsCommits}, syncs the records that recovery found after the recovery point before anybody can read
+     * them. They may be in the page cache only.
      *
-     * @throws IOException if they must be synced and a file could not be opened
+     * @throws IOException if a file could not be opened
      */
     void opened(LogView view, FlushConfig flush) throws IOException {
         assert invariants();
-        TailRewrite rewrite = new TailRewrite(files, folder);
-        boolean again = syncedOffset < view.logEndOffset() && rewrite.isAskedFor();
         try {
-            if (again) {
-                LOG.warn(
-                        "{}: an fsync had failed; all records from offset {} on are written again",
-                        partition,
-                        syncedOffset);
-                rewrite.run(view, syncedOffset);
-            }
-            if (again || flush.syncsCommits()) {
+            if (flush.syncsCommits()) {
                 sync(view);
             }
-            if (again) {
-                rewrite.done();
-            }
         } catch (IOException e) {
-            if (again) {
-                reportFailure(FileSystem.syncFailed(folder, e));
-            }
             if (outOfService == null) {
                 throw e;
             }
@@ -239,8 +229,13 @@ final class SegmentSync {
             if (segment.tryRetain()) {
                 try {
                     segment.requireUnchanged(view.bytesOf(i));
+                    long rewriteFrom = Math.max(syncedOffset, syncedBeforeOpen);
+                    boolean rewrites = Math.max(rewriteFrom, segment.baseOffset()) < Math.min(rewriteUpTo, view.endOffsetOf(i));
+                    if (rewrites) {
+                        TailRewrite.run(files, segment, rewriteFrom, rewriteUpTo, view.bytesOf(i));
+                    }
                     force(segment.channel(), segment.path());
-                    if (segment.wasClosedUnsynced()) {
+                    if (rewrites || segment.wasClosedUnsynced()) {
                         requireWritten(segment, view.bytesOf(i));
                     }
                     segment.synced(view.bytesOf(i));
@@ -255,17 +250,21 @@ final class SegmentSync {
 
     /**
      * An fsync covers what was written before the file was closed, too. But if the system could not write that, it may have dropped
-     * the file from its cache meanwhile, and the error with it. Then reading shows what the disk has.
+     * the file from its cache meanwhile, and the error with it. Then reading shows what the disk has. A rewrite may have read such a
+     * page, too.
      */
     private void requireWritten(Segment segment, int bytes) throws IOException {
         int start = segment.batches()
                 .endBefore(Math.max(syncedOffset, syncedBeforeOpen), bytes)
                 .position();
-        BatchScanner scanner = new BatchScanner(segment.channel(), start, bytes, segment.baseOffset(), Long.MAX_VALUE);
-        while (scanner.position() < bytes) {
+        while (start < bytes) { // a new scanner accepts a falling leader epoch, as recovery does after it has repaired a header
+            BatchScanner scanner = new BatchScanner(segment.channel(), start, bytes, segment.baseOffset(), Long.MAX_VALUE);
             if (scanner.next().isEmpty()) {
-                throw notWritten(segment, scanner.damage() + " at position " + scanner.position());
+                throw notWritten(segment, scanner.damage() + " at position " + start);
             }
+            do {
+                start = scanner.position();
+            } while (scanner.next().isPresent());
         }
     }
 
@@ -309,7 +308,6 @@ final class SegmentSync {
         OutOfService state = takeOutOfService(reason(e), !(e instanceof SyncFailedException));
         if (e instanceof SyncFailedException) {
             stats.flushFailed();
-            leaveMark(state);
         }
         return state;
     }
@@ -334,13 +332,5 @@ final class SegmentSync {
                 ? e.getMessage() + "; its records below offset " + durableOffset()
                         + " are on the disk, of later ones nobody knows; check the disk"
                 : e.getMessage() + "; find out what did that, and bring back what is missing";
-    }
-
-    private void leaveMark(OutOfService state) {
-        try {
-            new TailRewrite(files, folder).ask(state.message());
-        } catch (IOException again) {
-            LOG.debug("{}: the mark for the next start could not be left", partition, again);
-        }
     }
 }
