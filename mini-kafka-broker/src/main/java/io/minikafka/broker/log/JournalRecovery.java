@@ -1,13 +1,18 @@
 package io.minikafka.broker.log;
 
 import io.minikafka.broker.log.journal.JournalFile;
+import io.minikafka.broker.log.journal.JournalMark;
 import io.minikafka.broker.log.segment.LogErrors;
 import io.minikafka.broker.storage.DataFolder;
+import io.minikafka.broker.storage.FolderListing;
 import io.minikafka.common.TopicPartition;
 import java.io.IOException;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Runs the {@link JournalReplay} at a start, and decides which logs may be opened afterwards. A log into which it could not write may
@@ -16,6 +21,8 @@ import java.util.concurrent.ConcurrentHashMap;
  * <p>Threads: any.
  */
 final class JournalRecovery {
+    private static final Logger LOG = LoggerFactory.getLogger(JournalRecovery.class);
+
     private final DataFolder data;
     private final InstantSource clock;
     private final Map<TopicPartition, IOException> failures = new ConcurrentHashMap<>();
@@ -41,6 +48,27 @@ final class JournalRecovery {
         IOException failure = failures.get(partition);
         if (failure != null) {
             throw LogErrors.storageError("replaying the journal into " + partition, failure);
+        }
+    }
+
+    /** For a log that is opened for the first time. A replay deletes the marks, so one that is left has lost its journal. */
+    void removeMarks(TopicPartition partition, FolderListing listing) {
+        try {
+            List<JournalMark> marks = JournalMark.among(listing.paths(), listing.folder());
+            if (marks.isEmpty()) {
+                return;
+            }
+            if (!data.stoppedCleanly()) {
+                LOG.error("{}: it may have lost records, because {} is missing", partition, data.path().resolve(JournalFile.FOLDER));
+                JournalReplay.addLoss(data.files(), listing, clock.millis());
+            }
+            for (JournalMark mark : marks) {
+                data.files().delete(mark.path());
+            }
+            data.files().syncFolder(listing.folder());
+            listing.invalidate();
+        } catch (IOException e) {
+            throw LogErrors.storageError("opening " + partition + " in " + listing.folder(), e);
         }
     }
 

@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -80,10 +81,14 @@ final class JournalReplay {
         for (Map.Entry<JournalMark, TopicPartition> mark : marks.entrySet()) {
             attempt(mark.getValue(), () -> files.delete(mark.getKey().path()));
         }
-        if (isAnyKept) { // its entries for the other logs must be void before those change
-            partitions.forEach(partition -> attempt(partition, () -> files.syncFolder(folderOf(partition))));
+        // The entries of a file that is kept must be void before the other logs change.
+        for (TopicPartition partition : isAnyKept ? partitions : new TreeSet<>(marks.values())) {
+            attempt(partition, () -> files.syncFolder(folderOf(partition)));
         }
-        JournalFile.removeFolder(files, folder);
+        files.syncFolder(folder);
+        if (failures.isEmpty()) {
+            JournalFile.deleteFolderIfEmpty(files, folder);
+        }
         if (entries > 0) {
             LOG.info("Replayed {} entries of the journal; the segments lacked {} bytes", entries, missingBytes);
         }

@@ -148,6 +148,9 @@ public final class LogManager {
         }
         folders.adopt(partition);
         replay.requireReplayed(partition);
+        if (!truncated.contains(partition)) {
+            replay.removeMarks(partition, listing);
+        }
         FlushProgress stored = logs.progress(partition);
         boolean isAsStopped = folder.stoppedCleanly() && !truncated.contains(partition);
         LastStop lastStop = isAsStopped ? LastStop.CLEAN : LastStop.UNCLEAN;

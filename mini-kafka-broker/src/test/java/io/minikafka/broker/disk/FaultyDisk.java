@@ -51,6 +51,7 @@ public final class FaultyDisk implements FileSystem {
     private volatile long totalBytes;
     private volatile DiskUse lastUse;
     private final AtomicLong spaceQueries = new AtomicLong();
+    private final Map<Path, Long> badSectors = new ConcurrentHashMap<>();
     private final AtomicLong bytesRead = new AtomicLong();
     private final AtomicLong filesOpened = new AtomicLong();
     private final Queue<Path> forced = new ConcurrentLinkedQueue<>();
@@ -124,6 +125,11 @@ public final class FaultyDisk implements FileSystem {
 
     public void failWrite(Predicate<Path> which) {
         failing.put(Operation.WRITE, which);
+    }
+
+    /** Reads of {@code file} fail if they include the byte at {@code position}. */
+    public void failRead(Path file, long position) {
+        badSectors.put(file, position);
     }
 
     public void failTruncate(boolean fails) {
@@ -350,6 +356,10 @@ public final class FaultyDisk implements FileSystem {
 
         @Override
         public int read(ByteBuffer target, long position) throws IOException {
+            long bad = badSectors.getOrDefault(path, -1L);
+            if (position <= bad && bad < position + target.remaining()) {
+                throw new IOException("Input/output error");
+            }
             int bytes = super.read(target, position);
             bytesRead.addAndGet(Math.max(0, bytes));
             return bytes;

@@ -11,6 +11,7 @@ import io.minikafka.broker.log.journal.JournalFile;
 import io.minikafka.broker.log.loss.Loss;
 import io.minikafka.broker.log.segment.FlushConfig;
 import io.minikafka.broker.log.segment.Segment;
+import io.minikafka.broker.storage.DataFolder;
 import io.minikafka.broker.storage.FileSystem;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.error.BrokerException;
@@ -330,6 +331,53 @@ final class JournalTest {
         assertDamageIsReported(file);
         assertThat(logs.log(A).logEndOffset()).isEqualTo(4);
         assertThat(logs.log(A).folder()).isDirectoryContaining("glob:**.log.set-aside");
+    }
+
+    @ParameterizedTest
+    @ValueSource(doubles = {0, 0.5, 0.99})
+    void anUnreadableSectorIsDamageAndTheOtherFramesAreReplayed(double place) throws IOException {
+        logs.filled();
+        for (int i = 0; i < 30; i++) {
+            logs.write();
+        }
+        logs.loseUnsyncedWrites();
+        Path file = logs.journalFiles().get(0);
+        logs.disk.failRead(file, (long) (place * Files.size(file)));
+
+        logs.open();
+
+        assertDamageIsReported(file);
+        assertThat(logs.log(A).logEndOffset()).isGreaterThan(25);
+    }
+
+    @Test
+    void aDeletedJournalIsReportedOnce() throws IOException {
+        logs.filled().loseUnsyncedWrites();
+        logs.disk.deleteFolder(logs.data().resolve(JournalFile.FOLDER));
+
+        logs.open();
+
+        assertThat(logs.log(A).hasLostRecords()).isTrue();
+        assertThat(logs.manager.losses().of(A)).extracting(Loss::kind).containsExactly(Loss.Kind.JOURNAL);
+        assertNoTraceOfAJournal();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void noMarkOutlastsTheFolderOfTheJournal(boolean stopsCleanly) throws IOException {
+        logs.filled();
+        if (stopsCleanly) {
+            logs.manager.closeCleanly();
+        }
+        logs.close();
+        try (DataFolder folder = DataFolder.open(logs.data(), 1, logs.disk)) { // opens no log, which would sync its folder
+            LogManager.open(folder, TestLogs.context(logs.disk, logs.clock, Runnable::run));
+            logs.disk.syncFolder(logs.data());
+        }
+
+        assertSurvivesAPowerCut();
+
+        assertThat(logs.manager.losses().partitionCount()).isZero();
     }
 
     @Test

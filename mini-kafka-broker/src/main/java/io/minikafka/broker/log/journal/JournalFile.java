@@ -26,13 +26,10 @@ public record JournalFile(Path folder, long id) {
         return files.list(folder).stream().flatMap(file -> of(file).stream()).toList();
     }
 
-    /** Makes the deletions in the folder durable, and deletes it if it is empty. */
-    public static void removeFolder(FileSystem files, Path folder) throws IOException {
-        if (files.exists(folder)) {
-            files.syncFolder(folder);
-            if (files.list(folder).isEmpty()) {
-                files.delete(folder);
-            }
+    /** To be called when the deletions of all marks and all files are durable. */
+    public static void deleteFolderIfEmpty(FileSystem files, Path folder) throws IOException {
+        if (files.list(folder).isEmpty()) {
+            files.delete(folder);
         }
     }
 

@@ -4,22 +4,28 @@ import io.minikafka.broker.storage.FileSystem;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.Collection;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.regex.Pattern;
 
 /**
  * An empty file with a random name in the folder of a partition. Deleting it, or the folder, voids all entries with its id. That needs
- * neither disk space nor a working journal.
+ * neither disk space nor a working journal. The folder of the journal is removed only after all marks, so a mark without it shows a loss.
  */
 public record JournalMark(Path folder, long id) {
     private static final String PREFIX = "journal-";
     private static final Pattern NAME = Pattern.compile(PREFIX + "[0-9a-f]{16}");
 
     public static List<JournalMark> in(FileSystem files, Path folder) throws IOException {
-        return files.list(folder).stream()
+        return among(files.list(folder), folder);
+    }
+
+    /** @param paths the files in {@code folder} */
+    public static List<JournalMark> among(Collection<Path> paths, Path folder) {
+        return paths.stream()
                 .map(file -> file.getFileName().toString())
-                .filter(NAME.asMatchPredicate())
+                .filter(name -> name.startsWith(PREFIX) && NAME.matcher(name).matches())
                 .map(name -> new JournalMark(folder, HexFormat.fromHexDigitsToLong(name.substring(PREFIX.length()))))
                 .toList();
     }

@@ -1,15 +1,18 @@
 package io.minikafka.broker.log.journal;
 
 import io.minikafka.broker.storage.FileSystem;
+import java.io.EOFException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.channels.ClosedChannelException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.Arrays;
 
 /**
  * Reads all intact frames of a file. An invalid frame is damage if anything was written after it, because it was on the disk by then.
- * Otherwise it is an interrupted write, which was never acknowledged.
+ * Otherwise it is an interrupted write, which was never acknowledged. A frame that the disk cannot read is always damage.
  */
 public final class JournalReader {
     /** Receives what a file contains, in order. Positions are those in the file. */
@@ -21,10 +24,14 @@ public final class JournalReader {
         void interrupted(int position);
     }
 
+    /** The operating system reads whole pages, so a bad sector fails all of its page. */
+    private static final int PAGE_BYTES = 4096;
+
     private final long fileId;
     private final FileChannel channel;
     private final int size;
     private final ByteBuffer buffer;
+    private int unreadableUpTo; // the end of the last page that could not be read
 
     private JournalReader(long fileId, FileChannel channel, int size) {
         this.fileId = fileId;
@@ -66,6 +73,8 @@ public final class JournalReader {
         }
         if (hasSuccessor) {
             visitor.damaged(position, "the end of the file is damaged or missing");
+        } else if (position < unreadableUpTo) {
+            visitor.damaged(position, "the end of the file cannot be read");
         } else if (position < size) {
             visitor.interrupted(position);
         }
@@ -91,8 +100,7 @@ public final class JournalReader {
         if (!isHeader(0, position) || length < 0 || length > maxLength) {
             return false;
         }
-        load(position, Frame.HEADER_BYTES + length);
-        return buffer.getInt(Frame.CRC_AT) == Frame.crcOf(buffer);
+        return load(position, Frame.HEADER_BYTES + length) && buffer.getInt(Frame.CRC_AT) == Frame.crcOf(buffer);
     }
 
     /** Returns the position of the next header, or else the size of the file. */
@@ -114,7 +122,32 @@ public final class JournalReader {
         return buffer.getLong(index) == fileId && buffer.getInt(index + Frame.POSITION_AT) == position;
     }
 
-    private void load(int position, int bytes) throws IOException {
-        FileSystem.readFully(channel, buffer.clear().limit(bytes), position);
+    /** Returns false if some pages cannot be read. The buffer has zeros in their place. */
+    private boolean load(int position, int bytes) throws IOException {
+        if (tryRead(buffer.clear().limit(bytes), position)) {
+            return true;
+        }
+        boolean isWhole = true;
+        for (int from = 0; from < bytes; ) {
+            int upTo = Math.min(bytes, from + PAGE_BYTES - (position + from) % PAGE_BYTES);
+            if (!tryRead(buffer.slice(from, upTo - from), position + from)) {
+                Arrays.fill(buffer.array(), from, upTo, (byte) 0);
+                unreadableUpTo = Math.max(unreadableUpTo, position + upTo);
+                isWhole = false;
+            }
+            from = upTo;
+        }
+        return isWhole;
+    }
+
+    private boolean tryRead(ByteBuffer target, int position) throws IOException {
+        try {
+            FileSystem.readFully(channel, target, position);
+            return true;
+        } catch (ClosedChannelException | EOFException e) {
+            throw e; // no failure of the disk
+        } catch (IOException e) {
+            return false;
+        }
     }
 }

@@ -242,9 +242,16 @@ final class Journal {
     }
 
     /** After {@link #close}: deletes the files that no log needs, and returns whether that was all of them. */
-    boolean remove() throws IOException {
+    boolean removeFiles() throws IOException {
         release();
-        JournalFile.removeFolder(files, folder);
+        if (files.exists(folder)) {
+            files.syncFolder(folder);
+        }
         return sealed.isEmpty();
+    }
+
+    /** After {@link #removeFiles}, and after the logs have durably deleted their marks. */
+    void removeFolder() throws IOException {
+        JournalFile.deleteFolderIfEmpty(files, folder);
     }
 }

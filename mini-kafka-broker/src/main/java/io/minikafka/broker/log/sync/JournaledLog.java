@@ -7,6 +7,7 @@ import io.minikafka.broker.log.segment.Segment;
 import io.minikafka.broker.storage.RandomIds;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
@@ -136,12 +137,13 @@ final class JournaledLog {
         }
     }
 
-    /** For a clean stop, after the journal is gone. */
-    void deleteMark() throws IOException {
+    /** For a clean stop, after the files of the journal are gone. Returns the folder that the caller has to sync. */
+    Optional<Path> deleteMark() throws IOException {
         Optional<JournalMark> left = beginLeaving();
         if (left.isPresent()) {
             segments.files().delete(left.get().path());
         }
+        return left.map(JournalMark::folder);
     }
 
     private Optional<JournalMark> beginLeaving() {

@@ -2,6 +2,8 @@ package io.minikafka.broker.log.sync;
 
 import io.minikafka.broker.storage.DataFolder;
 import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.slf4j.Logger;
@@ -81,16 +83,24 @@ public final class SharedSyncs {
 
     /** After {@link #close}: removes the journal and the marks of {@code logs}. Returns false if the next start has to replay it. */
     public boolean removeJournal(List<LogDurability> logs) {
+        if (journal == null) {
+            return true;
+        }
         try {
-            if (journal != null && !journal.remove()) {
+            if (!journal.removeFiles()) {
                 return false;
             }
+            List<Path> changed = new ArrayList<>();
             for (LogDurability log : logs) {
                 Optional<JournaledLog> journaled = log.journaled();
                 if (journaled.isPresent()) {
-                    journaled.get().deleteMark();
+                    journaled.get().deleteMark().ifPresent(changed::add);
                 }
             }
+            for (Path folder : changed) { // after all deletions, because the first fsync usually covers the others
+                data.files().syncFolder(folder);
+            }
+            journal.removeFolder();
             return true;
         } catch (IOException e) {
             LOG.warn("The journal in {} could not be removed: {}", data.path(), e.toString());
