@@ -146,6 +146,51 @@ final class OlderFoldersTest extends BrokerTestBase {
         start(); // each test of the base class ends with a broker
     }
 
+    /**
+     * Written by commit 64e12db1c, whose broker was killed twice. Each partition has twelve transactions of two records, of which every
+     * third is aborted, and three more records. The last two of these are only in the journal, as after a power cut.
+     */
+    @Test
+    void aJournalIsReplayedIntoLogsWithAbortsEpochsAndATrimmedStart() throws IOException {
+        unpack("with-an-unreplayed-journal.zip");
+
+        startWithoutRetention();
+
+        RawClient client = connect();
+        for (int partition = 0; partition < 3; partition++) {
+            int firstTransaction = partition == 0 ? 7 : 0;
+            Stream<String> committed = IntStream.range(firstTransaction, 12)
+                    .filter(number -> number % 3 != 1)
+                    .boxed()
+                    .flatMap(number -> Stream.of("bill " + number + ".0", "bill " + number + ".1"));
+            JsonNode log = client.call("describeLogDirs", "{topics:['bills']}").result().at("/partitions/" + partition);
+            assertThat(log.get("logStartOffset").asInt()).isEqualTo(3 * firstTransaction);
+            assertThat(log.has("loss")).as(log.toString()).isFalse();
+            assertThat(readCommitted(partition))
+                    .containsExactlyElementsOf(Stream.concat(committed, Stream.of("last 0", "last 1", "last 2")).toList());
+        }
+        assertFormat(folder.resolve("data"), 5);
+    }
+
+    /** Reads a partition of that folder with Kafka's consumer. The broker has begun leader epoch 1 at offset 18. */
+    private List<String> readCommitted(int partition) {
+        TopicPartition bills = new TopicPartition("bills", partition);
+        Map<String, Object> settings = Map.of(
+                "bootstrap.servers", "127.0.0.1:" + broker().address().getPort(), "isolation.level", "read_committed", "auto.offset.reset", "earliest");
+        List<String> values = new ArrayList<>();
+        try (KafkaConsumer<String, String> consumer = new KafkaConsumer<>(settings, new StringDeserializer(), new StringDeserializer())) {
+            consumer.assign(List.of(bills));
+            await().atMost(LIMIT).pollInSameThread().until(() -> {
+                consumer.poll(Duration.ofMillis(100)).forEach(record -> {
+                    assertThat(record.leaderEpoch()).contains(record.offset() < 18 ? 0 : 1);
+                    values.add(record.value());
+                });
+                return consumer.position(bills) >= 39;
+            });
+        }
+        return values;
+    }
+
     /** Written by commit 8d47a080, whose broker was stopped. */
     @Test
     void queuesSchemasAndAMirrorAreAsTheyWere() throws Exception {
