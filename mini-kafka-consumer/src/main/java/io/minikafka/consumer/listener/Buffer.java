@@ -29,7 +29,7 @@ final class Buffer<K extends @Nullable Object, V extends @Nullable Object> {
     private final int maxRecords;
     private final long maxBytes;
     private final Monitor monitor = new Monitor(this::nanosToNext);
-    private final Schedule<K, V> schedule = new Schedule<>();
+    private final Schedule<K, V> schedule;
     private final Map<TopicPartition, Lane<K, V>> lanes = new HashMap<>(); // none is empty
     private final Set<Turn<K, V>> turns = new HashSet<>();
     private final Map<Task.Outcome, Long> totals = new EnumMap<>(Task.Outcome.class);
@@ -45,6 +45,7 @@ final class Buffer<K extends @Nullable Object, V extends @Nullable Object> {
         this.batchRecords = batchRecords;
         this.maxRecords = maxRecords;
         this.maxBytes = maxBytes;
+        this.schedule = new Schedule<>(concurrency);
     }
 
     void add(List<Task<K, V>> tasks) {
@@ -64,7 +65,7 @@ final class Buffer<K extends @Nullable Object, V extends @Nullable Object> {
         return monitor.locked(() -> {
             boolean isFull =
                     lanes.values().stream().mapToLong(lane -> lane.bytes).sum() >= maxBytes;
-            long wanted = (long) schedule.openHandlers(freeHandlers(), System.nanoTime()) * batchRecords;
+            long wanted = (long) freeHandlers() * batchRecords;
             long room = demandEnded || sealed || isFull ? 0 : maxRecords - unfinished();
             return (int) Math.max(0, Math.min(room, wanted - schedule.readyCount()));
         });
@@ -132,7 +133,7 @@ final class Buffer<K extends @Nullable Object, V extends @Nullable Object> {
                 return Optional.empty();
             }
             long nowNanos = System.nanoTime();
-            Turn<K, V> turn = new Turn<>(schedule.take(batchRecords, freeHandlers(), nowNanos));
+            Turn<K, V> turn = new Turn<>(schedule.take(batchRecords, nowNanos));
             for (Task<K, V> task : turn.tasks) {
                 task.firstTakenNanos = task.wasTaken ? task.firstTakenNanos : nowNanos;
                 task.wasTaken = true;
@@ -199,7 +200,7 @@ final class Buffer<K extends @Nullable Object, V extends @Nullable Object> {
     void cancel(Predicate<Task<?, ?>> chosen) {
         monitor.change(() -> {
             tasks().filter(chosen).forEach(task -> task.cancelled = true);
-            schedule.removeCancelled();
+            schedule.removeCancelled(System.nanoTime());
         });
     }
 
@@ -299,7 +300,7 @@ final class Buffer<K extends @Nullable Object, V extends @Nullable Object> {
     }
 
     private long nanosToNext() {
-        return closed ? 0 : schedule.nanosToNext(freeHandlers(), System.nanoTime());
+        return closed ? 0 : freeHandlers() == 0 ? Schedule.NEVER : schedule.nanosToNext(System.nanoTime());
     }
 
     private void remove(Task<K, V> task) {

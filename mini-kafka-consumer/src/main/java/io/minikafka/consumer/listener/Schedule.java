@@ -18,9 +18,9 @@ import org.jspecify.annotations.Nullable;
  * Chooses the next tasks. Only the first task of each key can run. Retries that are due take turns with the other tasks, of which
  * the oldest goes first, so that the committed offsets advance.
  *
- * <p>A task that waits for a retry needs no handler. In an outage, all tasks would therefore fail and use up their retries
- * together. To prevent that, this class is also a circuit breaker: each task that has begun to fail since the last success counts
- * as a busy handler. While that leaves none free, one task a second probes whether only those records are at fault.
+ * <p>A task that waits for a retry needs no handler. In an outage, all tasks would therefore use up their retries together. To
+ * prevent that, only as many tasks as there are handlers are retried until the next success. The others are parked. One of them is
+ * admitted each second, in case the admitted ones fail because of their records.
  *
  * <p>Threads: the holder of the buffer's lock.
  */
@@ -33,9 +33,15 @@ final class Schedule<K extends @Nullable Object, V extends @Nullable Object> {
     private final Map<Object, Queue<Task<K, V>>> byKey = new HashMap<>();
     private final Queue<Task<K, V>> ready = new PriorityQueue<>(OLDEST_FIRST);
     private final Queue<Task<K, V>> retries = new PriorityQueue<>((a, b) -> Long.signum(a.dueNanos - b.dueNanos));
-    private final Set<Task<K, V>> failingSinceSuccess = new HashSet<>();
+    private final Set<Task<K, V>> admitted = new HashSet<>(); // to retries, since the last success
+    private final Queue<Task<K, V>> parked = new ArrayDeque<>();
+    private final int handlers;
     private long probeNanos;
     private boolean retryWasLast;
+
+    Schedule(int handlers) {
+        this.handlers = handlers;
+    }
 
     void add(Task<K, V> task) {
         Queue<Task<K, V>> ofKey = byKey.computeIfAbsent(task.orderKey, key -> new ArrayDeque<>(1));
@@ -50,28 +56,24 @@ final class Schedule<K extends @Nullable Object, V extends @Nullable Object> {
     }
 
     int retryCount() {
-        return retries.size();
-    }
-
-    /** How many of the free handlers may begin tasks that have not failed yet. */
-    int openHandlers(int freeHandlers, long nowNanos) {
-        int open = freeHandlers - failingSinceSuccess.size();
-        return open > 0 ? open : freeHandlers > 0 && nowNanos - probeNanos >= 0 ? 1 : 0;
+        return retries.size() + parked.size();
     }
 
     /** When {@link #take} has a task, if nothing changes: 0 or less for now, or {@link #NEVER}. */
-    long nanosToNext(int freeHandlers, long nowNanos) {
-        return freeHandlers == 0 ? NEVER : Math.min(nanosToReady(freeHandlers, nowNanos), nanosToRetry(nowNanos));
+    long nanosToNext(long nowNanos) {
+        return ready.isEmpty() ? Math.min(nanosToRetry(nowNanos), nanosToProbe(nowNanos)) : 0;
     }
 
     /** The tasks block their keys until {@link #end}. */
-    List<Task<K, V>> take(int maxTasks, int freeHandlers, long nowNanos) {
-        retryWasLast = nanosToRetry(nowNanos) <= 0 && (!retryWasLast || nanosToReady(freeHandlers, nowNanos) > 0);
+    List<Task<K, V>> take(int maxTasks, long nowNanos) {
+        if (nanosToProbe(nowNanos) <= 0) {
+            admit(parked.remove(), nowNanos);
+        }
+        retryWasLast = nanosToRetry(nowNanos) <= 0 && (!retryWasLast || ready.isEmpty());
         List<Task<K, V>> batch;
         if (retryWasLast) {
             batch = List.of(retries.remove());
         } else {
-            probeNanos = nowNanos + PROBE_INTERVAL_NANOS;
             batch = maxTasks == 1 || ready.element().isAlone ? List.of(ready.remove()) : takeBatch(maxTasks);
         }
         batch.forEach(task -> task.taken = true);
@@ -80,20 +82,22 @@ final class Schedule<K extends @Nullable Object, V extends @Nullable Object> {
 
     /** A task that is neither finished nor cancelled remains the first of its key. */
     void end(List<Task<K, V>> batch, Task.Outcome outcome, long nowNanos) {
-        if (outcome == Task.Outcome.HANDLED && !failingSinceSuccess.isEmpty()) {
-            failingSinceSuccess.clear();
+        if (outcome == Task.Outcome.HANDLED && !admitted.isEmpty()) {
+            admitted.clear();
+            retries.addAll(parked);
+            parked.clear();
         }
         for (Task<K, V> task : batch) {
             task.taken = false;
             task.isAlone = true;
-            task.dueNanos = nowNanos + task.backoffNanos;
             Queue<Task<K, V>> ofKey = byKey.get(task.orderKey);
             boolean wasFirst = ofKey.element().equals(task);
             if (outcome.finishes() || task.cancelled) {
-                failingSinceSuccess.remove(task);
+                admitted.remove(task);
                 ofKey.remove(task);
-            } else if (task.failures == 1) {
-                failingSinceSuccess.add(task);
+            } else if (outcome == Task.Outcome.RETRY) {
+                task.dueNanos = nowNanos + task.backoffNanos;
+                (admitted.contains(task) ? retries : parked).add(task);
             }
             if (ofKey.isEmpty()) {
                 byKey.remove(task.orderKey);
@@ -101,22 +105,35 @@ final class Schedule<K extends @Nullable Object, V extends @Nullable Object> {
                 offer(ofKey.element());
             }
         }
+        fillAdmitted(nowNanos);
     }
 
     /** A cancelled task that was taken still blocks its key, because its handler may be running. */
-    void removeCancelled() {
+    void removeCancelled(long nowNanos) {
         byKey.values().forEach(ofKey -> ofKey.removeIf(task -> task.cancelled && !task.taken));
         byKey.values().removeIf(Queue::isEmpty);
-        failingSinceSuccess.removeIf(task -> task.cancelled);
+        List.of(retries, admitted, parked).forEach(tasks -> tasks.removeIf(task -> task.cancelled));
+        fillAdmitted(nowNanos);
         ready.clear();
-        retries.clear();
         byKey.values().forEach(ofKey -> offer(ofKey.element()));
     }
 
     private void offer(Task<K, V> first) {
-        if (!first.taken) {
-            (first.failures > 0 ? retries : ready).add(first);
+        if (!first.taken && first.failures == 0) {
+            ready.add(first);
         }
+    }
+
+    private void fillAdmitted(long nowNanos) {
+        while (admitted.size() < handlers && !parked.isEmpty()) {
+            admit(parked.remove(), nowNanos);
+        }
+    }
+
+    private void admit(Task<K, V> task, long nowNanos) {
+        admitted.add(task);
+        retries.add(task);
+        probeNanos = nowNanos + PROBE_INTERVAL_NANOS;
     }
 
     /** Takes the oldest tasks. The next task of a key can join the batch once its predecessor has. */
@@ -147,8 +164,8 @@ final class Schedule<K extends @Nullable Object, V extends @Nullable Object> {
         return tasks;
     }
 
-    private long nanosToReady(int freeHandlers, long nowNanos) {
-        return ready.isEmpty() ? NEVER : openHandlers(freeHandlers, nowNanos) > 0 ? 0 : probeNanos - nowNanos;
+    private long nanosToProbe(long nowNanos) {
+        return parked.isEmpty() ? NEVER : Math.max(probeNanos - nowNanos, parked.element().dueNanos - nowNanos);
     }
 
     private long nanosToRetry(long nowNanos) {

@@ -11,7 +11,7 @@ final class ScheduleTest {
     private static final int HANDLERS = 2;
     private static final long SECOND = Duration.ofSeconds(1).toNanos();
 
-    private final Schedule<String, String> schedule = new Schedule<>();
+    private final Schedule<String, String> schedule = new Schedule<>(HANDLERS);
     private long nowNanos = -SECOND;
 
     @Test
@@ -21,7 +21,7 @@ final class ScheduleTest {
         fail(take(1, 0L), Duration.ofSeconds(3));
         finish(take(1, 2L));
 
-        assertThat(schedule.nanosToNext(HANDLERS, nowNanos)).isEqualTo(3 * SECOND);
+        assertThat(schedule.nanosToNext(nowNanos)).isEqualTo(3 * SECOND);
         nowNanos += 3 * SECOND;
         finish(take(1, 0L));
         take(1, 1L);
@@ -39,19 +39,21 @@ final class ScheduleTest {
     }
 
     @Test
-    void whileEveryAttemptFailsOnlyOneTaskASecondIsAdded() {
+    void untilTheNextSuccessOnlyOneTaskASecondIsRetriedBesideOneForEachHandler() {
         add("a", "b", "c", "d", "e");
         fail(take(1, 0L), Duration.ofSeconds(30));
         fail(take(1, 1L), Duration.ofSeconds(30));
+        fail(take(1, 2L), Duration.ZERO);
+        fail(take(1, 3L), Duration.ZERO);
+        List<Task<String, String>> last = take(1, 4L);
 
-        assertThat(schedule.nanosToNext(HANDLERS, nowNanos)).isEqualTo(SECOND);
+        assertThat(schedule.nanosToNext(nowNanos)).isEqualTo(SECOND);
         nowNanos += SECOND;
-        fail(take(1, 2L), Duration.ofSeconds(30));
-        assertThat(schedule.nanosToNext(HANDLERS, nowNanos)).isEqualTo(SECOND);
-        nowNanos += SECOND;
-        finish(take(1, 3L));
+        take(1, 2L);
+        assertThat(schedule.nanosToNext(nowNanos)).isEqualTo(SECOND);
+        finish(last);
 
-        take(1, 4L);
+        take(1, 3L);
     }
 
     @Test
@@ -60,7 +62,7 @@ final class ScheduleTest {
 
         List<Task<String, String>> first = take(3, 0L, 1L, 2L);
         take(3, 4L, 6L);
-        assertThat(schedule.nanosToNext(HANDLERS, nowNanos)).isEqualTo(Schedule.NEVER);
+        assertThat(schedule.nanosToNext(nowNanos)).isEqualTo(Schedule.NEVER);
         finish(first);
 
         take(3, 3L, 5L);
@@ -88,8 +90,8 @@ final class ScheduleTest {
     }
 
     private List<Task<String, String>> take(int maxTasks, Long... expected) {
-        assertThat(schedule.nanosToNext(HANDLERS, nowNanos)).isNotPositive();
-        List<Task<String, String>> batch = schedule.take(maxTasks, HANDLERS, nowNanos);
+        assertThat(schedule.nanosToNext(nowNanos)).isNotPositive();
+        List<Task<String, String>> batch = schedule.take(maxTasks, nowNanos);
         assertThat(batch).extracting(task -> task.record.offset()).containsExactly(expected);
         return batch;
     }

@@ -149,14 +149,11 @@ final class ListenerHistoryTest extends ListenerTestBase {
         return id;
     }
 
+    /** The old clients come first, and find their libraries on this class path. */
     private static String lastRelease() {
-        return Path.of(System.getProperty(RELEASE), "mini-kafka-cli.jar")
+        return Path.of(System.getProperty(RELEASE), "contracts", "*")
                 + File.pathSeparator
-                + ListenerMain.class
-                        .getProtectionDomain()
-                        .getCodeSource()
-                        .getLocation()
-                        .getPath();
+                + System.getProperty("java.class.path");
     }
 
     /** Keeps a backlog until the process has finished some more records. */

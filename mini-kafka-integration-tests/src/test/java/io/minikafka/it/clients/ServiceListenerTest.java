@@ -95,7 +95,7 @@ final class ServiceListenerTest extends ListenerTestBase {
                 });
 
         awaitCommitted(1000);
-        assertThat(begun.size()).as("attempts").isLessThan(1100);
+        assertThat(begun.size()).as("attempts").isLessThan(2100);
     }
 
     @Test

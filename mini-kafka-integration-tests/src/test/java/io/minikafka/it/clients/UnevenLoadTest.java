@@ -84,6 +84,18 @@ final class UnevenLoadTest extends ListenerTestBase {
     }
 
     @Test
+    void manyFailingRecordsInARowHoldUpNoOtherKey() { // which is what a listener finds after a restart
+        produce(600, i -> new ProducerRecord<>(name, 0, i < 500 ? "bad " + i : "key " + i, "value"));
+
+        closedAtEnd(group().concurrency(2)
+                .retries(Integer.MAX_VALUE, Duration.ofSeconds(1))
+                .closeTimeout(Duration.ZERO)
+                .start(this::finishUnlessBad));
+
+        awaitFinished(100);
+    }
+
+    @Test
     void aBacklogBehindAFailingKeyHoldsUpNoOtherPartition() {
         produce(12_000, i -> new ProducerRecord<>(name, 0, "bad", "value"));
         start(group().concurrency(4).retries(Integer.MAX_VALUE, Duration.ofMillis(100)), this::finishUnlessBad);
