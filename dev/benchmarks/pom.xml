@@ -138,6 +138,28 @@
             <artifactId>kafka-tools</artifactId>
             <scope>runtime</scope>
         </dependency>
+        <!-- For the benchmark listener. Its libraries are named here, so that Maven never asks the repositories that its POM adds. -->
+        <dependency>
+            <groupId>io.confluent.parallelconsumer</groupId>
+            <artifactId>parallel-consumer-core</artifactId>
+            <version>0.5.3.3</version>
+            <exclusions>
+                <exclusion>
+                    <groupId>*</groupId>
+                    <artifactId>*</artifactId>
+                </exclusion>
+            </exclusions>
+        </dependency>
+        <dependency>
+            <groupId>pl.tlinkowski.unij</groupId>
+            <artifactId>pl.tlinkowski.unij.bundle.jdk8</artifactId>
+            <version>0.1.3</version>
+            <scope>runtime</scope>
+        </dependency>
+        <dependency>
+            <groupId>io.micrometer</groupId>
+            <artifactId>micrometer-core</artifactId>
+        </dependency>
         <!-- The clients of Redis, NATS and RabbitMQ. -->
         <dependency>
             <groupId>redis.clients</groupId>
@@ -227,6 +249,8 @@
                             <ignoredUnusedDeclaredDependencies combine.children="append">
                                 <dependency>org.apache.kafka:kafka_2.13</dependency>
                                 <dependency>org.apache.kafka:kafka-tools</dependency>
+                                <dependency>pl.tlinkowski.unij:pl.tlinkowski.unij.bundle.jdk8</dependency>
+                                <dependency>io.micrometer:micrometer-core</dependency>
                                 <dependency>org.slf4j:slf4j-simple</dependency>
                                 <dependency>io.netty:netty-tcnative-boringssl-static</dependency>
                                 <dependency>org.openjdk.jmh:jmh-generator-annprocess</dependency>

@@ -20,8 +20,18 @@ import java.util.stream.IntStream;
 final class ListenerTask {
     private ListenerTask() {}
 
-    /** Returns both rates in records per second. */
     static Map<String, Double> run(Parameters parameters) throws Exception {
+        return switch (parameters.text("load")) {
+            case "evenKeys" -> evenKeys(parameters);
+            case "hotKey" -> UnevenLoadTask.hotKey(parameters);
+            case "failingKeys" -> UnevenLoadTask.failingKeys(parameters);
+            case "backlog" -> UnevenLoadTask.backlog(parameters);
+            default -> throw new IllegalArgumentException("there is no load " + parameters.text("load"));
+        };
+    }
+
+    /** Returns both rates in records per second. */
+    private static Map<String, Double> evenKeys(Parameters parameters) throws Exception {
         int perHandler = parameters.number("seconds") * 1000 / parameters.number("handlerMs");
         int records = perHandler * parameters.number("handlers");
         fill(parameters, records);
