@@ -78,6 +78,7 @@ final class Monitor {
         });
     }
 
+    @SuppressWarnings("WaitNotInLoop") // the caller has the loop
     private void lead(long nanos) {
         leader = Thread.currentThread();
         leaderEndNanos = System.nanoTime() + nanos;

@@ -122,6 +122,7 @@ final class Tasks<K extends @Nullable Object, V extends @Nullable Object> {
                 + allowed);
     }
 
+    @SuppressWarnings("ByteBufferBackingArray") // the exception wraps whole arrays
     private static byte @Nullable [] bytesOf(@Nullable ByteBuffer buffer) {
         return buffer == null ? null : buffer.array();
     }

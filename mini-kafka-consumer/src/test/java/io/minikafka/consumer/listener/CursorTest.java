@@ -56,7 +56,7 @@ final class CursorTest {
                 new ArrayList<>(List.of("bgAKAAA=", "a b c d", commit.metadata().replace("/1", "/2")));
         for (int at = 0; at < commit.metadata().length(); at++) {
             char[] damaged = commit.metadata().toCharArray();
-            damaged[at] ^= 1;
+            damaged[at] = (char) (damaged[at] ^ 1);
             foreign.addAll(List.of(new String(damaged), commit.metadata().substring(0, at)));
         }
 
