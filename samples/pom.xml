@@ -19,6 +19,7 @@
         <module>junit-6</module>
         <module>effect-once</module>
         <module>schemas</module>
+        <module>service</module>
     </modules>
 
     <properties>
