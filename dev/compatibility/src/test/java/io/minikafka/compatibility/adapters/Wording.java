@@ -15,9 +15,7 @@ final class Wording {
             "topics, a pattern and assigned partitions exclude each other: .*",
                     "Subscription to topics, partitions and pattern are mutually exclusive",
             "the topic name \"(.+)\" has the character .*", "Invalid topics: [$1]",
-            "no metadata of topic (\\S+) within (\\d+) ms .*", "Topic $1 not present in metadata after $2 ms.",
-            "after (\\d+) ms .*, partition (\\d+) of topic (\\S+) does not exist; it has (\\d+),.*",
-                    "Partition $2 of topic $3 with partition count $4 is not present in metadata after $1 ms.");
+            "no metadata of topic (\\S+) within (\\d+) ms .*", "Topic $1 not present in metadata after $2 ms.");
 
     private Wording() {}
 

@@ -35,8 +35,8 @@
  *       them fails. The admin client is still Kafka's.
  *   <li>The adapters convert types, plugins and exceptions. An error code becomes Kafka's exception class for that
  *       code. The share consumer's adapter asks the broker for topic ids, which our results do not have.
- *   <li>Eight of the passing tests compare the text of an error message. They pass only because the adapters translate
- *       five of our messages.
+ *   <li>Seven of the passing tests compare the text of an error message. They pass only because the adapters translate
+ *       four of our messages.
  *   <li>A test runs and counts only once where Kafka repeats it for the classic group protocol, or for another
  *       assignment interval of its broker.
  *   <li>The base class of the Scala tests is changed to start our brokers. It does not look for leftover threads.
