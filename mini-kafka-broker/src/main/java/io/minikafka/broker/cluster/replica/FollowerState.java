@@ -49,7 +49,7 @@ public final class FollowerState {
                 Math.min(diverging.endOffset(), log.endOf(diverging.epoch()).endOffset());
         requireUncommitted(offset);
         long end = offset < log.startOffset() ? 0 : offset;
-        highWatermark = highWatermark.atMost(end);
+        moveTo(highWatermark.atMost(end));
         return end;
     }
 
@@ -62,14 +62,14 @@ public final class FollowerState {
     public long restart(long leadersStart) {
         requireUncommitted(leadersStart);
         restartedAt = leadersStart;
-        highWatermark = highWatermark.atMost(leadersStart).advance(leadersStart, leaderEpoch);
+        moveTo(highWatermark.atMost(leadersStart).advance(leadersStart, leaderEpoch));
         return leadersStart;
     }
 
     /** The replica, which is in neither the ISR nor the eligible leaders, begins again like a new one. */
     void discard() {
         restartedAt = -1;
-        highWatermark = HighWatermark.NONE;
+        highWatermark = HighWatermark.NONE; // the one fall that the invariants do not cover
     }
 
     /** Nothing is lost before the log's start. A mirror may have moved that beyond the end of the next leader. */
@@ -84,10 +84,31 @@ public final class FollowerState {
 
     /** The records of an answer are appended. */
     public void appended(long leadersHighWatermark) {
-        highWatermark = highWatermark.advance(Math.min(leadersHighWatermark, log.endOffset()), leaderEpoch);
+        moveTo(highWatermark.advance(Math.min(leadersHighWatermark, log.endOffset()), leaderEpoch));
     }
 
     public HighWatermark highWatermark() {
         return highWatermark;
+    }
+
+    private void moveTo(HighWatermark next) {
+        HighWatermark before = highWatermark;
+        highWatermark = next;
+        assert invariants(before)
+                : before + " became " + next + " in epoch " + leaderEpoch + ", with offsets " + log.startOffset() + " to " + log.endOffset();
+    }
+
+    /**
+     * The high watermark rises only up to the log's end, or to the offset at which the log is about to begin again. It falls only if no committed
+     * record is left in the log, or after an election that may lose them. It is not always below the end: the caller changes the log afterwards,
+     * and that may fail or leave a shorter one.
+     */
+    private boolean invariants(HighWatermark before) {
+        long start = log.startOffset(); // first: the cleaner's thread may raise it
+        long end = log.endOffset();
+        long offset = highWatermark.offset();
+        boolean mayRise = (offset <= end || offset == restartedAt) && highWatermark.leaderEpoch() == leaderEpoch;
+        boolean mayFall = before.offset() <= start || lossyEpoch > before.leaderEpoch();
+        return start <= end && (offset <= before.offset() || mayRise) && (offset >= before.offset() || mayFall);
     }
 }

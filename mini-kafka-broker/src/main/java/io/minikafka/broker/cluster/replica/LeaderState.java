@@ -154,7 +154,14 @@ public final class LeaderState {
         graceMs = 2 * ownDelayMs;
     }
 
+    /** Ends each change of the image, the log or a follower. */
     private void advanceHighWatermark(long nowMs) {
+        HighWatermark before = highWatermark;
+        commit(nowMs);
+        assert invariants(before) : this;
+    }
+
+    private void commit(long nowMs) {
         long committed = log.storedOffset();
         for (Follower follower : followers.values()) {
             follower.expectSync(committed, nowMs);
@@ -231,6 +238,7 @@ public final class LeaderState {
         answerIsOpen = true;
         nextProposalMs = nowMs + ANSWER_TIMEOUT_MS;
         proposed.addAll(isr);
+        assert invariants(highWatermark) : this;
         Map<Integer, Long> members = new LinkedHashMap<>();
         isr.forEach(id -> members.put(id, id == image.leader() ? 0 : followers.get(id).brokerEpoch));
         return Optional.of(new IsrProposal(image.leaderEpoch(), image.partitionEpoch(), members));
@@ -281,5 +289,33 @@ public final class LeaderState {
                 advanceHighWatermark(nowMs);
             }
         }
+    }
+
+    /**
+     * Three orders that one might expect do not hold. The high watermark may be below the log's start and the epoch's start, because a new leader
+     * knows only what it was told as a follower. It may be above a member of the ISR, which has not fetched in this epoch yet or whose older
+     * request arrives late. And it may be above the stored offset, because the previous leader committed records before this replica was
+     * in the ISR, or with another flush policy.
+     */
+    private boolean invariants(HighWatermark before) {
+        long start = log.startOffset(); // first: other threads raise both
+        long end = log.endOffset();
+        boolean mayAdvance = image.isr().size() >= minInsyncReplicas;
+        return start <= end
+                && epochStart <= end
+                && before.offset() <= highWatermark.offset()
+                && highWatermark.offset() <= end
+                && (highWatermark.equals(before) || (mayAdvance && highWatermark.leaderEpoch() == image.leaderEpoch()))
+                && image.isr().contains(image.leader())
+                && image.replicas().containsAll(image.isr())
+                && image.replicas().containsAll(proposed)
+                && followers.size() == image.replicas().size() - 1
+                && followers.values().stream().allMatch(follower -> follower.position <= end);
+    }
+
+    @Override
+    public String toString() {
+        return "leader of " + image + " with offsets " + log.startOffset() + " to " + log.endOffset() + ", epoch start " + epochStart
+                + ", " + highWatermark + ", proposed " + proposed;
     }
 }
