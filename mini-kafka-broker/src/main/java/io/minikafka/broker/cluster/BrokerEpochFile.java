@@ -3,6 +3,7 @@ package io.minikafka.broker.cluster;
 import io.minikafka.broker.storage.DataFolder;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -21,11 +22,16 @@ record BrokerEpochFile(DataFolder folder) {
     }
 
     /** Returns 0 if there is no such file, or if it is damaged. */
-    long read() throws IOException {
-        String text = folder.files().exists(file())
-                ? new String(folder.files().read(file()), StandardCharsets.US_ASCII).strip()
-                : "";
-        return text.matches("[0-9]{1,18}") ? Long.parseLong(text) : 0;
+    long read() {
+        try {
+            String text = new String(folder.files().read(file()), StandardCharsets.US_ASCII).strip();
+            return text.matches("[0-9]{1,18}") ? Long.parseLong(text) : 0;
+        } catch (NoSuchFileException e) {
+            return 0;
+        } catch (IOException e) {
+            LOG.warn("{} cannot be read, so this directory is taken for an old copy: {}", file(), e.toString());
+            return 0;
+        }
     }
 
     /** A failure is on the safe side: the next start is taken for that of a copy. */

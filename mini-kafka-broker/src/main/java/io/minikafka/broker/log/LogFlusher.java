@@ -58,7 +58,7 @@ final class LogFlusher {
                 : opened.appender().sizeInBytes();
         this.progress = opened.progress();
         this.syncedBeforeOpen = progress.syncedOffset();
-        assert invariants();
+        assert opened.outOfService().isPresent() || invariants(); // such a log keeps its progress, but has no segments
     }
 
     /**

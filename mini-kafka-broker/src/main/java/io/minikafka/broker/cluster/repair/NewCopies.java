@@ -48,7 +48,7 @@ public final class NewCopies {
 
     /** What has been tried for one replica. */
     private static final class History {
-        int failedRepairs; // in a row, although the other replicas were intact and in sync
+        int failedRepairs; // in a row, and not because of the other replicas
         boolean cannotBeOpened;
         long pauseNanos;
         long lastNanos;
@@ -77,8 +77,12 @@ public final class NewCopies {
     void repairEnded(TopicPartition id, Optional<Throwable> failure) {
         context.others().registry().replica(id).ifPresent(replica -> {
             History history = histories.computeIfAbsent(replica, none -> new History());
-            boolean counts =
-                    failure.map(BrokerException::of).filter(NewCopies::mayLast).isPresent() && isDispensable(replica);
+            Optional<BrokerException> lasting = failure.map(BrokerException::of).filter(NewCopies::mayLast);
+            // The state of the other replicas is no excuse for a failure of this disk. A failed truncation leaves the
+            // log closed.
+            boolean counts = replica.log().isClosed()
+                    || lasting.filter(e -> e.getCause() instanceof IOException || isDispensable(replica))
+                            .isPresent();
             history.failedRepairs = counts ? history.failedRepairs + 1 : 0;
         });
     }
