@@ -3,9 +3,12 @@ package io.minikafka.broker.disk;
 import io.minikafka.broker.storage.FileSystem;
 import io.minikafka.broker.storage.OpenFiles;
 import java.io.IOException;
+import java.io.SyncFailedException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
+import java.nio.channels.WritableByteChannel;
+import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.OpenOption;
 import java.nio.file.Path;
@@ -15,9 +18,8 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 
 /**
  * The disk of a simulated machine, which outlives processes and power cuts. It shows a {@link PowerLossDisk} under {@link #ROOT} and with
@@ -34,13 +36,40 @@ public final class MachineDisk implements FileSystem {
 
     private final Path folder;
     private final LongSupplier clockMs;
-    private final Map<Path, AtomicLong> modifiedMs = new HashMap<>();
+    private final Map<Path, Inode> inodes = new HashMap<>();
     private final List<FileChannel> channels = new ArrayList<>();
     private OpenFiles openFiles = new OpenFiles(MAX_OPEN_FILES);
-    private Consumer<Path> beforeChange = path -> {};
+    private Interceptor interceptor = Interceptor.NONE;
     private PowerLossDisk disk;
     private int powerCuts;
     private boolean full;
+
+    /** Creating, renaming and deleting a file count as writes. */
+    public enum Access {
+        READ,
+        WRITE,
+        SYNC
+    }
+
+    /** Runs before each access, and may block. */
+    public interface Interceptor {
+        Interceptor NONE = (access, path) -> false;
+
+        boolean fails(Access access, Path path);
+    }
+
+    /** A file in a directory listing. */
+    public record Entry(Path path, long size, long modifiedMs) {}
+
+    /** What follows a file when it is renamed. */
+    private static final class Inode {
+        final BadSectors badSectors = new BadSectors();
+        long modifiedMs;
+
+        Inode(long modifiedMs) {
+            this.modifiedMs = modifiedMs;
+        }
+    }
 
     /** @param folder an empty real folder */
     public MachineDisk(long seed, Path folder, LongSupplier clockMs) {
@@ -66,7 +95,7 @@ public final class MachineDisk implements FileSystem {
     }
 
     public String bootId() {
-        return "boot-" + powerCuts;
+        return folder.getFileName() + "-boot-" + powerCuts;
     }
 
     /** No file can grow while {@code meanwhile} runs, as if another program took all space that becomes free. */
@@ -76,40 +105,78 @@ public final class MachineDisk implements FileSystem {
         full = false;
     }
 
-    /** See {@link PowerLossDisk#breakSync}. It lasts until the next power cut. */
-    public void breakSyncOf(List<String> suffixes) {
-        disk.breakSync(path -> suffixes.stream().anyMatch(path.toString()::endsWith));
+    public void intercept(Interceptor next, Runnable meanwhile) {
+        Interceptor previous = interceptor;
+        interceptor = (access, path) -> next.fails(access, path) || previous.fails(access, path);
+        meanwhile.run();
+        interceptor = previous;
     }
 
-    /** Sets the hook that runs before a file is created, written, truncated, renamed or deleted. */
-    public void beforeChange(Consumer<Path> hook) {
-        beforeChange = hook;
+    /** All files below a folder, sorted by name. */
+    public List<Entry> listing(Path parent) {
+        List<Entry> entries = new ArrayList<>();
+        try {
+            for (Path path : list(parent)) {
+                if (Files.isDirectory(real(path))) {
+                    entries.addAll(listing(path));
+                } else {
+                    entries.add(new Entry(path, size(path), lastModifiedMs(path)));
+                }
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return entries;
     }
 
-    /** Changes a bit durably, and leaves the modification time as it is. */
-    public void flipBit(Path file, long position, int bit) throws IOException {
-        try (FileChannel channel = disk.open(real(file), StandardOpenOption.READ, StandardOpenOption.WRITE)) {
-            ByteBuffer content = ByteBuffer.allocate(1);
-            FileSystem.readFully(channel, content, position);
-            FileSystem.writeFully(
-                    channel,
-                    content.put(0, (byte) (content.get(0) ^ (1 << bit))).flip(),
-                    position);
+    /** Also reads bad sectors. */
+    public byte[] content(Path file) throws IOException {
+        return disk.read(real(file));
+    }
+
+    /** Changes bytes durably, and leaves the modification time as it is. */
+    public void overwrite(Path file, long position, byte[] bytes) throws IOException {
+        try (FileChannel channel = disk.open(real(file), StandardOpenOption.WRITE)) {
+            FileSystem.writeFully(channel, ByteBuffer.wrap(bytes), position);
             channel.force(true);
         }
+    }
+
+    /** Truncates a file durably. */
+    public void cut(Path file, long size) throws IOException {
+        try (FileChannel channel = open(file, StandardOpenOption.WRITE)) {
+            channel.truncate(size).force(true);
+        }
+    }
+
+    /** Deletes a file or an empty folder durably. */
+    public void remove(Path path) throws IOException {
+        delete(path);
+        syncFolder(path.getParent());
+    }
+
+    /** Reads of these bytes fail until they are written again. */
+    public void makeUnreadable(Path file, long from, long to) {
+        inode(file).badSectors.add(from, to);
     }
 
     @Override
     public FileChannel open(Path file, OpenOption... options) throws IOException {
         if (!exists(file)) {
             if (Collections.disjoint(
-                            List.of(options), List.of(StandardOpenOption.CREATE, StandardOpenOption.CREATE_NEW))
-                    || !exists(file.getParent())) {
+                    List.of(options), List.of(StandardOpenOption.CREATE, StandardOpenOption.CREATE_NEW))) {
                 throw new NoSuchFileException(file.toString());
             }
             changeName(file);
+            existing(file.getParent());
         }
-        FileChannel channel = new OpenFile(file, disk.open(real(file), options));
+        // Whether the real file system allows direct I/O must not influence a run.
+        OpenOption[] standard =
+                Stream.of(options).filter(StandardOpenOption.class::isInstance).toArray(OpenOption[]::new);
+        FileChannel channel = new OpenFile(file, disk.open(real(file), standard));
+        if (List.of(options).contains(StandardOpenOption.TRUNCATE_EXISTING)) {
+            inode(file).badSectors.replace(0, Long.MAX_VALUE);
+        }
         channels.add(channel);
         return channel;
     }
@@ -138,12 +205,12 @@ public final class MachineDisk implements FileSystem {
 
     @Override
     public long lastModifiedMs(Path file) throws IOException {
-        return modified(existing(file)).get();
+        return inode(existing(file)).modifiedMs;
     }
 
     @Override
     public void setLastModifiedMs(Path file, long timeMs) throws IOException {
-        modified(existing(file)).set(timeMs);
+        inode(existing(file)).modifiedMs = timeMs;
     }
 
     @Override
@@ -158,27 +225,40 @@ public final class MachineDisk implements FileSystem {
 
     @Override
     public void createFolders(Path path) throws IOException {
+        if (!exists(path)) {
+            access(Access.WRITE, path);
+        }
         disk.createFolders(real(path));
     }
 
     @Override
     public void rename(Path from, Path to) throws IOException {
-        changeName(existing(from));
-        disk.rename(real(from), real(to));
-        modifiedMs.put(to, modified(from));
-        modifiedMs.remove(from);
+        changeName(from);
+        disk.rename(real(existing(from)), real(to));
+        for (Path moved :
+                inodes.keySet().stream().filter(path -> path.startsWith(from)).toList()) {
+            inodes.put(to.resolve(from.relativize(moved)), inodes.remove(moved));
+        }
     }
 
     @Override
     public void delete(Path path) throws IOException {
         changeName(path);
         disk.delete(real(path));
-        modifiedMs.remove(path);
+        inodes.remove(path);
     }
 
     @Override
     public void syncFolder(Path path) throws IOException {
-        disk.syncFolder(real(existing(path)));
+        try {
+            sync(path, () -> disk.syncFolder(real(existing(path))));
+        } catch (SyncFailedException e) { // it names the real path
+            throw FileSystem.syncFailed(path, ioError());
+        }
+    }
+
+    static IOException ioError() {
+        return new IOException("Input/output error");
     }
 
     private Path real(Path path) {
@@ -196,23 +276,58 @@ public final class MachineDisk implements FileSystem {
         return path;
     }
 
-    private AtomicLong modified(Path path) {
-        return modifiedMs.computeIfAbsent(path, absent -> new AtomicLong(clockMs.getAsLong()));
+    private Inode inode(Path path) {
+        return inodes.computeIfAbsent(path, absent -> new Inode(clockMs.getAsLong()));
     }
 
-    private void changeName(Path path) {
-        beforeChange.accept(path);
-        modified(path.getParent()).set(clockMs.getAsLong());
+    private void changeName(Path path) throws IOException {
+        access(Access.WRITE, path);
+        inode(path.getParent()).modifiedMs = clockMs.getAsLong();
+    }
+
+    private void access(Access access, Path path) throws IOException {
+        if (interceptor.fails(access, path)) {
+            throw ioError();
+        }
+    }
+
+    /** The disk below lets the sync fail, because that also loses some of the writes before it. */
+    private void sync(Path path, Change sync) throws IOException {
+        boolean fails = interceptor.fails(Access.SYNC, path);
+        disk.breakSync(any -> fails);
+        try {
+            sync.run();
+        } finally {
+            disk.breakSync(any -> false);
+        }
     }
 
     private final class OpenFile extends ForwardingChannel {
         private final Path path;
-        private final AtomicLong writtenMs; // follows the file when it is renamed
+        private final Inode inode;
 
         OpenFile(Path path, FileChannel real) {
             super(real);
             this.path = path;
-            this.writtenMs = modified(path);
+            this.inode = inode(path);
+        }
+
+        @Override
+        public int read(ByteBuffer target, long position) throws IOException {
+            access(Access.READ, path);
+            int limit = target.limit();
+            target.limit(target.position() + (int) inode.badSectors.readable(position, target.remaining()));
+            try {
+                return super.read(target, position);
+            } finally {
+                target.limit(limit);
+            }
+        }
+
+        @Override
+        public long transferTo(long position, long count, WritableByteChannel target) throws IOException {
+            access(Access.READ, path);
+            return super.transferTo(position, inode.badSectors.readable(position, count), target);
         }
 
         @Override
@@ -220,14 +335,19 @@ public final class MachineDisk implements FileSystem {
             if (full && position + source.remaining() > real.size()) {
                 throw new IOException("No space left on device");
             }
-            changeContent();
+            changeContent(position, position + source.remaining());
             return super.write(source, position);
         }
 
         @Override
         public FileChannel truncate(long size) throws IOException {
-            changeContent();
+            changeContent(size, Long.MAX_VALUE);
             return super.truncate(size);
+        }
+
+        @Override
+        public void force(boolean metaData) throws IOException {
+            sync(path, () -> super.force(metaData));
         }
 
         @Override
@@ -236,9 +356,10 @@ public final class MachineDisk implements FileSystem {
             super.implCloseChannel();
         }
 
-        private void changeContent() {
-            beforeChange.accept(path);
-            writtenMs.set(clockMs.getAsLong());
+        private void changeContent(long from, long to) throws IOException {
+            access(Access.WRITE, path);
+            inode.modifiedMs = clockMs.getAsLong();
+            inode.badSectors.replace(from, to);
         }
     }
 }

@@ -108,6 +108,18 @@ final class BrokerMutantsTest {
         assertFound(mutant, FAULTS);
     }
 
+    @Test
+    void theSimulationFindsDeletedRecordsThatReturn() throws IOException {
+        assertFound(
+                new Mutant(
+                        "a deletion is acknowledged before the followers have it",
+                        "topic/RetentionManager.java",
+                        "partition.role().whenDeleted(offset)",
+                        "CompletableFuture.completedFuture(null)",
+                        0),
+                FAULTS);
+    }
+
     /** After a power cut of all machines, the first load has to write while too few replicas are in sync. */
     @Test
     void theSimulationFindsALoadThatIsNotRetried() throws IOException {

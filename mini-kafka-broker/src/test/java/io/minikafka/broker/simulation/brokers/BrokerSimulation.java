@@ -77,7 +77,7 @@ final class BrokerSimulation {
             SimulatedCluster cluster = new SimulatedCluster(outside, quorum, folder, journal, syncsCommits);
             cluster.found();
             quorum.onDecision((before, after) -> cluster.spawn(() -> Operations.checkMovesKeepCopies(before, after)));
-            Clients clients = new Clients(scheduler, outside.newThread(), outside, cluster::ids);
+            Clients clients = cluster.clients();
             List<Workload> workloads = List.of(
                     new IdempotentWrites(clients),
                     new ExpiringWrites(clients, syncsCommits ? List.of("commit") : List.of("os", "interval", "commit")),
@@ -88,11 +88,15 @@ final class BrokerSimulation {
             workloads.forEach(Workload::start);
             scheduler.sleep(WARM_UP_MS);
 
-            new FaultInjector(cluster, clients).run(List.copyOf(faults), FAULTS_MS);
+            new FaultInjector(cluster).run(List.copyOf(faults), FAULTS_MS);
 
             awaitProgress(cluster, workloads);
+            cluster.eventually(() -> workloads.forEach(Workload::readAgain));
             workloads.forEach(Workload::stop);
-            cluster.eventually(() -> verify(cluster, workloads));
+            cluster.eventually(() -> {
+                followManual(cluster);
+                verify(cluster, workloads);
+            });
             journal.note("verified; progress "
                     + workloads.stream().map(Workload::progress).toList());
             cluster.closeFiles();
@@ -106,6 +110,15 @@ final class BrokerSimulation {
                 workload.progress() > progress + 1,
                 workload.getClass().getSimpleName(),
                 "makes no progress after the faults")));
+    }
+
+    private static void followManual(SimulatedCluster cluster) {
+        for (Machine machine : cluster.members()) {
+            Manual.restartIfOutOfService(cluster, machine);
+            if (machine.isDamaged() && !cluster.checksOften()) {
+                Manual.checkLogs(cluster, machine);
+            }
+        }
     }
 
     private static void verify(SimulatedCluster cluster, List<Workload> workloads) {

@@ -18,10 +18,15 @@ enum Fault {
     FULL_DISK(Scope.ANY_BROKER, Outages::fillDisk),
     BLACKOUT(Scope.ALONE, Outages::blackOut),
     POWER_CUT(Scope.BAD_BROKER, Damage::cutPower),
-    FAILED_SYNC(Scope.BAD_BROKER, Damage::failSync),
     LOST_DISK(Scope.BAD_BROKER, Damage::loseDisk),
-    CHANGED_BIT(Scope.BAD_BROKER, Damage::changeBit),
-    DELETED_SEGMENTS(Scope.BAD_BROKER, Damage::deleteSegments),
+    CHANGED_FILES(Scope.BAD_BROKER, FileDamage::change),
+    CUT_FILES(Scope.BAD_BROKER, FileDamage::cut),
+    DELETED_FILES(Scope.BAD_BROKER, FileDamage::delete),
+    UNREADABLE_FILES(Scope.BAD_BROKER, FileDamage::makeUnreadable),
+    FAILING_FILES(Scope.BAD_BROKER, DiskTrouble::fail),
+    SLOW_FILES(Scope.ANY_BROKER, DiskTrouble::delay),
+    HANGING_DISK(Scope.BAD_BROKER_ALONE, DiskTrouble::hangOne),
+    HANGING_DISKS(Scope.ALONE, DiskTrouble::hangAll),
     WRONG_RETENTION(Scope.BAD_BROKER, Damage::shortenRetention),
     WRONG_CLOCK(Scope.BAD_BROKER, Damage::shiftClock),
     MOVE(Scope.ANY_BROKER, Operations::move),
@@ -38,7 +43,9 @@ enum Fault {
         /** Can destroy data, and so hits the same broker throughout a run. */
         BAD_BROKER,
         /** Reduces the redundancy, and so begins in a healthy cluster and overlaps with no other fault. */
-        ALONE
+        ALONE,
+        /** Checks how the healthy brokers react, and so has the limits of both. */
+        BAD_BROKER_ALONE
     }
 
     final Scope scope;

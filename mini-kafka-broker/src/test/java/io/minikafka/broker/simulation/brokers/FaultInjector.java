@@ -3,7 +3,6 @@ package io.minikafka.broker.simulation.brokers;
 import static io.minikafka.broker.simulation.workload.Checks.check;
 
 import io.minikafka.broker.simulation.runtime.Scheduler;
-import io.minikafka.broker.simulation.workload.Clients;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -13,13 +12,11 @@ import java.util.concurrent.TimeUnit;
 final class FaultInjector {
     private final SimulatedCluster cluster;
     private final Scheduler scheduler;
-    private final Clients clients;
     private final Map<Machine, Fault> underWay = new LinkedHashMap<>();
 
-    FaultInjector(SimulatedCluster cluster, Clients clients) {
+    FaultInjector(SimulatedCluster cluster) {
         this.cluster = cluster;
         this.scheduler = cluster.scheduler();
-        this.clients = clients;
     }
 
     /** Returns when the last fault is over. */
@@ -32,9 +29,9 @@ final class FaultInjector {
             switch (fault.scope) {
                 case ANY_BROKER -> begin(fault, scheduler.oneOf(cluster.members()));
                 case BAD_BROKER -> begin(fault, badBroker);
-                case ALONE -> {
+                case ALONE, BAD_BROKER_ALONE -> {
                     awaitRecovery();
-                    begin(fault, scheduler.oneOf(cluster.members()));
+                    begin(fault, fault.scope == Fault.Scope.ALONE ? scheduler.oneOf(cluster.members()) : badBroker);
                     awaitRecovery();
                 }
             }
@@ -52,7 +49,8 @@ final class FaultInjector {
         if (cluster.members().contains(victim) && underWay.putIfAbsent(victim, fault) == null) {
             cluster.spawn(() -> {
                 cluster.note(fault + " of " + victim + " begins");
-                fault.action.accept(new Incident(cluster, victim, clients.newClient()));
+                fault.action.accept(
+                        new Incident(cluster, victim, cluster.clients().newClient()));
                 cluster.note(fault + " of " + victim + " is over");
                 underWay.remove(victim);
             });
@@ -61,6 +59,9 @@ final class FaultInjector {
 
     private void awaitRecovery() {
         check(scheduler.await(underWay::isEmpty, 5, TimeUnit.MINUTES), "these faults do not end:", underWay);
-        cluster.eventually(cluster::checkHealthy);
+        cluster.eventually(() -> {
+            cluster.members().forEach(machine -> Manual.restartIfOutOfService(cluster, machine));
+            cluster.checkHealthy();
+        });
     }
 }

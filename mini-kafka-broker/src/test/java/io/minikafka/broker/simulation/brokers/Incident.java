@@ -10,6 +10,9 @@ import java.util.Random;
  * @param victim no other fault hits it meanwhile
  */
 record Incident(SimulatedCluster cluster, Machine victim, RpcClient operator) {
+    /** Long enough for a restarted broker to lead its partitions again, and to apply retention. */
+    private static final long UNNOTICED_MS = 15_000;
+
     Random random() {
         return cluster.scheduler().random();
     }
@@ -25,6 +28,10 @@ record Incident(SimulatedCluster cluster, Machine victim, RpcClient operator) {
     /** Some pauses are too short for a failover, and others outlast every timeout. */
     void pause() {
         cluster.scheduler().sleep(random().nextInt(oneOf(List.of(1_000, 6_000, 14_000))));
+    }
+
+    void staysUnnoticed() {
+        cluster.scheduler().sleep(UNNOTICED_MS);
     }
 
     void restartLater() {

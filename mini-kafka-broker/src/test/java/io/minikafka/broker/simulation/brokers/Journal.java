@@ -7,10 +7,13 @@ import ch.qos.logback.classic.spi.ThrowableProxy;
 import ch.qos.logback.core.AppenderBase;
 import io.minikafka.broker.simulation.runtime.Network;
 import io.minikafka.broker.simulation.runtime.Scheduler;
+import io.minikafka.broker.simulation.runtime.SimulatedProcess;
 import io.netty.util.IllegalReferenceCountException;
 import java.util.ConcurrentModificationException;
+import java.util.HashSet;
 import java.util.List;
 import java.util.NoSuchElementException;
+import java.util.Set;
 import org.slf4j.LoggerFactory;
 
 /** Prints the faults and the brokers' log with the simulated time. It fails the run if a broker logs an exception that shows a bug. */
@@ -26,6 +29,7 @@ final class Journal extends AppenderBase<ILoggingEvent> {
 
     private final Scheduler scheduler;
     private final Level printed;
+    private final Set<SimulatedProcess> askingForRestart = new HashSet<>();
 
     Journal(Scheduler scheduler, Level printed) {
         this.scheduler = scheduler;
@@ -47,6 +51,11 @@ final class Journal extends AppenderBase<ILoggingEvent> {
         System.out.printf("%7d ms  %s%n", scheduler.nowMs(), event);
     }
 
+    /** Whether the process has logged an error that names a restart as its remedy. */
+    boolean asksForRestart(SimulatedProcess process) {
+        return askingForRestart.contains(process);
+    }
+
     @Override
     protected void append(ILoggingEvent event) {
         int host = scheduler.currentProcess().host();
@@ -55,6 +64,9 @@ final class Journal extends AppenderBase<ILoggingEvent> {
         Throwable thrown = event.getThrowableProxy() instanceof ThrowableProxy proxy ? proxy.getThrowable() : null;
         if (event.getLevel().isGreaterOrEqual(printed)) {
             note(thrown == null ? line : line + ": " + thrown);
+        }
+        if (event.getLevel() == Level.ERROR && line.contains("restart")) {
+            askingForRestart.add(scheduler.currentProcess());
         }
         if (event.getLevel().isGreaterOrEqual(Level.WARN) && isBug(thrown)) {
             scheduler.fail(new AssertionError(line, thrown));

@@ -19,13 +19,17 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 /** The disk, the settings and the clock of one broker, and its process. The methods block the simulated thread that calls them. */
 final class Machine {
-    private static final Path DATA = MachineDisk.ROOT.resolve("data");
+    static final Path DATA = MachineDisk.ROOT.resolve("data");
+
+    private static final long RESTART_MS = 1_000;
 
     /** Background work is frequent, so that it meets the faults of a short run. */
     private static final Map<String, String> SETTINGS = Map.ofEntries(
@@ -35,7 +39,6 @@ final class Machine {
             Map.entry("offsets.topic.segment.bytes", "4096"),
             Map.entry("transaction.state.log.num.partitions", "1"),
             Map.entry("transaction.state.log.segment.bytes", "4096"),
-            Map.entry("log.check.interval.ms", "10000"),
             Map.entry("log.cleaner.backoff.ms", "500"),
             Map.entry("log.cleaner.dedupe.buffer.size", "1048576"),
             Map.entry("log.retention.check.interval.ms", "1000"),
@@ -50,6 +53,9 @@ final class Machine {
     private MachineDisk disk; // null before the first call of replaceDisk
     private SimulatedProcess process; // the latest one; null before the first start
     private Optional<Broker> broker = Optional.empty();
+    private final Set<Path> damagedFiles = new HashSet<>(); // of the current disk
+    private boolean failedSinceStart;
+    private int kills;
 
     Machine(int id, SimulatedCluster cluster) {
         this.id = id;
@@ -74,7 +80,32 @@ final class Machine {
         return broker.isPresent();
     }
 
+    /** Whether a file of the current disk was damaged, or an access has failed. */
+    boolean isDamaged() {
+        return !damagedFiles.isEmpty();
+    }
+
+    /** Whether that has happened under the current process. */
+    boolean hasFailedSinceStart() {
+        return failedSinceStart;
+    }
+
+    boolean asksForRestart() {
+        return cluster.journal().asksForRestart(process);
+    }
+
+    void damaged(Path file) {
+        damagedFiles.add(file);
+        failedSinceStart = true;
+    }
+
+    void loseDisk() {
+        replaceDisk();
+        cluster.quorum().loseDisk(id);
+    }
+
     void replaceDisk() {
+        damagedFiles.clear();
         disk = new MachineDisk(scheduler.random().nextLong(), cluster.newFolder(), () -> process.millis());
         try {
             disk.createFolders(DATA);
@@ -96,10 +127,18 @@ final class Machine {
 
     /** Returns at once, because a start may have to wait for other brokers. */
     void start() {
+        startAfter(0);
+    }
+
+    private void startAfter(long delayMs) {
         cluster.note(this + " starts");
+        failedSinceStart = false;
         process = new SimulatedProcess(scheduler, cluster.network(), id, disk.bootId());
         process.setClockError(clockError);
-        process.spawn(this::runBroker);
+        process.spawn(() -> {
+            scheduler.sleep(delayMs);
+            runBroker();
+        });
     }
 
     /** Stops the broker as SIGTERM does. */
@@ -113,6 +152,7 @@ final class Machine {
     }
 
     void kill() {
+        kills++;
         broker = Optional.empty();
         process.kill();
         cluster.quorum().kill(id);
@@ -122,22 +162,41 @@ final class Machine {
 
     /** Freezes the process in the middle of a task, before one of its next changes to a partition's files. It must then be killed. */
     void haltWhileWriting() {
-        disk.beforeChange(file -> {
-            if (!file.getParent().equals(DATA)
-                    && scheduler.currentProcess() == process
-                    && scheduler.random().nextInt(20) == 0) {
-                process.freeze();
-                scheduler.await(() -> false);
-            }
-        });
-        scheduler.await(process::isFrozen, 1, TimeUnit.SECONDS);
-        disk.beforeChange(file -> {});
+        intercept(
+                (access, file) -> {
+                    if (access == MachineDisk.Access.WRITE
+                            && !file.getParent().equals(DATA)
+                            && scheduler.random().nextInt(20) == 0) {
+                        process.freeze();
+                        scheduler.await(() -> false);
+                    }
+                    return false;
+                },
+                () -> scheduler.await(process::isFrozen, 1, TimeUnit.SECONDS));
+    }
+
+    /** Intercepts the broker's accesses to its disk, also after a restart. */
+    void intercept(MachineDisk.Interceptor interceptor, Runnable meanwhile) {
+        disk.intercept(
+                (access, file) -> {
+                    boolean fails = scheduler.currentProcess() == process && interceptor.fails(access, file);
+                    if (fails) {
+                        damaged(file);
+                    }
+                    return fails;
+                },
+                meanwhile);
+    }
+
+    /** Freezes the process, but not its part of the metadata log. That is right only if all machines sleep. */
+    void sleep(Runnable meanwhile) {
+        process.freeze();
+        meanwhile.run();
+        process.thaw();
     }
 
     void freeze(Runnable meanwhile) {
-        process.freeze();
-        withoutQuorum(meanwhile);
-        process.thaw();
+        sleep(() -> withoutQuorum(meanwhile));
     }
 
     /** Clients still reach the broker. */
@@ -168,6 +227,9 @@ final class Machine {
         settings.put("log.flush.policy", cluster.syncsCommits() ? "commit" : "os");
         // The clients write to few partitions. Broker 1 mixes both ways to sync, and the others prefer the journal.
         settings.put("log.journal.min.partitions", id == 1 ? "2" : "1");
+        if (cluster.checksOften()) {
+            settings.put("log.check.interval.ms", "10000");
+        }
         settings.putAll(ownSettings);
         try {
             Broker started = startWhenIdIsFree(BrokerConfig.of(settings));
@@ -175,8 +237,28 @@ final class Machine {
             started.watch().thenAccept(reason -> scheduler.fail(new AssertionError(this + " gives up: " + reason)));
             started.removal().thenRun(() -> cluster.retire(this));
         } catch (IOException | RuntimeException e) {
-            throw new AssertionError(this + " cannot start: " + e, e);
+            boolean needsNewDisk = !failedSinceStart && Manual.advisesNewDisk(e, damagedFiles);
+            if (!failedSinceStart && !needsNewDisk) {
+                throw new AssertionError(this + " cannot start: " + e, e);
+            }
+            cluster.note(
+                    this + " refuses to start" + (needsNewDisk ? ", and gets a new disk: " : ": ") + e.getMessage());
+            startAgain(needsNewDisk ? this::loseDisk : () -> {});
         }
+    }
+
+    /** Does what a supervisor does when the process has exited, unless a fault kills the broker meanwhile and starts it by itself. */
+    private void startAgain(Runnable whileStopped) {
+        int killsBefore = kills;
+        cluster.spawn(() -> {
+            if (kills == killsBefore) {
+                kill();
+                whileStopped.run();
+                if (kills == killsBefore + 1) {
+                    startAfter(RESTART_MS);
+                }
+            }
+        });
     }
 
     /** A broker with a new disk exits while its predecessor counts as alive. A supervisor would start it again. */
@@ -188,7 +270,7 @@ final class Machine {
                 if (e.code() != ErrorCode.DUPLICATE_BROKER_REGISTRATION) {
                     throw e;
                 }
-                scheduler.sleep(1_000);
+                scheduler.sleep(RESTART_MS);
             }
         }
     }

@@ -117,6 +117,28 @@ final class Operations {
         }
     }
 
+    /** In half of the cases, makes the victim the preferred leader of all its partitions, so that clients depend on its disk. */
+    static void perhapsPreferAsLeader(Incident incident) {
+        if (incident.random().nextBoolean()) {
+            return;
+        }
+        int victim = incident.victim().id();
+        List<String> elements = new ArrayList<>();
+        for (TopicPartition id : incident.cluster().partitions()) {
+            PartitionImage partition = incident.cluster().partition(id);
+            if (!partition.isMoving() && partition.replicas().contains(victim)) {
+                List<Integer> replicas = new ArrayList<>(partition.replicas());
+                Collections.swap(replicas, 0, replicas.indexOf(victim));
+                elements.add("{%s,'replicas':%s}".formatted(Clients.fields(id), replicas));
+            }
+        }
+        if (!elements.isEmpty()) {
+            incident.cluster().note(incident.victim() + " becomes the preferred leader");
+            incident.operator().ask("reassignPartitions", "{'partitions':%s}".formatted(elements));
+            incident.operator().ask("electLeaders", "{'preferred':true,'partitions':[]}");
+        }
+    }
+
     /** Fails if a decision drops an old replica that is in sync, while a new one has not caught up. */
     static void checkMovesKeepCopies(MetadataImage before, MetadataImage after) {
         for (TopicImage topic : before.topics().values()) {

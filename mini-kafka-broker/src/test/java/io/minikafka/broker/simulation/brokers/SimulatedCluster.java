@@ -6,6 +6,7 @@ import io.minikafka.broker.cluster.MemoryQuorum;
 import io.minikafka.broker.metadata.BrokerImage;
 import io.minikafka.broker.metadata.MetadataImage;
 import io.minikafka.broker.metadata.PartitionImage;
+import io.minikafka.broker.metadata.TopicImage;
 import io.minikafka.broker.simulation.runtime.Network;
 import io.minikafka.broker.simulation.runtime.Scheduler;
 import io.minikafka.broker.simulation.runtime.SimulatedProcess;
@@ -28,11 +29,19 @@ final class SimulatedCluster {
     private final Path folder;
     private final Journal journal;
     private final boolean syncsCommits;
+    private final boolean checksOften;
+    private final Clients clients;
+    private final List<Observer> observers = new ArrayList<>();
     private final List<Machine> machines = new ArrayList<>(); // also the retired ones, in the order of their ids
     private final List<Machine> members = new ArrayList<>();
     private MetadataImage image = MetadataImage.EMPTY;
     private int folderCount;
     private int removals; // begun or completed
+
+    /** Sees each change of a partition, and throws an error if it is wrong. */
+    interface Observer {
+        void check(TopicPartition id, PartitionImage before, PartitionImage after);
+    }
 
     SimulatedCluster(
             SimulatedProcess outside, MemoryQuorum quorum, Path folder, Journal journal, boolean syncsCommits) {
@@ -41,10 +50,12 @@ final class SimulatedCluster {
         this.folder = folder;
         this.journal = journal;
         this.syncsCommits = syncsCommits;
+        this.checksOften = outside.scheduler().random().nextBoolean();
+        this.clients = new Clients(outside.scheduler(), outside.newThread(), outside, quorum, this::ids);
     }
 
     void found() {
-        quorum.onDecision((before, after) -> image = after);
+        quorum.onDecision(this::decided);
         for (int i = 0; i < Clients.REPLICAS; i++) {
             addBroker();
         }
@@ -80,6 +91,15 @@ final class SimulatedCluster {
     /** Whether all topics have the flush policy {@code commit}. */
     boolean syncsCommits() {
         return syncsCommits;
+    }
+
+    /** Whether the brokers check their logs every few seconds. Otherwise only a read finds damage, as it does for most of a real day. */
+    boolean checksOften() {
+        return checksOften;
+    }
+
+    Clients clients() {
+        return clients;
     }
 
     Scheduler scheduler() {
@@ -137,12 +157,22 @@ final class SimulatedCluster {
         return folder.resolve("disk-" + folderCount++);
     }
 
+    Journal journal() {
+        return journal;
+    }
+
     void note(String event) {
         journal.note(event);
     }
 
     void spawn(Runnable task) {
         outside.spawn(task);
+    }
+
+    void observe(Observer observer, Runnable meanwhile) {
+        observers.add(observer);
+        meanwhile.run();
+        observers.remove(observer);
     }
 
     /** Repeats a check until it passes. Its error ends the run if that takes too long. */
@@ -186,5 +216,20 @@ final class SimulatedCluster {
 
     void closeFiles() {
         machines.forEach(machine -> machine.disk().closeFiles());
+    }
+
+    private void decided(MetadataImage before, MetadataImage after) {
+        image = after;
+        for (Observer observer : observers) {
+            for (TopicImage topic : before.topics().values()) {
+                for (TopicPartition id : topic.partitions()) {
+                    PartitionImage old = topic.replicas().get(id.partition());
+                    PartitionImage next = partition(id);
+                    if (!next.equals(old)) {
+                        spawn(() -> observer.check(id, old, next));
+                    }
+                }
+            }
+        }
     }
 }

@@ -53,7 +53,8 @@ final class CallRewriter extends ClassVisitor {
             "java/util/concurrent/Executors.newFixedThreadPool",
             "java/util/concurrent/Executors.newSingleThreadScheduledExecutor",
             "java/util/concurrent/TimeUnit.sleep",
-            "java/util/concurrent/locks/LockSupport.parkNanos");
+            "java/util/concurrent/locks/LockSupport.parkNanos",
+            "java/util/concurrent/locks/ReentrantLock.lock");
 
     private static final Set<String> FORBIDDEN = Set.of(
             "java/lang/Thread.sleep",
@@ -76,12 +77,23 @@ final class CallRewriter extends ClassVisitor {
     /** Returns the new class file, or nothing if the class makes none of the calls. */
     static Optional<byte[]> rewrite(byte[] classFile) {
         ClassReader reader = new ClassReader(classFile);
-        if (!isAffected(reader)) {
+        if (!isAffected(reader) && !mayUseMonitors(classFile)) {
             return Optional.empty();
         }
         ClassWriter writer = new ClassWriter(ClassWriter.COMPUTE_MAXS);
         reader.accept(new CallRewriter(writer), 0);
         return Optional.of(writer.toByteArray());
+    }
+
+    /** The instruction that leaves a monitor is followed by {@code aload} and {@code athrow} in the handler that javac generates. */
+    private static boolean mayUseMonitors(byte[] classFile) {
+        for (int i = 0; i + 3 < classFile.length; i++) {
+            if (classFile[i] == (byte) Opcodes.MONITOREXIT
+                    && (classFile[i + 2] == (byte) Opcodes.ATHROW || classFile[i + 3] == (byte) Opcodes.ATHROW)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** Reads only the constant pool, which is much faster than visiting the code. */
@@ -111,6 +123,15 @@ final class CallRewriter extends ClassVisitor {
     private static final class Calls extends MethodVisitor {
         Calls(MethodVisitor next) {
             super(Opcodes.ASM9, next);
+        }
+
+        @Override
+        public void visitInsn(int opcode) {
+            if (opcode == Opcodes.MONITORENTER) {
+                super.visitInsn(Opcodes.DUP);
+                super.visitMethodInsn(Opcodes.INVOKESTATIC, TARGET, "awaitMonitor", "(Ljava/lang/Object;)V", false);
+            }
+            super.visitInsn(opcode);
         }
 
         @Override

@@ -30,6 +30,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 
 /** The targets of {@link CallRewriter}. Each has the name and the parameters of the method that it replaces, after the receiver if any. */
@@ -112,6 +113,17 @@ public final class Redirects {
 
     public static void parkNanos(long nanos) {
         sleep(TimeUnit.NANOSECONDS, nanos);
+    }
+
+    public static void lock(ReentrantLock lock) {
+        while (!lock.tryLock()) {
+            Scheduler.active().await(() -> !lock.isLocked());
+        }
+    }
+
+    /** Runs before each {@code synchronized} block. */
+    public static void awaitMonitor(Object monitor) {
+        Scheduler.active().awaitMonitor(monitor);
     }
 
     public static boolean await(Future<?> future, long timeout, TimeUnit unit) {

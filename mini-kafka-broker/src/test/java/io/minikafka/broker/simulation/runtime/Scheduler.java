@@ -32,6 +32,7 @@ public final class Scheduler {
     private final Random random;
     private final List<SimulatedThread> threads = new ArrayList<>();
     private final List<SimulatedThread> ready = new ArrayList<>();
+    private final Monitors monitors = new Monitors();
     private final ExecutorService carriers = Executors.newCachedThreadPool(this::newCarrier);
     private final CompletableFuture<Optional<Throwable>> outcome = new CompletableFuture<>();
     private Optional<Throwable> failure = Optional.empty();
@@ -114,10 +115,18 @@ public final class Scheduler {
     public boolean await(BooleanSupplier condition, long timeout, TimeUnit unit) {
         if (!condition.getAsBoolean()) {
             Semaphore resumed = current.block(condition, nowNanos + Math.min(unit.toNanos(timeout), NEVER - nowNanos));
-            carriers.execute(this::carry);
-            resumed.acquireUninterruptibly();
+            monitors.holdDuring(() -> {
+                carriers.execute(this::carry);
+                resumed.acquireUninterruptibly();
+            });
         }
         return condition.getAsBoolean();
+    }
+
+    /** Returns when the current task can enter the monitor without blocking its carrier. */
+    void awaitMonitor(Object monitor) {
+        await(() -> monitors.canEnter(monitor));
+        monitors.entering(monitor);
     }
 
     long nowNanos() {

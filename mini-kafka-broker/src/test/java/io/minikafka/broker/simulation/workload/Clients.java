@@ -1,5 +1,6 @@
 package io.minikafka.broker.simulation.workload;
 
+import io.minikafka.broker.cluster.MemoryQuorum;
 import io.minikafka.broker.simulation.runtime.Scheduler;
 import io.minikafka.broker.simulation.runtime.SimulatedThread;
 import io.minikafka.common.TopicPartition;
@@ -12,11 +13,36 @@ import java.util.function.Supplier;
  *
  * @param brokers the ids of the brokers that a client may try
  */
-public record Clients(Scheduler scheduler, SimulatedThread loop, InstantSource clock, Supplier<List<Integer>> brokers) {
+public record Clients(
+        Scheduler scheduler,
+        SimulatedThread loop,
+        InstantSource clock,
+        MemoryQuorum quorum,
+        Supplier<List<Integer>> brokers) {
     public static final int REPLICAS = 3;
 
     public RpcClient newClient() {
-        return new RpcClient(this);
+        return new RpcClient(this, brokers);
+    }
+
+    /** A client that tries no other broker. */
+    public RpcClient newClientOf(int broker) {
+        return new RpcClient(this, () -> List.of(broker));
+    }
+
+    /** Blocks, and fails the simulation unless the leader acknowledges one more record with {@code acks=all}. */
+    public void requireWrite(TopicPartition partition, int leader) {
+        try (RpcClient producer = newClientOf(leader)) {
+            producer.require(
+                    "produce",
+                    "{'acks':-1,'partitions':[{%s,'records':[{'key':'probe-%d','value':'v','timestamp':%d}]}]}"
+                            .formatted(fields(partition), scheduler.nowMs(), clock.millis()));
+        }
+    }
+
+    /** Mostly small, so that there are many segments. In a large one, all records stay in the active segment. */
+    int segmentBytes() {
+        return oneIn(3) ? 1 << 20 : 2048;
     }
 
     boolean oneIn(int cases) {

@@ -10,7 +10,7 @@ import java.util.function.Function;
 
 /** Writes and deletes keys of a compacted topic whose tombstones expire quickly. No key may be lost, and no deleted key may return. */
 public final class CompactedWrites implements Workload {
-    private static final TopicPartition PARTITION = new TopicPartition("table", 0);
+    public static final TopicPartition PARTITION = new TopicPartition("table", 0);
     private static final int MIN_KEYS = 8;
 
     private final Clients clients;

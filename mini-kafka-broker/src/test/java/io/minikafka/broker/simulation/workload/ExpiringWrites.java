@@ -8,12 +8,13 @@ import java.util.function.Function;
 
 /** Writes with {@code acks=1} and {@code acks=all} to a topic whose start is moved by a short retention and by requests. */
 public final class ExpiringWrites implements Workload {
-    private static final TopicPartition PARTITION = new TopicPartition("events", 0);
+    public static final TopicPartition PARTITION = new TopicPartition("events", 0);
     private static final long RETENTION_MS = 8_000;
 
     private final Clients clients;
     private final RpcClient producer;
     private final Ledger ledger;
+    private final Deletions deletions;
     private final List<String> flushPolicies; // the topic gets one of them
     private int sent;
     private long expiredAtStop;
@@ -23,12 +24,14 @@ public final class ExpiringWrites implements Workload {
         this.clients = clients;
         this.producer = clients.newClient();
         this.ledger = new Ledger(clients, PARTITION, RETENTION_MS);
+        this.deletions = new Deletions(clients, PARTITION);
         this.flushPolicies = flushPolicies;
     }
 
     @Override
     public void start() {
         String policy = clients.scheduler().oneOf(flushPolicies);
+        deletions.start();
         clients.createTopic(
                 PARTITION.topic(),
                 1,
@@ -40,6 +43,11 @@ public final class ExpiringWrites implements Workload {
     @Override
     public long progress() {
         return ledger.readUpTo();
+    }
+
+    @Override
+    public void readAgain() {
+        ledger.readAgain();
     }
 
     @Override
@@ -77,7 +85,7 @@ public final class ExpiringWrites implements Workload {
                 long baseOffset = response.partition().int64("baseOffset");
                 keys.forEach(key -> ledger.committed(baseOffset + keys.indexOf(key), key, timestampMs));
             }
-            if (clients.oneIn(30)) {
+            if (clients.oneIn(15)) {
                 trim();
             } else {
                 write();
@@ -89,7 +97,6 @@ public final class ExpiringWrites implements Workload {
         long offset =
                 Math.max(0, ledger.readUpTo() - clients.scheduler().random().nextInt(10));
         ledger.allowTrim(offset);
-        String params = "{'forward':true,'partitions':[{%s,'offset':%d}]}".formatted(Clients.fields(PARTITION), offset);
-        producer.call("deleteRecords", params, response -> write());
+        deletions.deleteBefore(offset, producer, this::write);
     }
 }

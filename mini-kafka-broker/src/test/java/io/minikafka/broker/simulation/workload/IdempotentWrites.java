@@ -27,7 +27,10 @@ public final class IdempotentWrites implements Workload {
 
     @Override
     public void start() {
-        clients.createTopic(PARTITION.topic(), 1, "'segment.bytes':'2048','index.interval.bytes':'512'");
+        clients.createTopic(
+                PARTITION.topic(),
+                1,
+                "'segment.bytes':'%d','index.interval.bytes':'512'".formatted(clients.segmentBytes()));
         producerId = producer.ask("initProducerId", "{}").result().int64("producerId");
         writeNext();
         ledger.readFrom(0);
@@ -36,6 +39,11 @@ public final class IdempotentWrites implements Workload {
     @Override
     public long progress() {
         return sequence;
+    }
+
+    @Override
+    public void readAgain() {
+        ledger.readAgain();
     }
 
     @Override

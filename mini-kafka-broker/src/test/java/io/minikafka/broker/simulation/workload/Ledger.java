@@ -57,13 +57,21 @@ final class Ledger {
     }
 
     void readFrom(long offset) {
-        reader.call(
-                "fetch",
-                "{'format':'json','partitions':[{%s,'offset':%d}]}".formatted(Clients.fields(partition), offset),
-                response -> {
-                    long next = received(offset, response);
-                    readFrom(clients.oneIn(25) && !isVerifying ? 0 : next);
-                });
+        reader.call("fetch", fetch(offset), response -> {
+            long next = received(offset, response);
+            readFrom(clients.oneIn(25) && !isVerifying ? 0 : next);
+        });
+    }
+
+    void readAgain() {
+        try (RpcClient client = clients.newClient()) {
+            for (long offset = 0, end = readUpTo; offset < end; ) {
+                RpcClient.Response response = client.ask("fetch", fetch(offset));
+                long next = received(offset, response);
+                check(next > offset, "a new reader of", partition, "stops at offset", offset, response.error());
+                offset = next;
+            }
+        }
     }
 
     void verify(List<StoredLog> replicas) {
@@ -79,6 +87,10 @@ final class Ledger {
             });
             check(readUpTo == replica.endOffset(), "the reader stops at offset", readUpTo, "of", replica.name());
         }
+    }
+
+    private String fetch(long offset) {
+        return "{'format':'json','partitions':[{%s,'offset':%d}]}".formatted(Clients.fields(partition), offset);
     }
 
     private long received(long offset, RpcClient.Response response) {

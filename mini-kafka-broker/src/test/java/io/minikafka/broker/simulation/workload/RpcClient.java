@@ -19,9 +19,11 @@ import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -30,13 +32,14 @@ import org.slf4j.LoggerFactory;
  * Sends one JSON-RPC request at a time, each after a random pause. After an error it tries another broker. Parameters are JSON text with
  * single quotes.
  */
-public final class RpcClient {
+public final class RpcClient implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(RpcClient.class);
     private static final Duration TIMEOUT = Duration.ofSeconds(2);
     private static final int MAX_PAUSE_MS = 400;
     private static final int MAX_FRAME_BYTES = 1 << 24;
 
     private final Clients clients;
+    private final Supplier<List<Integer>> brokers;
     private CompletableFuture<Connection> connection; // null before the first request and after an error
 
     /** The error is that of the request or of its first failed element. A failed request may still take effect. */
@@ -73,8 +76,9 @@ public final class RpcClient {
         }
     }
 
-    RpcClient(Clients clients) {
+    RpcClient(Clients clients, Supplier<List<Integer>> brokers) {
         this.clients = clients;
+        this.brokers = brokers;
     }
 
     /** Blocks until the response has arrived or the request has failed. */
@@ -106,10 +110,18 @@ public final class RpcClient {
                                         clients.loop().execute(() -> then.accept(finish(call, reply, failure)))));
     }
 
+    /** The next request would connect again. */
+    @Override
+    public void close() {
+        if (connection != null) {
+            connection.thenAccept(Connection::close);
+            connection = null;
+        }
+    }
+
     private CompletableFuture<Connection> connect() {
         if (connection == null) {
-            InetSocketAddress broker =
-                    Network.address(clients.scheduler().oneOf(clients.brokers().get()));
+            InetSocketAddress broker = Network.address(clients.scheduler().oneOf(brokers.get()));
             connection = Connection.open(clients.loop(), broker, TIMEOUT, MAX_FRAME_BYTES, (method, params) -> {});
         }
         return connection;
@@ -123,8 +135,7 @@ public final class RpcClient {
             check(!response.failedWith(ErrorCode.INVALID_PARAMS), call, "failed:", response.error);
             if (!response.succeeded()) {
                 LOG.info("{} {} failed: {}", call.methodName, call.params, response.error.orElseThrow());
-                connection.thenAccept(Connection::close);
-                connection = null;
+                close();
             } else if (LOG.isDebugEnabled()) {
                 LOG.debug("{} {} returned {}", call.methodName, call.params, Json.text(response.result));
             }

@@ -25,6 +25,13 @@ public final class Transfers implements Workload {
     private int begun;
     private boolean stopped;
 
+    private record Position(TopicPartition partition, long offset, int recordsBefore) {
+        String fetch() {
+            return "{'format':'json','isolationLevel':'read_committed','partitions':[{%s,'offset':%d}]}"
+                    .formatted(Clients.fields(partition), offset);
+        }
+    }
+
     public Transfers(Clients clients) {
         this.clients = clients;
         this.producer = clients.newClient();
@@ -33,14 +40,29 @@ public final class Transfers implements Workload {
 
     @Override
     public void start() {
-        clients.createTopic(TOPIC, PARTITIONS.size(), "'segment.bytes':'2048'");
+        clients.createTopic(TOPIC, PARTITIONS.size(), "'segment.bytes':'%d'".formatted(clients.segmentBytes()));
         initialize();
-        readFrom(0, 0);
+        read(new Position(PARTITIONS.get(0), 0, 0));
     }
 
     @Override
     public long progress() {
         return commitAcknowledged.size();
+    }
+
+    @Override
+    public void readAgain() {
+        try (RpcClient client = clients.newClient()) {
+            for (TopicPartition partition : PARTITIONS) {
+                int count = received.size();
+                for (Position at = new Position(partition, 0, 0); at.recordsBefore < count; ) {
+                    RpcClient.Response response = client.ask("fetch", at.fetch());
+                    Position next = receive(at, response);
+                    check(next.offset > at.offset, "a new reader stops at", at, response.error());
+                    at = next;
+                }
+            }
+        }
     }
 
     @Override
@@ -127,24 +149,26 @@ public final class Transfers implements Workload {
     }
 
     /** The reader sometimes starts again, so that it meets the aborted transactions of recovered and repaired segments. */
-    private void readFrom(long offset, int recordsBefore) {
-        String params = "{'format':'json','isolationLevel':'read_committed','partitions':[{%s,'offset':%d}]}"
-                .formatted(Clients.fields(PARTITIONS.get(0)), offset);
-        reader.call("fetch", params, response -> {
-            long next = offset;
-            int count = recordsBefore;
-            if (response.succeeded()) {
-                for (JsonObject record : response.partition().listOrEmpty("records", element -> element)) {
-                    receive(count++, record.string("key"));
-                    next = record.int64("offset") + 1;
-                }
-            }
-            if (!stopped && clients.oneIn(25)) {
-                readFrom(0, 0);
-            } else {
-                readFrom(next, count);
-            }
+    private void read(Position position) {
+        reader.call("fetch", position.fetch(), response -> {
+            Position next = receive(position, response);
+            read(
+                    !stopped && clients.oneIn(25)
+                            ? new Position(clients.scheduler().oneOf(PARTITIONS), 0, 0)
+                            : next);
         });
+    }
+
+    private Position receive(Position position, RpcClient.Response response) {
+        long next = position.offset;
+        int count = position.recordsBefore;
+        if (response.succeeded()) {
+            for (JsonObject record : response.partition().listOrEmpty("records", element -> element)) {
+                receive(count++, record.string("key"));
+                next = record.int64("offset") + 1;
+            }
+        }
+        return new Position(position.partition, next, count);
     }
 
     private void receive(int index, String key) {

@@ -12,6 +12,9 @@ public interface Workload {
     /** A count that grows only while all parts of the workload succeed. */
     long progress();
 
+    /** Reads all records again from their beginning, and fails if it cannot. It blocks, and is repeated for a while if it fails. */
+    default void readAgain() {}
+
     /** Begins no new work. */
     void stop();
 
