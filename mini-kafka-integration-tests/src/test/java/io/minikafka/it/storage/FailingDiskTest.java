@@ -56,6 +56,11 @@ final class FailingDiskTest {
         clients = new KafkaClients(NetUtil.toSocketAddressString(broker.address()));
     }
 
+    private void stop() {
+        broker.terminate();
+        broker.close();
+    }
+
     private void write(AcknowledgedRecords records, int count) {
         try (KafkaProducer<String, String> producer = clients.producer()) {
             records.write(producer, count);
@@ -89,6 +94,30 @@ final class FailingDiskTest {
 
             records.assertAllAreRead(clients);
         }
+    }
+
+    /** Linux marks the pages of a failed fsync as clean, so they are readable until they leave the cache. */
+    @Test
+    void aRestartAfterAFailedFsyncLeavesNoHoleBeforeLaterRecords() throws Exception {
+        AcknowledgedRecords records = new AcknowledgedRecords(clients.topic("orders", 1), 1);
+        write(records, 50);
+        disk.set(FailingDisk.Mode.POOL_FULL);
+        try (KafkaProducer<String, String> producer =
+                clients.producer("retries=0", "enable.idempotence=false", "linger.ms=1000")) {
+            assertThat(records.send(producer, 10).get(9)).failsWithin(LIMIT);
+        }
+        assertThat(broker.err()).contains("out of service");
+        disk.set(FailingDisk.Mode.NORMAL);
+
+        stop();
+        start();
+        write(records, 100);
+        stop();
+        disk.reboot();
+        start();
+
+        assertThat(records.count()).isEqualTo(150);
+        records.assertAllAreRead(clients);
     }
 
     @Test
