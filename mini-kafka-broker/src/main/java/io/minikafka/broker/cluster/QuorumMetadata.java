@@ -192,7 +192,12 @@ public final class QuorumMetadata implements MetadataStore {
     public CompletableFuture<Void> whenApplied(String topic) {
         CompletableFuture<MetadataImage> applied =
                 when(next -> next.topic(topic).isPresent());
-        Future<?> timer = owner.schedule(() -> applied.complete(image), TOPIC_WAIT_MS, TimeUnit.MILLISECONDS);
+        Future<?> timer = owner.schedule(
+                () -> applied.completeExceptionally(new BrokerException(
+                        ErrorCode.REQUEST_TIMED_OUT,
+                        "this broker has not learned of topic " + topic + " within " + TOPIC_WAIT_MS + " ms")),
+                TOPIC_WAIT_MS,
+                TimeUnit.MILLISECONDS);
         return applied.thenRun(() -> timer.cancel(false));
     }
 

@@ -59,7 +59,10 @@ final class JournalRecovery {
                 return;
             }
             if (!data.stoppedCleanly()) {
-                LOG.error("{}: it may have lost records, because {} is missing", partition, data.path().resolve(JournalFile.FOLDER));
+                LOG.error(
+                        "{}: it may have lost records, because {} is missing",
+                        partition,
+                        data.path().resolve(JournalFile.FOLDER));
                 JournalReplay.addLoss(data.files(), listing, clock.millis());
             }
             for (JournalMark mark : marks) {

@@ -191,7 +191,8 @@ public final class LogLoader {
             String name = path.getFileName().toString();
             if ((name.endsWith(".tmp") && !EpochsFile.isChecksum(path)) || name.endsWith(".deleted")) {
                 files.delete(path);
-            } else if (name.equals("out-of-service")) { // earlier releases needed this marker to rewrite the end of the log
+            } else if (name.equals(
+                    "out-of-service")) { // earlier releases needed this marker to rewrite the end of the log
                 files.delete(path);
             } else if (SegmentFiles.baseOffset(path, SegmentFiles.LOG).isPresent()) {
                 logs.add(path);

@@ -95,8 +95,7 @@ final class LogRecovery {
         }
         if (!goesOn) {
             SetAsideSegments later = new SetAsideSegments(partition, segments, config, context, losses);
-            Loss.Kind kind = recovery.isUnacknowledged(end) ? Loss.Kind.UNSYNCED : Loss.Kind.SET_ASIDE;
-            end = later.after(end, recovery.rest(), kind, checkpoints.replicated(), Math.max(0, epochs.latest()));
+            end = later.after(end, recovery.rest(), checkpoints.replicated(), Math.max(0, epochs.latest()));
         }
         recoveredBytes = clean ? 0 : recovery.scannedBytes();
         return opened(end, progress, losses, Optional.empty());

@@ -127,8 +127,8 @@ public final class PartitionLog implements AutoCloseable {
             loader.unconfirmed().ifPresent(log.damage::presumeMissing);
             try {
                 if (lastStop == LastStop.UNCLEAN) {
- log.durability.rewriteUnsynced();
-}
+                    log.durability.rewriteUnsynced();
+                }
                 log.start(checkpoints, listing);
             } catch (IOException e) {
                 log.close();

@@ -264,11 +264,7 @@ final class SegmentRecovery {
         return new EpochRange(epoch, isKnown ? epoch : Integer.MAX_VALUE);
     }
 
-    /** Whether the damage at {@code end} is a write that a power cut has interrupted, and nothing after it was acknowledged. */
-    boolean isUnacknowledged(SegmentAppender end) throws IOException {
-        return config.flush().syncsCommits() && config.flush().messages() == 1 && isUnwritten(end);
-    }
-
+    /** Whether the damage at {@code end} looks like a write that a power cut has interrupted. */
     private boolean isUnwritten(SegmentAppender end) throws IOException {
         return isAfterCrash
                 && end.nextOffset() >= syncedOffset

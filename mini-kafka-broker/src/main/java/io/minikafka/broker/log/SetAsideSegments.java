@@ -63,7 +63,7 @@ final class SetAsideSegments {
      * @param rest in the segment of {@code end}, before the later segments
      * @throws NotKeptException if that cannot be copied; then nothing has changed
      */
-    SegmentAppender after(SegmentAppender end, Optional<Rest> rest, Loss.Kind kind, boolean replicated, int leaderEpoch)
+    SegmentAppender after(SegmentAppender end, Optional<Rest> rest, boolean replicated, int leaderEpoch)
             throws IOException {
         Path folder = end.segment().path().getParent();
         List<Segment> later = segments.subList(segments.indexOf(end.segment()) + 1, segments.size());
@@ -80,7 +80,7 @@ final class SetAsideSegments {
             keepRest(end, first);
         }
         report(end, rest, first.baseOffset(), next, replicated);
-        losses.add(kind, missing, next > missing ? next : Loss.UNKNOWN);
+        losses.add(Loss.Kind.SET_ASIDE, missing, next > missing ? next : Loss.UNKNOWN);
         if (replicated) {
             takeOut(end, later, folder, -1);
             return end;

@@ -5,8 +5,8 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * Budget: a leaky bucket for the time in which waiting fetches read new records and still have too few. They pause so that such reads
- * take a twentieth of an event loop's time. A single fetch therefore hardly pauses, and thousands that want gigabytes pause for
- * {@link #MAX_PAUSE_NANOS} each time, however many appends there are.
+ * take a twentieth of an event loop's time. A single fetch therefore hardly pauses. No pause exceeds {@link #MAX_PAUSE_NANOS}, so
+ * thousands that want gigabytes can take more: each reads ten times a second, however many appends there are.
  *
  * <p>Threads: each event loop has its own pacer.
  */

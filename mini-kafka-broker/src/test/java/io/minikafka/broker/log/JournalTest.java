@@ -370,7 +370,8 @@ final class JournalTest {
             logs.manager.closeCleanly();
         }
         logs.close();
-        try (DataFolder folder = DataFolder.open(logs.data(), 1, logs.disk)) { // opens no log, which would sync its folder
+        try (DataFolder folder =
+                DataFolder.open(logs.data(), 1, logs.disk)) { // opens no log, which would sync its folder
             LogManager.open(folder, TestLogs.context(logs.disk, logs.clock, Runnable::run));
             logs.disk.syncFolder(logs.data());
         }

@@ -21,8 +21,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** What recovery reports as a loss, and for how long. */
 final class RecoveryLossTest {
@@ -171,16 +169,24 @@ final class RecoveryLossTest {
         assertThat(losses()).isEmpty();
     }
 
-    @ParameterizedTest
-    @ValueSource(ints = {0, 1})
-    void aSectorThatAPowerCutHasLeftUnwrittenIsNoLoss(int laterBatches) throws IOException {
-        int position = appendUnacknowledged(1 + laterBatches);
+    @Test
+    void aSectorOfTheLastBatchThatAPowerCutHasLeftUnwrittenIsNoLoss() throws IOException {
+        int position = appendUnacknowledged(1);
 
         overwriteAndOpen((position / 512 + 2) * 512, new byte[512]);
 
         logs.assertNothingLost();
         assertThat(logs.read(A)).hasSize(4);
         assertThat(losses()).isEmpty();
+    }
+
+    @Test
+    void zerosBeforeIntactBatchesAreALossBecauseThoseMayHaveBeenAcknowledged() throws IOException {
+        int position = appendUnacknowledged(2);
+
+        overwriteAndOpen((position / 512 + 2) * 512, new byte[512]);
+
+        assertThat(kinds()).containsExactly(Kind.SET_ASIDE);
     }
 
     @Test

@@ -52,6 +52,9 @@ final class WakeUpTask {
         producer.send(parameters.topic(), 0, new byte[size]);
         boolean[] came = new boolean[1];
         while (!came[0]) {
+            if (System.nanoTime() - sentNanos > TimeUnit.MINUTES.toNanos(1)) {
+                throw new IllegalStateException("a record has not arrived within a minute");
+            }
             consumer.poll(1000, (partition, value) -> came[0] |= value.length == size);
         }
         return System.nanoTime() - sentNanos;

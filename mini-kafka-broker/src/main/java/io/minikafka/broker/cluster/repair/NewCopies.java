@@ -83,13 +83,15 @@ public final class NewCopies {
             boolean counts = replica.log().isClosed()
                     || lasting.filter(e -> e.getCause() instanceof IOException || isDispensable(replica))
                             .isPresent();
-            history.failedRepairs = counts ? history.failedRepairs + 1 : 0;
+            history.failedRepairs = counts && canOpenFiles(replica.log()) ? history.failedRepairs + 1 : 0;
         });
     }
 
-    /** A new copy does not help if another broker cannot be reached, or the disk is full. */
+    /** A new copy does not help if another broker cannot be reached or reports a failure, or the disk is full. */
     private static boolean mayLast(BrokerException failure) {
-        return !PASSING.contains(failure.code()) && !(failure.getCause() instanceof HeadroomException);
+        return !PASSING.contains(failure.code())
+                && !(failure.getCause() instanceof BrokerException)
+                && !(failure.getCause() instanceof HeadroomException);
     }
 
     /** Takes the next step for each replica that needs one. */
@@ -105,6 +107,16 @@ public final class NewCopies {
         due.values().forEach(replica -> step(replica, histories.computeIfAbsent(replica, none -> new History())));
     }
 
+    /** A process that lacks file descriptors fails every repair, although its logs may be intact. */
+    private static boolean canOpenFiles(PartitionLog log) {
+        try {
+            log.files().list(log.folder().getParent());
+            return true;
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
     private void step(Partition replica, History history) {
         TopicPartition id = replica.id();
         if (history.change != null && !history.change.isDone()) {
@@ -114,7 +126,7 @@ public final class NewCopies {
         if (setsAside ? mayCopy(replica) : mayReopen(replica)) {
             if (withdrawn.add(id)) {
                 context.replicas().reportLostTail(id);
-            } else if (!context.replicas().lostTails().contains(id) && isDue(history)) {
+            } else if (!context.replicas().lostTails().contains(id) && isDue(history) && canOpenFiles(replica.log())) {
                 replaceLog(replica, history, setsAside);
             }
         } else if (mayRejoin(replica, history)) {

@@ -95,7 +95,8 @@ public final class FollowerState {
         HighWatermark before = highWatermark;
         highWatermark = next;
         assert invariants(before)
-                : before + " became " + next + " in epoch " + leaderEpoch + ", with offsets " + log.startOffset() + " to " + log.endOffset();
+                : before + " became " + next + " in epoch " + leaderEpoch + ", with offsets " + log.startOffset()
+                        + " to " + log.endOffset();
     }
 
     /**

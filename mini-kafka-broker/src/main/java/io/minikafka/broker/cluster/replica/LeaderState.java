@@ -315,7 +315,7 @@ public final class LeaderState {
 
     @Override
     public String toString() {
-        return "leader of " + image + " with offsets " + log.startOffset() + " to " + log.endOffset() + ", epoch start " + epochStart
-                + ", " + highWatermark + ", proposed " + proposed;
+        return "leader of " + image + " with offsets " + log.startOffset() + " to " + log.endOffset() + ", epoch start "
+                + epochStart + ", " + highWatermark + ", proposed " + proposed;
     }
 }

@@ -3,6 +3,8 @@ package io.minikafka.broker.log.segment;
 import io.minikafka.broker.storage.FileSystem;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Reads and writes the end of a segment once more, in place. After a failed fsync, the operating system may show data that it could not
@@ -11,12 +13,14 @@ import java.nio.ByteBuffer;
  * <p>Threads: the one that syncs the log. Appends and reads may go on.
  */
 public final class TailRewrite {
+    private static final Logger LOG = LoggerFactory.getLogger(TailRewrite.class);
     private static final int PIECE_BYTES = 1 << 20;
 
     private TailRewrite() {}
 
     /** Rewrites the batches between two offsets, within the first {@code bytes} of the segment. The file keeps its age, by which retention may judge it. */
-    public static void run(FileSystem files, Segment segment, long fromOffset, long endOffset, int bytes) throws IOException {
+    public static void run(FileSystem files, Segment segment, long fromOffset, long endOffset, int bytes)
+            throws IOException {
         int limit = segment.batches().endBefore(endOffset, bytes).position();
         long modifiedMs = files.lastModifiedMs(segment.path());
         for (long at = segment.batches().endBefore(fromOffset, bytes).position(); at < limit; at += PIECE_BYTES) {
@@ -25,6 +29,10 @@ public final class TailRewrite {
             FileSystem.readFully(segment.channel(), piece, position);
             files.freeRoom(() -> FileSystem.writeFully(segment.channel(), piece.rewind(), position));
         }
-        files.setLastModifiedMs(segment.path(), modifiedMs);
+        try {
+            files.setLastModifiedMs(segment.path(), modifiedMs);
+        } catch (IOException e) { // only its owner may do that
+            LOG.debug("{} looks newer than it is", segment.path(), e);
+        }
     }
 }

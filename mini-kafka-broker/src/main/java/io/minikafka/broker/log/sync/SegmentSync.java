@@ -230,7 +230,8 @@ final class SegmentSync {
                 try {
                     segment.requireUnchanged(view.bytesOf(i));
                     long rewriteFrom = Math.max(syncedOffset, syncedBeforeOpen);
-                    boolean rewrites = Math.max(rewriteFrom, segment.baseOffset()) < Math.min(rewriteUpTo, view.endOffsetOf(i));
+                    boolean rewrites =
+                            Math.max(rewriteFrom, segment.baseOffset()) < Math.min(rewriteUpTo, view.endOffsetOf(i));
                     if (rewrites) {
                         TailRewrite.run(files, segment, rewriteFrom, rewriteUpTo, view.bytesOf(i));
                     }
@@ -257,8 +258,11 @@ final class SegmentSync {
         int start = segment.batches()
                 .endBefore(Math.max(syncedOffset, syncedBeforeOpen), bytes)
                 .position();
-        while (start < bytes) { // a new scanner accepts a falling leader epoch, as recovery does after it has repaired a header
-            BatchScanner scanner = new BatchScanner(segment.channel(), start, bytes, segment.baseOffset(), Long.MAX_VALUE);
+        while (start
+                < bytes) { // a new scanner accepts a falling leader epoch, as recovery does after it has repaired a
+            // header
+            BatchScanner scanner =
+                    new BatchScanner(segment.channel(), start, bytes, segment.baseOffset(), Long.MAX_VALUE);
             if (scanner.next().isEmpty()) {
                 throw notWritten(segment, scanner.damage() + " at position " + start);
             }
