@@ -35,17 +35,29 @@ final class DifferentDefaultsTest {
             setOnBroker2(cluster, "message.max.bytes", "5000");
             setOnBroker2(cluster, "leader.replication.throttled.rate", "5000");
 
-            await().atMost(Duration.ofSeconds(30)).untilAsserted(() -> assertThat(differences(address))
-                    .satisfiesExactly(
-                            line -> assertThat(line).contains("retention", "log.retention.ms is 604800000 on brokers 1, 2 and 1000000"),
-                            line -> assertThat(line).endsWith("log.flush.policy is commit on brokers 1, 2 and os on broker 3"),
-                            line -> assertThat(line).contains("message.max.bytes is ").endsWith(" on brokers 1, 3 and 5000 on broker 2"),
-                            line -> assertThat(line).endsWith("num.partitions is 1 on brokers 1, 2 and 4 on broker 3")));
+            await().atMost(Duration.ofSeconds(30))
+                    .untilAsserted(() -> assertThat(differences(address))
+                            .satisfiesExactly(
+                                    line -> assertThat(line)
+                                            .contains(
+                                                    "retention",
+                                                    "log.retention.ms is 604800000 on brokers 1, 2 and 1000000"),
+                                    line -> assertThat(line)
+                                            .endsWith("log.flush.policy is commit on brokers 1, 2 and os on broker 3"),
+                                    line -> assertThat(line)
+                                            .contains("message.max.bytes is ")
+                                            .endsWith(" on brokers 1, 3 and 5000 on broker 2"),
+                                    line -> assertThat(line)
+                                            .endsWith("num.partitions is 1 on brokers 1, 2 and 4 on broker 3")));
         }
     }
 
     private static List<String> differences(String address) {
-        return DamagedTopic.command(address, "doctor").out().lines().filter(line -> line.matches("WARN +(defaults|retention) .*")).toList();
+        return DamagedTopic.command(address, "doctor")
+                .out()
+                .lines()
+                .filter(line -> line.matches("WARN +(defaults|retention) .*"))
+                .toList();
     }
 
     private static void setOnBroker2(TestCluster cluster, String name, String value) throws Exception {

@@ -163,11 +163,14 @@ final class OlderFoldersTest extends BrokerTestBase {
                     .filter(number -> number % 3 != 1)
                     .boxed()
                     .flatMap(number -> Stream.of("bill " + number + ".0", "bill " + number + ".1"));
-            JsonNode log = client.call("describeLogDirs", "{topics:['bills']}").result().at("/partitions/" + partition);
+            JsonNode log = client.call("describeLogDirs", "{topics:['bills']}")
+                    .result()
+                    .at("/partitions/" + partition);
             assertThat(log.get("logStartOffset").asInt()).isEqualTo(3 * firstTransaction);
             assertThat(log.has("loss")).as(log.toString()).isFalse();
             assertThat(readCommitted(partition))
-                    .containsExactlyElementsOf(Stream.concat(committed, Stream.of("last 0", "last 1", "last 2")).toList());
+                    .containsExactlyElementsOf(Stream.concat(committed, Stream.of("last 0", "last 1", "last 2"))
+                            .toList());
         }
         assertFormat(folder.resolve("data"), 5);
     }
@@ -176,9 +179,15 @@ final class OlderFoldersTest extends BrokerTestBase {
     private List<String> readCommitted(int partition) {
         TopicPartition bills = new TopicPartition("bills", partition);
         Map<String, Object> settings = Map.of(
-                "bootstrap.servers", "127.0.0.1:" + broker().address().getPort(), "isolation.level", "read_committed", "auto.offset.reset", "earliest");
+                "bootstrap.servers",
+                "127.0.0.1:" + broker().address().getPort(),
+                "isolation.level",
+                "read_committed",
+                "auto.offset.reset",
+                "earliest");
         List<String> values = new ArrayList<>();
-        try (KafkaConsumer<String, String> consumer = new KafkaConsumer<>(settings, new StringDeserializer(), new StringDeserializer())) {
+        try (KafkaConsumer<String, String> consumer =
+                new KafkaConsumer<>(settings, new StringDeserializer(), new StringDeserializer())) {
             consumer.assign(List.of(bills));
             await().atMost(LIMIT).pollInSameThread().until(() -> {
                 consumer.poll(Duration.ofMillis(100)).forEach(record -> {

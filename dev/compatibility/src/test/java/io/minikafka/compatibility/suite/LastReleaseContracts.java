@@ -65,7 +65,8 @@ final class LastReleaseContracts {
     }
 
     private static void compile(Path release, Path classes) throws IOException {
-        Stream<String> libraries = Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
+        Stream<String> libraries = Stream.of(
+                        System.getProperty("java.class.path").split(File.pathSeparator))
                 .filter(entry -> Path.of(entry).getFileName().toString().matches("(?!mini-kafka).*\\.jar"));
         String classPath = Stream.concat(files(release, ".jar").stream().map(Path::toString), libraries)
                 .collect(Collectors.joining(File.pathSeparator));
@@ -87,7 +88,8 @@ final class LastReleaseContracts {
             LauncherDiscoveryRequestBuilder request = LauncherDiscoveryRequestBuilder.request();
             for (Path source : files(release, "Test.java")) {
                 String name = source.getFileName().toString().replace(".java", "");
-                request.selectors(selectIteration(selectClass(released.loadClass(PACKAGE + "contracts." + name)), NATIVE));
+                request.selectors(
+                        selectIteration(selectClass(released.loadClass(PACKAGE + "contracts." + name)), NATIVE));
             }
             LauncherFactory.create().execute(request.build(), results);
         } finally {
@@ -98,7 +100,9 @@ final class LastReleaseContracts {
 
     private static List<Path> files(Path directory, String suffix) throws IOException {
         try (Stream<Path> files = Files.walk(directory)) {
-            return files.filter(file -> file.toString().endsWith(suffix)).sorted().toList();
+            return files.filter(file -> file.toString().endsWith(suffix))
+                    .sorted()
+                    .toList();
         }
     }
 
@@ -129,7 +133,8 @@ final class LastReleaseContracts {
                         ? new TestId(method.getJavaClass().getSimpleName(), method.getMethodName(), 0)
                         : new TestId(finished.getDisplayName(), "", 0);
                 String detail = result.getThrowable().map(Throwable::toString).orElse("");
-                outcomes.add(new Outcome(test, passed ? Outcome.Result.PASSED : Outcome.Result.FAILED, detail.replaceAll("\\s+", " ")));
+                outcomes.add(new Outcome(
+                        test, passed ? Outcome.Result.PASSED : Outcome.Result.FAILED, detail.replaceAll("\\s+", " ")));
             }
         }
     }
