@@ -40,12 +40,12 @@ final class Buffer<K extends @Nullable Object, V extends @Nullable Object> {
     private boolean sealed;
     private boolean closed;
 
-    Buffer(int concurrency, int batchRecords, int maxRecords, long maxBytes) {
+    Buffer(int concurrency, int batchRecords, int maxRecords, long maxBytes, Schedule.Admission admission) {
         this.concurrency = concurrency;
         this.batchRecords = batchRecords;
         this.maxRecords = maxRecords;
         this.maxBytes = maxBytes;
-        this.schedule = new Schedule<>(concurrency);
+        this.schedule = new Schedule<>(concurrency, admission);
     }
 
     void add(List<Task<K, V>> tasks) {

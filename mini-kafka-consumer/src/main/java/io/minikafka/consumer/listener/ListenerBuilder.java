@@ -250,9 +250,15 @@ public final class ListenerBuilder<K extends @Nullable Object, V extends @Nullab
         }
         int ofQueue = Math.min(MAX_BUFFER_RECORDS, QUEUE_RECORDS_PER_HANDLER * concurrency * maxRecords);
         int limit = bufferRecords.orElse(kind == Kind.GROUP ? GROUP_BUFFER_RECORDS : ofQueue);
+        boolean givesUp = retries < Integer.MAX_VALUE && (lastFailure.isPresent() || deadLetterTopic.isPresent());
         return launch(
                 new ListenerConfig(settings, limit),
-                new Buffer<>(concurrency, maxRecords, limit, bufferBytes),
+                new Buffer<>(
+                        concurrency,
+                        maxRecords,
+                        limit,
+                        bufferBytes,
+                        givesUp ? Schedule.Admission.STRICT : Schedule.Admission.GROWING),
                 handler);
     }
 

@@ -19,13 +19,21 @@ import org.jspecify.annotations.Nullable;
  * the oldest goes first, so that the committed offsets advance.
  *
  * <p>A task that waits for a retry needs no handler. In an outage, all tasks would therefore use up their retries together. To
- * prevent that, only as many tasks as there are handlers are retried until the next success. The others are parked. One of them is
- * admitted each second, in case the admitted ones fail because of their records.
+ * prevent that, only as many tasks as there are handlers are admitted to their retries, and the others are parked; see {@link
+ * Admission}.
  *
  * <p>Threads: the holder of the buffer's lock.
  */
 final class Schedule<K extends @Nullable Object, V extends @Nullable Object> {
     static final long NEVER = Long.MAX_VALUE;
+
+    /** When a parked task is admitted although all places are taken. */
+    enum Admission {
+        /** Never, because records are given up after their last retry. An outage then costs no more than if handlers waited. */
+        STRICT,
+        /** At the next success, and one task each second, in case the admitted ones fail because of their records. */
+        GROWING
+    }
 
     private static final long PROBE_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(1);
     private static final Comparator<Task<?, ?>> OLDEST_FIRST = Comparator.comparingLong(task -> task.sequence);
@@ -33,13 +41,15 @@ final class Schedule<K extends @Nullable Object, V extends @Nullable Object> {
     private final Map<Object, Queue<Task<K, V>>> byKey = new HashMap<>();
     private final Queue<Task<K, V>> ready = new PriorityQueue<>(OLDEST_FIRST);
     private final Queue<Task<K, V>> retries = new PriorityQueue<>((a, b) -> Long.signum(a.dueNanos - b.dueNanos));
-    private final Set<Task<K, V>> admitted = new HashSet<>(); // to retries, since the last success
+    private final Set<Task<K, V>> admitted = new HashSet<>(); // to retries
     private final Queue<Task<K, V>> parked = new ArrayDeque<>();
     private final int handlers;
+    private final Admission admission;
     private long probeNanos;
     private boolean retryWasLast;
 
-    Schedule(int handlers) {
+    Schedule(int handlers, Admission admission) {
+        this.admission = admission;
         this.handlers = handlers;
     }
 
@@ -82,7 +92,7 @@ final class Schedule<K extends @Nullable Object, V extends @Nullable Object> {
 
     /** A task that is neither finished nor cancelled remains the first of its key. */
     void end(List<Task<K, V>> batch, Task.Outcome outcome, long nowNanos) {
-        if (outcome == Task.Outcome.HANDLED && !admitted.isEmpty()) {
+        if (outcome == Task.Outcome.HANDLED && admission == Admission.GROWING && !admitted.isEmpty()) {
             admitted.clear();
             retries.addAll(parked);
             parked.clear();
@@ -165,7 +175,9 @@ final class Schedule<K extends @Nullable Object, V extends @Nullable Object> {
     }
 
     private long nanosToProbe(long nowNanos) {
-        return parked.isEmpty() ? NEVER : Math.max(probeNanos - nowNanos, parked.element().dueNanos - nowNanos);
+        return parked.isEmpty() || admission == Admission.STRICT
+                ? NEVER
+                : Math.max(probeNanos - nowNanos, parked.element().dueNanos - nowNanos);
     }
 
     private long nanosToRetry(long nowNanos) {

@@ -15,7 +15,7 @@ final class BufferTest {
     private static final TopicPartition PARTITION = new TopicPartition("orders", 0);
     private static final int HANDLERS = 10;
 
-    private final Buffer<Object, String> buffer = new Buffer<>(HANDLERS, 1, 100, 1000);
+    private final Buffer<Object, String> buffer = new Buffer<>(HANDLERS, 1, 100, 1000, Schedule.Admission.GROWING);
 
     @Test
     void aHandlerOfALostPartitionBlocksItsKeyAndDoesNotFinishTheNextDelivery() {

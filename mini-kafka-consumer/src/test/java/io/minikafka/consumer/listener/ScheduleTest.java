@@ -11,7 +11,7 @@ final class ScheduleTest {
     private static final int HANDLERS = 2;
     private static final long SECOND = Duration.ofSeconds(1).toNanos();
 
-    private final Schedule<String, String> schedule = new Schedule<>(HANDLERS);
+    private Schedule<String, String> schedule = new Schedule<>(HANDLERS, Schedule.Admission.GROWING);
     private long nowNanos = -SECOND;
 
     @Test
@@ -54,6 +54,22 @@ final class ScheduleTest {
         finish(last);
 
         take(1, 3L);
+    }
+
+    @Test
+    void ifRecordsAreGivenUpNeitherTimeNorASuccessAdmitsMoreRetriesThanThereAreHandlers() {
+        schedule = new Schedule<>(HANDLERS, Schedule.Admission.STRICT);
+        add("a", "b", "c", "d");
+        fail(take(1, 0L), Duration.ofSeconds(20));
+        fail(take(1, 1L), Duration.ofSeconds(30));
+        fail(take(1, 2L), Duration.ZERO);
+
+        finish(take(1, 3L));
+
+        assertThat(schedule.nanosToNext(nowNanos)).isEqualTo(20 * SECOND);
+        nowNanos += 20 * SECOND;
+        finish(take(1, 0L));
+        take(1, 2L);
     }
 
     @Test
