@@ -96,13 +96,13 @@ public final class FailingDisk implements AutoCloseable {
     }
 
     public void set(Mode mode) {
-        control.putLong(MODE_AT, mode.ordinal());
+        control.putLong(MODE_AT, codeOf(mode));
     }
 
     /** Returns when the power has failed during a flush, so something has to write meanwhile. */
     public void cutPower() {
         set(Mode.CUT_AT_NEXT_FLUSH);
-        await("a flush").atMost(LIMIT).until(() -> control.getLong(MODE_AT) == Mode.POWERLESS.ordinal());
+        await("a flush").atMost(LIMIT).until(() -> control.getLong(MODE_AT) == codeOf(Mode.POWERLESS));
     }
 
     /** Empties the page cache and restores the power. The broker finds that its lock file is of an earlier boot. */
@@ -195,5 +195,10 @@ public final class FailingDisk implements AutoCloseable {
             shell.command().add(argument.toString());
         }
         return shell.start().onExit().join().exitValue() == 0;
+    }
+
+    @SuppressWarnings("EnumOrdinal") // the C program has the same order
+    private static int codeOf(Mode mode) {
+        return mode.ordinal();
     }
 }

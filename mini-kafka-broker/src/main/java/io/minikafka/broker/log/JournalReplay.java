@@ -60,6 +60,8 @@ final class JournalReplay {
     }
 
     /**
+     * Writes the journal's entries into their logs.
+     *
      * @param partitions all that have a folder
      * @return those that could not be written. Their entries and marks stay
      */

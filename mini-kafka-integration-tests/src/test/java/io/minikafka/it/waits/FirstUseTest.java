@@ -13,6 +13,7 @@ import io.minikafka.doubles.RawHttp;
 import io.minikafka.it.RatisCluster;
 import io.minikafka.it.TestBroker;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -95,7 +96,7 @@ final class FirstUseTest {
         try (RatisCluster cluster = new RatisCluster(folder, ports)) {
             cluster.start(1, 2, 3);
             useEachTopic(ports.stream()
-                    .map(port -> new InetSocketAddress("127.0.0.1", port))
+                    .map(port -> new InetSocketAddress(InetAddress.getLoopbackAddress(), port))
                     .toList());
         }
     }
@@ -126,8 +127,8 @@ final class FirstUseTest {
     private static RawClient coordinator(RawClient client, String keyType, String key) throws IOException {
         JsonNode found = client.call("findCoordinator", "{keyType:'" + keyType + "',key:'" + key + "'}")
                 .result();
-        return new RawClient(
-                new InetSocketAddress("127.0.0.1", found.get("port").asInt()));
+        return new RawClient(new InetSocketAddress(
+                InetAddress.getLoopbackAddress(), found.get("port").asInt()));
     }
 
     /** Half of the clients begin at once. The others begin when the metadata has the topic, which is before its logs exist. */

@@ -21,7 +21,7 @@ public record JournalMark(Path folder, long id) {
         return among(files.list(folder), folder);
     }
 
-    /** @param paths the files in {@code folder} */
+    /** The marks among {@code paths}, which are the files in {@code folder}. */
     public static List<JournalMark> among(Collection<Path> paths, Path folder) {
         return paths.stream()
                 .map(file -> file.getFileName().toString())

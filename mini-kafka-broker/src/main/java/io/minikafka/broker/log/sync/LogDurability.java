@@ -178,7 +178,7 @@ public final class LogDurability {
         return segments.reportFailure(failure);
     }
 
-    /** @param reason what happened, and what to do before a restart */
+    /** Takes the log out of service. {@code reason} says what happened, and what to do before a restart. */
     public void takeOutOfService(String reason) {
         segments.takeOutOfService(reason, false);
     }
