@@ -7,6 +7,7 @@ tests:
       - { series: 'minikafka_topic_partitions_out_of_service{job="mini-kafka"}', values: 0+0x20 1+0x40 }
       - { series: 'minikafka_disk_free_bytes{job="mini-kafka"}', values: 2e9+0x20 2e8+0x40 }
       - { series: 'minikafka_disk_total_bytes{job="mini-kafka"}', values: 1e10+0x20 1e10+0x40 }
+      - { series: 'minikafka_disk_hanging{job="mini-kafka",broker="1"}', values: 0+0x20 1+0x40 }
       - { series: 'minikafka_log_damaged_partitions{job="mini-kafka"}', values: 0+0x20 1+0x40 }
       - { series: 'minikafka_log_partitions_with_loss{job="mini-kafka"}', values: 0+0x20 1+0x40 }
       - { series: 'minikafka_log_repairs_total{job="mini-kafka"}', values: 7+0x20 8+0x40 }
@@ -45,6 +46,7 @@ tests:
           - { labels: '{alertname="MiniKafkaPartitionOutOfService"}', value: 1 }
           - { labels: '{alertname="MiniKafkaDiskLow"}', value: 1 }
           - { labels: '{alertname="MiniKafkaDiskAlmostFull"}', value: 1 }
+          - { labels: '{alertname="MiniKafkaDiskHanging"}', value: 1 }
           - { labels: '{alertname="MiniKafkaLogDamaged"}', value: 1 }
           - { labels: '{alertname="MiniKafkaRecordsLost"}', value: 1 }
           - { labels: '{alertname="MiniKafkaLogRepaired"}', value: 1 }

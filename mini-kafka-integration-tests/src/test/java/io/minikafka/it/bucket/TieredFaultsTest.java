@@ -1,5 +1,6 @@
 package io.minikafka.it.bucket;
 
+import java.nio.file.DirectoryStream;
 import static io.minikafka.it.bucket.BackedUpBroker.eventually;
 import static io.minikafka.it.bucket.TieredTopic.NAME;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -200,6 +201,11 @@ final class TieredFaultsTest {
             topic.writeOld("b");
             broker.stop();
             Files.writeString(folder.resolve("data/clicks-0/leader-epoch-checkpoint"), "0\n2\n0 0\n1 1\n");
+            try (DirectoryStream<Path> checksums = Files.newDirectoryStream(folder.resolve("data/clicks-0"), "epochs-*")) {
+                for (Path checksum : checksums) {
+                    Files.delete(checksum); // or the edited file would count as damaged
+                }
+            }
 
             broker.start("data");
 

@@ -128,7 +128,7 @@ final class ToolsCommandsTest extends CliTestBase {
         assertThat(program.toFile().setExecutable(true)).isTrue();
 
         assertThat(completed(script, program, "top")).isEqualTo("topics");
-        assertThat(completed(script, program, "topics", "d")).isEqualTo("describe delete");
+        assertThat(completed(script, program, "topics", "d")).isEqualTo("describe dismiss-loss delete");
         assertThat(completed(script, program, "topics", "list", "--i")).isEqualTo("--internal");
         assertThat(completed(script, program, "topics", "describe", "or")).isEqualTo("orders");
         assertThat(completed(script, program, "mirror", "promote", "m")).isEqualTo("move");
