@@ -1,6 +1,5 @@
 package io.minikafka.it.bucket;
 
-import java.nio.file.DirectoryStream;
 import static io.minikafka.it.bucket.BackedUpBroker.eventually;
 import static io.minikafka.it.bucket.TieredTopic.NAME;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -12,6 +11,7 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.channels.FileChannel;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -201,7 +201,8 @@ final class TieredFaultsTest {
             topic.writeOld("b");
             broker.stop();
             Files.writeString(folder.resolve("data/clicks-0/leader-epoch-checkpoint"), "0\n2\n0 0\n1 1\n");
-            try (DirectoryStream<Path> checksums = Files.newDirectoryStream(folder.resolve("data/clicks-0"), "epochs-*")) {
+            try (DirectoryStream<Path> checksums =
+                    Files.newDirectoryStream(folder.resolve("data/clicks-0"), "epochs-*")) {
                 for (Path checksum : checksums) {
                     Files.delete(checksum); // or the edited file would count as damaged
                 }
