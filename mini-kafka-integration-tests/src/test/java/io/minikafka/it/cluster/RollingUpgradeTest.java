@@ -4,11 +4,13 @@ import static io.minikafka.it.cluster.ProcessCluster.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.minikafka.doubles.BrokerProcess;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -45,8 +47,8 @@ final class RollingUpgradeTest {
             cluster.start(old, 1, 2, 3);
             cluster.ok(1, "topics create orders -r 3 -p " + PARTITIONS);
             writeAndRead(cluster);
-            assertThat(cluster.run(1, "cluster can-stop 1", "").err()).contains("earlier release");
-            assertThat(cluster.ok(1, "cluster remove 3 --dry-run")).startsWith("would move or drop");
+            eventually().untilAsserted(() -> cluster.ok(1, "cluster can-stop 1"));
+            assertThat(cluster.ok(1, "cluster remove 3 --dry-run")).startsWith("would move 0 replicas");
 
             restart(cluster, 1, current);
             eventually().untilAsserted(() -> cluster.ok(3, "cluster can-stop 2"));
@@ -57,6 +59,11 @@ final class RollingUpgradeTest {
 
             assertThat(cluster.ok(2, "consume orders").lines()).containsExactlyInAnyOrderElementsOf(written);
             eventually().untilAsserted(() -> cluster.ok(2, "cluster can-stop 1"));
+        }
+        try (Stream<Path> files = Files.walk(folder)) {
+            assertThat(files.map(file -> file.getFileName().toString()))
+                    .contains("orders-0")
+                    .noneMatch(name -> name.endsWith("-stray"));
         }
     }
 
