@@ -1,7 +1,9 @@
 package io.minikafka.cli;
 
 import io.minikafka.cli.demo.JavaProgram;
+import io.minikafka.cli.failure.CliException;
 import io.minikafka.cli.terminal.Interrupts;
+import io.minikafka.cli.terminal.SafeText;
 import io.minikafka.cli.terminal.Streams;
 import io.minikafka.cli.terminal.Terminals;
 import io.minikafka.common.rpc.NameCache;
@@ -20,21 +22,29 @@ public final class Main {
         JavaProgram self = new JavaProgram(
                 Path.of(System.getProperty("java.home"), "bin", "java"), System.getProperty("java.class.path"));
         Interrupts interrupts = new Interrupts();
-        Runtime.getRuntime().addShutdownHook(new Thread(() -> shutDown(interrupts), "mini-kafka-interrupt"));
         Streams streams = Streams.standard(Terminals.detect(System.getProperty(TERMINALS)), interrupts);
+        Runtime.getRuntime().addShutdownHook(new Thread(() -> shutDown(streams), "mini-kafka-interrupt"));
         int status = new Program(streams, self).run(args);
         interrupts.ended(status);
         System.exit(status);
     }
 
     /** Replaces the exit status of a signal by that of the command, if the command handles the signal. */
-    private static void shutDown(Interrupts interrupts) {
+    private static void shutDown(Streams streams) {
+        Interrupts interrupts = streams.interrupts();
         try {
             if (interrupts.shutDown()) {
                 Runtime.getRuntime().halt(interrupts.status());
             }
+            interrupts.explanation().ifPresent(stopped -> print(streams, stopped));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
+    }
+
+    private static void print(Streams streams, CliException stopped) {
+        String newLine = streams.terminals().err() ? "\n" : ""; // ends the line of the progress bar and of "^C"
+        String next = stopped.next().isEmpty() ? "" : "; " + stopped.next();
+        streams.err().println(newLine + SafeText.of("mini-kafka: " + stopped.getMessage() + next));
     }
 }

@@ -37,4 +37,16 @@ final class InterruptsTest {
         assertThat(interrupts.shutDown()).isFalse();
         assertThat(stopped).hasValue(0);
     }
+
+    @Test
+    void theLatestExplanationCountsUntilTheCommandHasEnded() {
+        assertThat(interrupts.explanation()).isEmpty();
+
+        interrupts.explain("stopped after 1 topic", "repeat it");
+        interrupts.explain("stopped after 2 topics", "repeat it");
+        assertThat(interrupts.explanation().orElseThrow()).hasMessage("stopped after 2 topics");
+
+        interrupts.ended(0);
+        assertThat(interrupts.explanation()).isEmpty();
+    }
 }
