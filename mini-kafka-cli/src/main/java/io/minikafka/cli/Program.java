@@ -68,13 +68,22 @@ public final class Program {
         try {
             CommandLine root = args.length > 0 && Commands.NAMES.contains(args[0]) ? with(List.of(args[0])) : all();
             int status = args.length == 0 ? help(root) : root.execute(args);
-            streams.out().flush();
-            return status;
-        } catch (BrokenPipe e) {
-            return ExitCode.OK; // the reader of the pipe has seen enough
+            return flushed(root, status);
         } catch (OutOfMemoryError e) {
             streams.err().println("mini-kafka: not enough memory; MINI_KAFKA_OPTS=-Xmx2g allows 2 GB");
             return ExitCode.FAILED;
+        }
+    }
+
+    /** A closed pipe leaves the status as it is, because its reader has seen enough. */
+    private int flushed(CommandLine root, int status) {
+        try {
+            streams.out().flush();
+            return status;
+        } catch (BrokenPipe e) {
+            return status;
+        } catch (CliException e) {
+            return say(root, e, false);
         }
     }
 
@@ -119,8 +128,8 @@ public final class Program {
             public void write(String text, int offset, int length) {
                 try {
                     streams.out().bytes(text.substring(offset, offset + length).getBytes(StandardCharsets.UTF_8));
-                } catch (BrokenPipe e) {
-                    setError(); // picocli would print a stack trace
+                } catch (BrokenPipe | CliException e) {
+                    setError(); // picocli would print a stack trace; the last flush fails again
                 }
             }
 
@@ -197,7 +206,11 @@ public final class Program {
 
     /** Prints the failure in one line, and with {@code --verbose} its stack trace. */
     private int say(CommandLine command, CliException failure, boolean verbose) {
-        streams.out().flush();
+        try {
+            streams.out().flush();
+        } catch (BrokenPipe | CliException e) {
+            streams.out().discard(); // the command fails anyway, and reports its first failure
+        }
         String next = failure.next().isEmpty() ? "" : "; " + failure.next();
         streams.err().println(SafeText.of(nameOf(command) + ": " + failure.getMessage() + next));
         if (verbose) {

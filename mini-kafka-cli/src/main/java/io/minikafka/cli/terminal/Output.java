@@ -1,20 +1,24 @@
 package io.minikafka.cli.terminal;
 
+import io.minikafka.cli.failure.CliException;
+import io.minikafka.cli.failure.ExitCode;
 import io.minikafka.common.rpc.Json;
+import io.minikafka.common.text.StandardStreams;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 
 /**
- * Standard output with a buffer. A write throws {@link BrokenPipe} if the reader has gone. A {@link java.io.PrintStream} would
- * hide that.
+ * Standard output with a buffer. A write throws {@link BrokenPipe} if the reader has gone, and a {@link CliException} for any
+ * other error, such as a full disk. All later writes fail in the same way, so the output has no gap.
  */
 public final class Output {
     private static final int BUFFER_BYTES = 32 * 1024;
 
     private final boolean terminal;
     private OutputStream stream;
+    private RuntimeException failure; // null until a write fails
 
     public Output(OutputStream stream, boolean terminal) {
         this.stream = new BufferedOutputStream(stream, BUFFER_BYTES);
@@ -39,23 +43,43 @@ public final class Output {
     }
 
     public void bytes(byte[] bytes) {
+        requireIntact();
         try {
             stream.write(bytes);
         } catch (IOException e) {
-            throw new BrokenPipe(e);
+            throw failed(e);
         }
     }
 
     /** Drops all further output, for a command that must go on after a {@link BrokenPipe}. */
     public void discard() {
         stream = OutputStream.nullOutputStream();
+        failure = null;
     }
 
     public void flush() {
+        requireIntact();
         try {
             stream.flush();
         } catch (IOException e) {
-            throw new BrokenPipe(e);
+            throw failed(e);
         }
+    }
+
+    private void requireIntact() {
+        if (failure != null) {
+            throw failure;
+        }
+    }
+
+    private RuntimeException failed(IOException cause) {
+        failure = StandardStreams.isClosedPipe(cause)
+                ? new BrokenPipe(cause)
+                : new CliException(
+                        ExitCode.FAILED,
+                        "standard output cannot be written (" + cause.getMessage() + "), so the output is incomplete",
+                        "",
+                        cause);
+        return failure;
     }
 }

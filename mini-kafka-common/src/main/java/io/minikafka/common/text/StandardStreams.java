@@ -3,9 +3,12 @@ package io.minikafka.common.text;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.ByteBuffer;
+import java.nio.channels.Pipe;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Locale;
 import java.util.Optional;
 
 /** Tells whether a person or a program is at the other end of a standard stream, and reads what a person answers. */
@@ -25,6 +28,30 @@ public final class StandardStreams {
             return target.startsWith("/dev/pts/") || target.startsWith("/dev/tty") || target.equals("/dev/console");
         } catch (IOException | UnsupportedOperationException e) {
             return System.console() != null;
+        }
+    }
+
+    /**
+     * Whether a write has failed because the reader of a pipe has gone, as with {@code | head}. Java has only the system's message
+     * for that, which may be translated. So it is compared with the message of a pipe that is closed for this purpose.
+     */
+    public static boolean isClosedPipe(IOException failure) {
+        String message = String.valueOf(failure.getMessage());
+        if (message.toLowerCase(Locale.ROOT).contains("pipe")) {
+            return true; // also on Windows, where Java makes its own pipes of sockets
+        }
+        Pipe pipe;
+        try {
+            pipe = Pipe.open();
+            pipe.source().close();
+        } catch (IOException e) {
+            return false;
+        }
+        try (Pipe.SinkChannel sink = pipe.sink()) {
+            sink.write(ByteBuffer.allocate(1));
+            return false;
+        } catch (IOException e) {
+            return message.equals(e.getMessage());
         }
     }
 
