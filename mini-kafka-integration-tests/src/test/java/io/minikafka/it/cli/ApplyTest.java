@@ -218,8 +218,12 @@ final class ApplyTest extends CliTestBase {
     }
 
     private static int withClosedOutput(String... args) throws IOException {
-        OutputStream closed = OutputStream.nullOutputStream();
-        closed.close();
+        OutputStream closed = new OutputStream() {
+            @Override
+            public void write(int next) throws IOException {
+                throw new IOException("Broken pipe");
+            }
+        };
         Streams streams = new Streams(
                 new ByteArrayInputStream("topics: {unseen: {}}".getBytes(UTF_8)),
                 new Output(closed, false),
