@@ -150,15 +150,15 @@ async function loadHistory(untilMs) {
     }
 }
 
-/** @returns {Promise<Pick<Sample, 'groups' | 'queues'>>} consumer groups, except for those of redrives, and share groups */
+/** @returns {Promise<Pick<Sample, 'groups' | 'queues'>>} consumer groups, except for those of redrives and copies, and share groups */
 async function allGroups() {
     /** @type {{groups: Group[]}} */
     const listed = await call('listGroups', {});
     const shareGroups = listed.groups.filter((group) => group.type === 'share');
     const redrives = new Set(shareGroups.map((group) => redriveId(group.groupId)));
-    const isRedrive = (/** @type {Group} */ group) => group.state === 'empty' && redrives.has(group.groupId);
+    const isPosition = (/** @type {Group} */ { state, groupId }) => state === 'empty' && (redrives.has(groupId) || groupId.includes('.copy-of.'));
     const [groups, queues] = await Promise.all([
-        described('describeGroups', listed.groups.filter((group) => group.type !== 'share' && !isRedrive(group))),
+        described('describeGroups', listed.groups.filter((group) => group.type !== 'share' && !isPosition(group))),
         described('describeQueues', shareGroups),
     ]);
     return { groups, queues: queues.filter((queue) => !queue.error) }; // deleted meanwhile

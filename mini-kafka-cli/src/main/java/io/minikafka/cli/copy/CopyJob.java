@@ -11,15 +11,25 @@ import java.util.stream.IntStream;
 /**
  * What identifies a copy across its runs.
  *
+ * @param id the group id and the transactional id under which the position is stored
  * @param selection a fingerprint of the options that select records
  */
-record CopyJob(TopicDescription source, String target, String selection) {
-    /** The group id and the transactional id under which the checkpoints are stored. */
-    String id() {
-        return CopyGroup.id(source.name(), target);
+record CopyJob(String id, TopicDescription source, String target, int targetPartitions, String selection) {
+    private static final int SELECTION_CHARS_IN_ID = 8;
+
+    /** The copy under the id that the first selection between these two topics gets. */
+    static CopyJob first(TopicDescription source, TargetTopic target, String selection) {
+        return new CopyJob(
+                CopyGroup.id(source.name(), target.name()), source, target.name(), target.partitions(), selection);
     }
 
-    int partitions() {
+    /** The same copy under an id of its own, for when another selection has that of {@link #first}. */
+    CopyJob further() {
+        String own = id + "." + selection.substring(0, SELECTION_CHARS_IN_ID);
+        return new CopyJob(own, source, target, targetPartitions, selection);
+    }
+
+    int sourcePartitions() {
         return source.partitions().size();
     }
 
@@ -32,11 +42,11 @@ record CopyJob(TopicDescription source, String target, String selection) {
     }
 
     List<TopicPartition> sources() {
-        return IntStream.range(0, partitions()).mapToObj(this::from).toList();
+        return IntStream.range(0, sourcePartitions()).mapToObj(this::from).toList();
     }
 
     List<TopicPartition> targets() {
-        return IntStream.range(0, partitions()).mapToObj(this::to).toList();
+        return IntStream.range(0, targetPartitions).mapToObj(this::to).toList();
     }
 
     CliException cannotContinue(String reason) {

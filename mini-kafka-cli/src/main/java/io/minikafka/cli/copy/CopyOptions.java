@@ -31,6 +31,10 @@ final class CopyOptions {
             description = "Continues even if the source has deleted records that were not copied yet.")
     boolean skipsDeleted;
 
+    boolean hasStart() {
+        return !from.equals("earliest");
+    }
+
     StartPlace start() {
         return StartPlace.parse("--from", from, InstantSource.system(), ZoneId.systemDefault());
     }

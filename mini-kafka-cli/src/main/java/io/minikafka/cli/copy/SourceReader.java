@@ -26,8 +26,6 @@ import java.util.stream.Stream;
 
 /** Reads the committed records of the source that the options select. It fails rather than skip a deleted record. */
 final class SourceReader implements AutoCloseable {
-    private static final long FIRST_OFFSETS = 1_000;
-
     private final Streams streams;
     private final CommonOptions common;
     private final CopyJob job;
@@ -86,7 +84,7 @@ final class SourceReader implements AutoCloseable {
         try {
             while (!source.isDone()) {
                 if (streams.interrupts().happened()) {
-                    throw new CliException(ExitCode.INTERRUPTED, "the copy was interrupted", TopicsCopy.AGAIN);
+                    throw streams.interrupts().explanation().orElseThrow();
                 }
                 source.next().stream().filter(filter).forEach(each);
                 long left = source.remaining();
@@ -108,14 +106,14 @@ final class SourceReader implements AutoCloseable {
         }
     }
 
-    /** Gives {@code each} the selected records among the first offsets of each range, which are usually the oldest. */
-    void readFirsts(List<Range> ranges, Consumer<ConsumerRecord<byte[], byte[]>> each) {
-        read(
-                ranges.stream()
-                        .map(one -> new Range(
-                                one.partition(), one.from(), Math.min(one.until(), one.from() + FIRST_OFFSETS)))
-                        .toList(),
-                each);
+    /** As {@link #read}, and then gives the records to {@code chunks}, as {@code chunker} collects them. */
+    void readChunks(
+            List<Range> ranges,
+            Chunker chunker,
+            Consumer<ConsumerRecord<byte[], byte[]>> each,
+            Consumer<Chunk> chunks) {
+        read(ranges, each.andThen(record -> chunker.add(record, chunks)));
+        chunker.take().ifPresent(chunks);
     }
 
     /** Says on standard error if an open transaction holds back records of the source. */

@@ -1,59 +1,43 @@
 package io.minikafka.cli.copy;
 
-import io.minikafka.cli.connection.CommonOptions;
 import io.minikafka.cli.connection.Session;
 import io.minikafka.cli.failure.CliException;
-import io.minikafka.common.IsolationLevel;
 import io.minikafka.common.TopicPartition;
-import io.minikafka.common.api.Fetch;
 import io.minikafka.common.api.InitProducerId;
 import io.minikafka.common.api.Produce;
-import io.minikafka.common.client.ClientConfig;
-import io.minikafka.common.client.ClientThread;
-import io.minikafka.common.client.ClusterClient;
-import io.minikafka.common.config.ClientSettings;
+import io.minikafka.common.client.Cluster;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import io.minikafka.common.record.RecordBatch;
 import io.minikafka.common.record.RecordBatches;
-import io.minikafka.common.rpc.Reply;
-import io.minikafka.common.rpc.RpcCall;
-import io.minikafka.common.rpc.RpcError;
-import io.netty.buffer.ByteBufUtil;
-import io.netty.buffer.Unpooled;
 import java.nio.ByteBuffer;
-import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.OptionalLong;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 
 /** Writes and finds whole batches in the target. A producer cannot do this, because it chooses its own id and sequences. */
-final class TargetLog implements AutoCloseable {
+final class TargetLog {
     private static final int ACKS_ALL = -1;
     private static final int FETCH_BYTES = 1 << 20;
 
     private final Session session;
     private final CopyJob job;
-    private final Optional<String> topicId;
-    private final Duration timeout;
-    private final ClientThread thread;
-    private final ClusterClient cluster;
+    private final Leaders leaders;
+    private final String topicId;
 
-    TargetLog(Session session, CommonOptions common, CopyJob job, String topicId) {
-        ClientConfig config = ClientConfig.of(
-                ClientSettings.of(common.clientSettings()).parse(ClientConfig.KEYS, (name, ofAnotherClient) -> {}));
+    TargetLog(Session session, CopyJob job, Leaders leaders, String topicId) {
         this.session = session;
         this.job = job;
-        this.topicId = Optional.of(topicId);
-        this.timeout = Duration.ofMillis(Math.min(Integer.MAX_VALUE, common.timeoutMs()));
-        this.thread = new ClientThread("mini-kafka-copy");
-        this.cluster = new ClusterClient(config, thread.loop(), (method, params) -> {});
+        this.leaders = leaders;
+        this.topicId = topicId;
     }
 
     long newProducerId() {
         try {
-            return session.retrying(() -> session.get(cluster.callAny(new InitProducerId.Request()))).producerId;
+            return leaders.callAny(new InitProducerId.Request()).producerId;
         } catch (CliException e) {
             // The request names no topic, so its refusal does not say which ACL is missing.
             if (e.getCause() instanceof BrokerException cause
@@ -66,34 +50,47 @@ final class TargetLog implements AutoCloseable {
         }
     }
 
-    /** Returns the offset after the batch. The broker does not write a batch again that it already has. */
-    long append(int partition, ByteBuffer batch) {
-        Produce.Request request = new Produce.Request(
-                ACKS_ALL,
-                (int) timeout.toMillis(),
-                List.of(new Produce.Partition(job.target(), partition, topicId, batch.remaining(), Optional.empty())));
+    /**
+     * Writes one batch to each of these partitions, all at the same time. The broker does not write a batch again that it already has.
+     *
+     * @return the offset after each batch
+     */
+    Map<Integer, Long> append(Map<Integer, ByteBuffer> batches) {
+        Map<Integer, Long> ends = new TreeMap<>();
         return session.retrying(() -> {
-            try (Reply<Produce.Result> reply = callLeader(partition, request, batch)) {
-                Produce.Written written = reply.result().partitions.get(0);
-                requireNone(written.error);
-                return written.baseOffset + RecordBatch.at(batch, 0).recordCount();
-            }
+            Cluster view = leaders.lookUp(job.target());
+            Map<Integer, CompletableFuture<Produce.Written>> answers = new TreeMap<>();
+            batches.forEach((partition, batch) -> {
+                if (!ends.containsKey(partition)) {
+                    answers.put(partition, send(view, partition, batch));
+                }
+            });
+            answers.forEach((partition, answer) -> {
+                Produce.Written written = session.get(answer);
+                leaders.requireNone(job.target(), written.error);
+                ends.put(
+                        partition,
+                        written.baseOffset
+                                + RecordBatch.at(batches.get(partition), 0).recordCount());
+            });
+            return ends;
         });
     }
 
     /**
-     * Looks for the pending batch of a checkpoint.
+     * Looks for the pending batch of a partition.
      *
      * @return the offset after it; empty if it is safe to send the batch again
      */
-    OptionalLong find(int partition, Checkpoint at, long startOffset, long endOffset) {
-        Checkpoint.Pending wanted = at.pending().orElseThrow();
-        boolean hasGaps = startOffset > at.targetOffset();
-        long next = Math.max(startOffset, at.targetOffset());
+    OptionalLong find(int partition, Position at, long startOffset, long endOffset) {
+        Position.Pending wanted = at.pendingIn(partition).orElseThrow();
+        int sequence = wanted.sequences().get(partition);
+        boolean hasGaps = startOffset > at.targetOffset(partition);
+        long next = Math.max(startOffset, at.targetOffset(partition));
         while (next < endOffset) {
             long asked = next;
-            for (RecordBatch batch : RecordBatches.in(fetch(partition, asked))) {
-                if (batch.producerId() == wanted.producerId() && batch.baseSequence() == wanted.baseSequence()) {
+            for (RecordBatch batch : RecordBatches.in(leaders.fetch(job.to(partition), topicId, asked, FETCH_BYTES))) {
+                if (batch.producerId() == wanted.producerId() && batch.baseSequence() == sequence) {
                     return OptionalLong.of(batch.nextOffset());
                 }
                 hasGaps |= batch.baseOffset() > next || batch.recordCount() == 0;
@@ -105,16 +102,11 @@ final class TargetLog implements AutoCloseable {
             }
         }
         if (hasGaps && !remembers(partition, wanted.producerId())) {
-            throw job.cannotContinue(job.to(partition) + " has deleted records from offset " + at.targetOffset()
-                    + " on, so it is unknown whether the last batch before the interruption was written");
+            throw job.cannotContinue(
+                    job.to(partition) + " has deleted records from offset " + at.targetOffset(partition)
+                            + " on, so it is unknown whether the last batch before the interruption was written");
         }
         return OptionalLong.empty();
-    }
-
-    @Override
-    public void close() {
-        cluster.close();
-        thread.close();
     }
 
     private boolean remembers(int partition, long producerId) {
@@ -123,40 +115,14 @@ final class TargetLog implements AutoCloseable {
                 .anyMatch(producer -> producer.producerId() == producerId);
     }
 
-    private ByteBuffer fetch(int partition, long offset) {
-        Fetch.Request request = new Fetch.Request(
-                (int) timeout.toMillis() / 2,
-                1,
-                FETCH_BYTES,
-                IsolationLevel.READ_UNCOMMITTED,
-                false,
-                List.of(new Fetch.Partition(job.to(partition), topicId, offset, FETCH_BYTES)));
-        return session.retrying(() -> {
-            try (Reply<Fetch.Result> reply = callLeader(partition, request, ByteBuffer.allocate(0))) {
-                requireNone(reply.result().partitions.get(0).error);
-                return ByteBuffer.wrap(ByteBufUtil.getBytes(reply.attachment()));
+    private CompletableFuture<Produce.Written> send(Cluster view, int partition, ByteBuffer batch) {
+        Produce.Partition element = new Produce.Partition(
+                job.target(), partition, Optional.of(topicId), batch.remaining(), Optional.empty());
+        Produce.Request request = new Produce.Request(ACKS_ALL, leaders.timeoutMs(), List.of(element));
+        return leaders.call(view, job.to(partition), request, batch).thenApply(reply -> {
+            try (reply) {
+                return reply.result().partitions.get(0);
             }
         });
-    }
-
-    private <R> Reply<R> callLeader(int partition, RpcCall<R> request, ByteBuffer attachment) {
-        return session.get(cluster.refresh(List.of(job.target()), false)
-                .thenCompose(view -> {
-                    OptionalInt leader = view.topic(job.target())
-                            .map(topic -> topic.leader(partition))
-                            .orElse(OptionalInt.empty());
-                    // Any broker can say why a partition has no leader.
-                    return leader.isPresent() ? cluster.connection(leader.getAsInt()) : cluster.any();
-                })
-                .thenComposeAsync(
-                        broker -> broker.call(request, Unpooled.wrappedBuffer(attachment), timeout), thread.loop()));
-    }
-
-    private void requireNone(Optional<RpcError> error) {
-        if (error.isPresent()) {
-            throw error.get().code == ErrorCode.INCONSISTENT_TOPIC_ID
-                    ? job.recreated(job.target())
-                    : session.failure(error.get().exception());
-        }
     }
 }

@@ -9,15 +9,21 @@ import io.minikafka.cli.failure.CliException;
 import io.minikafka.cli.failure.ExitCode;
 import io.minikafka.cli.terminal.Amount;
 import io.minikafka.common.IsolationLevel;
+import io.minikafka.common.TopicPartition;
 import io.minikafka.common.api.ListOffsets;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
+import io.minikafka.common.record.Compression;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** The topic that receives a copy: an existing one, or a new one like the source. */
 final class TargetTopic {
@@ -37,20 +43,40 @@ final class TargetTopic {
             Map.of(TIMESTAMP_TYPE, "CreateTime", "message.timestamp.before.max.ms", Long.toString(Long.MAX_VALUE));
 
     private final Session session;
-    private final CopyJob job;
+    private final TopicDescription source;
+    private final String name;
     private final Map<String, String> configs = new TreeMap<>(); // including defaults
     private final Map<String, String> toSet = new TreeMap<>();
     private final List<String> notes = new ArrayList<>();
+    private int partitions; // 0 until it is known
     private TopicDescription existing; // null until the topic exists
 
-    private TargetTopic(Session session, CopyJob job) {
+    private TargetTopic(Session session, TopicDescription source, String name) {
         this.session = session;
-        this.job = job;
+        this.source = source;
+        this.name = name;
     }
 
-    /** Changes nothing. Fails if the topic does not fit the source and {@code overrides}, or cannot be created. */
-    static TargetTopic plan(Session session, CopyJob job, Map<String, String> overrides) {
-        TargetTopic target = new TargetTopic(session, job);
+    /**
+     * Changes nothing. Fails if the topic does not fit the source and the options, or cannot be created.
+     *
+     * @param partitions the number that the user has asked for
+     */
+    static TargetTopic plan(
+            Session session,
+            TopicDescription source,
+            String name,
+            OptionalInt partitions,
+            Map<String, String> overrides) {
+        TargetTopic target = new TargetTopic(session, source, name);
+        int least = source.partitions().size();
+        if (partitions.orElse(least) < least) {
+            throw CliException.usage(
+                    "--partitions is " + partitions.getAsInt() + "; allowed: at least " + least + ", as in "
+                            + source.name(),
+                    "");
+        }
+        target.partitions = partitions.orElse(0);
         try {
             target.load();
             target.checkExisting(overrides);
@@ -58,9 +84,18 @@ final class TargetTopic {
             if (e.exitCode() != ExitCode.NOT_FOUND) {
                 throw e;
             }
+            target.partitions = partitions.orElse(least);
             target.planNew(overrides);
         }
         return target;
+    }
+
+    String name() {
+        return name;
+    }
+
+    int partitions() {
+        return partitions;
     }
 
     boolean exists() {
@@ -73,6 +108,31 @@ final class TargetTopic {
 
     Map<String, String> configs() {
         return configs;
+    }
+
+    int maxMessageBytes() {
+        return Integer.parseInt(configs.get("max.message.bytes").strip());
+    }
+
+    /** Empty if a partition may have any size. */
+    OptionalLong retentionBytes() {
+        long bytes = Long.parseLong(configs.get("retention.bytes").strip());
+        return bytes >= 0 && configs.get("cleanup.policy").contains("delete")
+                ? OptionalLong.of(bytes)
+                : OptionalLong.empty();
+    }
+
+    /** Empty if the topic stores each batch as it arrives. */
+    Optional<Compression> compression() {
+        String type = configs.get("compression.type").strip();
+        return Stream.of(Compression.values())
+                .filter(codec -> type.equals(codec == Compression.NONE ? "uncompressed" : codec.configName()))
+                .findAny();
+    }
+
+    int level(Compression codec) {
+        String level = configs.get("compression." + codec.configName() + ".level");
+        return level == null ? codec.defaultLevel() : Integer.parseInt(level.strip());
     }
 
     /** What the copy does not keep. */
@@ -89,7 +149,8 @@ final class TargetTopic {
     List<Long> offsets(long timestamp) {
         ListOffsets.Request request = new ListOffsets.Request(
                 IsolationLevel.READ_UNCOMMITTED,
-                job.targets().stream()
+                IntStream.range(0, partitions)
+                        .mapToObj(partition -> new TopicPartition(name, partition))
                         .map(one -> new ListOffsets.Partition(one, Optional.of(topicId()), timestamp))
                         .toList());
         return session.retrying(() -> session.call(request).partitions.stream()
@@ -103,59 +164,59 @@ final class TargetTopic {
     }
 
     private TopicDescription load() {
-        TopicDescription topic = session.get(session.admin().describeTopic(job.target()));
-        int partitions = topic.partitions().size();
-        if (partitions != job.partitions()) {
+        TopicDescription topic = session.get(session.admin().describeTopic(name));
+        int count = topic.partitions().size();
+        int least = source.partitions().size();
+        if (count < least) {
             throw new CliException(
                     ExitCode.FAILED,
-                    "topic " + job.target() + " has " + Amount.count(partitions, "partition") + "; allowed: "
-                            + job.partitions() + ", as in " + job.source().name()
-                            + ", because records keep their partitions",
-                    "copy to a new topic"
-                            + (partitions < job.partitions()
-                                    ? ", or run mini-kafka topics grow " + job.target() + " -p " + job.partitions()
-                                    : ""));
+                    "topic " + name + " has " + Amount.count(count, "partition") + "; allowed: at least " + least
+                            + ", as in " + source.name(),
+                    "copy to a new topic, or run mini-kafka topics grow " + name + " -p " + least);
         }
-        session.get(session.admin().describeConfigs(job.target())).forEach(one -> configs.put(one.name(), one.value()));
+        if (partitions != 0 && count != partitions) {
+            throw CliException.usage(
+                    "topic " + name + " exists with " + Amount.count(count, "partition") + ", not with " + partitions,
+                    "--partitions applies only to a new topic");
+        }
+        partitions = count;
+        session.get(session.admin().describeConfigs(name)).forEach(one -> configs.put(one.name(), one.value()));
         existing = topic;
         return topic;
     }
 
     private void checkExisting(Map<String, String> overrides) {
-        overrides.forEach((name, value) -> {
-            if (!value.equals(configs.get(name))) {
+        overrides.forEach((config, value) -> {
+            if (!value.equals(configs.get(config))) {
                 throw CliException.usage(
-                        "--config applies only to a new topic, and " + job.target() + " exists without " + name + "="
-                                + value,
+                        "--config applies only to a new topic, and " + name + " exists without " + config + "=" + value,
                         "leave the option out; mini-kafka configs set changes a topic");
             }
         });
         if ("LogAppendTime".equals(configs.get(TIMESTAMP_TYPE))) {
-            notes.add("the records get new timestamps, because " + job.target() + " has " + TIMESTAMP_TYPE
-                    + "=LogAppendTime");
+            notes.add("the records get new timestamps, because " + name + " has " + TIMESTAMP_TYPE + "=LogAppendTime");
         }
     }
 
     private void planNew(Map<String, String> overrides) {
         List<String> omitted = new ArrayList<>();
-        for (ConfigEntry config :
-                session.get(session.admin().describeConfigs(job.source().name()))) {
-            String name = config.name();
-            String needed = KEEPING_TIMESTAMPS.getOrDefault(name, config.value());
+        for (ConfigEntry config : session.get(session.admin().describeConfigs(source.name()))) {
+            String key = config.name();
+            String needed = KEEPING_TIMESTAMPS.getOrDefault(key, config.value());
             boolean isOwn = config.source() == ConfigEntry.Source.TOPIC;
-            boolean isOmitted = !needed.equals(config.value()) || (isOwn && OF_SOURCE_ONLY.contains(name));
-            if (isOmitted && !overrides.containsKey(name)) {
-                omitted.add(name + "=" + config.value());
+            boolean isOmitted = !needed.equals(config.value()) || (isOwn && OF_SOURCE_ONLY.contains(key));
+            if (isOmitted && !overrides.containsKey(key)) {
+                omitted.add(key + "=" + config.value());
             }
-            if ((isOwn || isOmitted) && !OF_SOURCE_ONLY.contains(name)) {
-                toSet.put(name, needed);
+            if ((isOwn || isOmitted) && !OF_SOURCE_ONLY.contains(key)) {
+                toSet.put(key, needed);
             }
-            configs.put(name, config.defaultValue());
+            configs.put(key, config.defaultValue());
         }
         toSet.putAll(overrides);
         configs.putAll(toSet);
         if (!omitted.isEmpty()) {
-            notes.add("these configs are not copied: " + String.join(", ", omitted) + "; if " + job.target()
+            notes.add("these configs are not copied: " + String.join(", ", omitted) + "; if " + name
                     + " needs them, run mini-kafka configs set after the copy");
         }
         create(Execution.DRY_RUN);
@@ -163,10 +224,9 @@ final class TargetTopic {
 
     /** A source with the default replication factor may want more replicas than there are brokers. So does the target then. */
     private void create(Execution execution) {
-        int factor = job.source().replicationFactor();
-        boolean hasAll = job.source().partitions().get(0).replicas().size() >= factor;
-        NewTopic topic = new NewTopic(job.target(), job.partitions(), hasAll ? factor : NewTopic.BROKER_DEFAULT)
-                .withConfigs(toSet);
+        int factor = source.replicationFactor();
+        boolean hasAll = source.partitions().get(0).replicas().size() >= factor;
+        NewTopic topic = new NewTopic(name, partitions, hasAll ? factor : NewTopic.BROKER_DEFAULT).withConfigs(toSet);
         try {
             session.get(session.admin().createTopics(List.of(topic), execution).all());
         } catch (CliException e) {

@@ -9,17 +9,20 @@ import io.minikafka.cli.failure.Failures;
 import io.minikafka.cli.records.FilterOptions;
 import io.minikafka.cli.terminal.Amount;
 import io.minikafka.cli.terminal.Confirmation;
+import io.minikafka.cli.terminal.Interrupts;
 import io.minikafka.cli.terminal.SafeText;
 import io.minikafka.cli.terminal.Streams;
 import io.minikafka.common.acl.AclOperation;
+import io.minikafka.common.api.ListOffsets;
 import io.minikafka.common.config.SettingText;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.rpc.JsonObject;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.concurrent.Callable;
-import java.util.concurrent.atomic.AtomicLong;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -29,10 +32,12 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "copy",
         description = {
-            "Copies the committed records of a topic to another one, with their partitions, order, keys, headers and"
-                    + " timestamps. A missing target is created with the partitions and configs of the source.",
+            "Copies the committed records of a topic to another one, with their partitions, order, keys, headers,"
+                    + " timestamps and compression. A missing target is created with the partitions and configs of the source."
+                    + " If the target has more partitions, the records are distributed by key.",
             "The same command continues after an interruption, or adds the records that are new since, and writes none"
-                    + " twice. Its group id and transactional id are TARGET.copy-of.SOURCE."
+                    + " twice. Its group id and transactional id are TARGET.copy-of.SOURCE. A copy of other records"
+                    + " between the same topics adds a suffix to them."
         },
         footer = {
             "Example:",
@@ -63,10 +68,19 @@ public final class TopicsCopy implements Callable<Integer> {
             description = "Overrides a config of a new target, for example retention.ms=-1. May be repeated.")
     private Map<String, String> configs = new LinkedHashMap<>();
 
+    @Option(
+            names = {"-p", "--partitions"},
+            paramLabel = "N",
+            description = "Number of partitions of a new target. Default, and the minimum: that of the source.")
+    private Integer partitions;
+
     @Parameters(index = "0", paramLabel = "TOPIC", description = "The source, which is only read.")
     private String sourceName;
 
-    @Parameters(index = "1", paramLabel = "TARGET", description = "A new topic, or one with as many partitions.")
+    @Parameters(
+            index = "1",
+            paramLabel = "TARGET",
+            description = "A new topic, or one with at least as many partitions.")
     private String targetName;
 
     public TopicsCopy(Streams streams) {
@@ -81,47 +95,91 @@ public final class TopicsCopy implements Callable<Integer> {
                     "mini-kafka groups reset-offsets lets a group read records again");
         }
         filter.requireNotEmpty();
+        streams.interrupts().explain("stopped before any record was copied", "run the command again");
         configs.replaceAll(SettingText::toNumber);
         try (Session session = new Session(common, AclOperation.READ)) {
             TopicDescription source =
                     session.getOfTopic(sourceName, session.admin().describeTopic(sourceName));
-            run(session, new CopyJob(source, targetName, options.selection(filter)));
+            OptionalInt wanted = partitions == null ? OptionalInt.empty() : OptionalInt.of(partitions);
+            TargetTopic target = TargetTopic.plan(session, source, targetName, wanted, configs);
+            CopyJob first = CopyJob.first(source, target, options.selection(filter));
+            boolean isFurther = target.exists() && Checkpoints.isFurther(session, first);
+            run(session, isFurther ? first.further() : first, isFurther, target);
         } catch (BrokerException e) {
             throw explained(e);
         }
         return ExitCode.OK;
     }
 
-    private void run(Session session, CopyJob job) {
-        TargetTopic target = TargetTopic.plan(session, job, configs);
-        boolean isNew = !target.exists();
+    private void run(Session session, CopyJob job, boolean isFurther, TargetTopic target) {
         try (SourceReader reader = new SourceReader(streams, common, job, filter);
-                Checkpoints checkpoints = new Checkpoints(session, common, job)) {
-            CopyRun run = new CopyRun(job, options, reader, target, checkpoints);
-            List<Range> ranges = run.preview();
+                Checkpoints checkpoints = new Checkpoints(session, common, job);
+                Leaders leaders = new Leaders(session, common, job);
+                BatchEncoder encoder = new BatchEncoder(new SourceCodecs(job, leaders), target)) {
+            boolean isNew = !target.exists();
+            CopyPlan plan = new CopyPlan(job, isFurther, options, reader);
+            Optional<Position> stored = isNew ? Optional.empty() : lookAtTarget(plan, target, checkpoints);
+            Position position = stored.orElseGet(plan::start);
+            List<Range> ranges = plan.ranges(position);
             target.notes().forEach(this::note);
-            RetentionWatch retention = new RetentionWatch(job, target, this::note);
-            reader.readFirsts(ranges, retention); // also fails for a wrong condition, before anything is changed
-            long records;
+            introduce(job, isFurther, stored);
+            CopyWarnings warnings = new CopyWarnings(job, target, position.placement(), this::note);
+            CopyPreview preview =
+                    new CopyPreview(reader, target, new Chunker(position.placement(), target), encoder, warnings);
+            preview.sample(ranges);
+            Tally tally = new Tally(warnings);
+            long skipped = 0;
             if (consent.isDryRun()) {
-                AtomicLong count = new AtomicLong();
-                reader.read(ranges, retention.andThen(record -> count.incrementAndGet()));
-                records = count.get();
+                preview.count(ranges, tally);
             } else {
-                if (retention.hasWarned()) {
-                    consent.askIfTerminal(streams, "Copy the records anyway?");
-                }
-                if (isNew) {
-                    target.create();
-                }
-                streams.interrupts().on(() -> {}); // the reader sees it
-                try (TargetLog log = new TargetLog(session, common, job, target.topicId())) {
-                    records = run.copy(log, retention);
-                }
+                begin(target, warnings, tally);
+                TargetLog log = new TargetLog(session, job, leaders, target.topicId());
+                CopyWriter writer = new CopyWriter(checkpoints, log, encoder, tally, log.newProducerId());
+                skipped = new CopyRun(plan, reader, target, checkpoints, log, writer).copy(warnings::check);
             }
             reader.reportOpenTransaction();
-            report(records, run.skipped(), isNew);
+            report(tally.records(), skipped, isNew, stored.isPresent());
         }
+    }
+
+    /** Returns the position of an earlier run. */
+    private static Optional<Position> lookAtTarget(CopyPlan plan, TargetTopic target, Checkpoints checkpoints) {
+        List<Long> ends = target.offsets(ListOffsets.LATEST); // first, because positions precede their batches
+        Optional<Position> stored = checkpoints.peek();
+        plan.requireOnlyOwnRecords(stored, ends);
+        return stored;
+    }
+
+    private void introduce(CopyJob job, boolean isFurther, Optional<Position> stored) {
+        if (stored.isPresent()) {
+            note("this run continues an earlier one where that stopped"
+                    + (options.hasStart()
+                            ? ", not at --from " + options.from + "; after mini-kafka groups delete " + job.id()
+                                    + ", it starts anew"
+                            : ""));
+            return;
+        }
+        if (isFurther && options.appends) {
+            note("an earlier copy to " + targetName + " had another --from or another condition, so this one starts"
+                    + " anew, and repeats the records that both select");
+        }
+        if (Placement.ofNew(job) == Placement.BY_KEY) {
+            note(targetName + " has " + job.targetPartitions() + " partitions and " + sourceName + " has "
+                    + job.sourcePartitions() + ", so the records are distributed by key");
+        }
+    }
+
+    private void begin(TargetTopic target, CopyWarnings warnings, Tally tally) {
+        if (warnings.hasWarned()) {
+            consent.askIfTerminal(streams, "Copy the records anyway?");
+        }
+        if (!target.exists()) {
+            target.create();
+        }
+        streams.interrupts()
+                .explain(() -> Interrupts.stopped(
+                        "the copy was interrupted after " + Amount.count(tally.records(), "record"), AGAIN));
+        streams.interrupts().defer(); // the reader sees it
     }
 
     private CliException explained(BrokerException e) {
@@ -148,7 +206,7 @@ public final class TopicsCopy implements Callable<Integer> {
         streams.err().println(SafeText.of("mini-kafka topics copy: " + text));
     }
 
-    private void report(long records, long skipped, boolean isNew) {
+    private void report(long records, long skipped, boolean isNew, boolean isContinued) {
         boolean isDryRun = consent.isDryRun();
         if (common.json()) {
             streams.out()
@@ -158,7 +216,8 @@ public final class TopicsCopy implements Callable<Integer> {
                             .with("created", isNew && !isDryRun)
                             .with("records", records)
                             .with("skippedOffsets", skipped)
-                            .with("dryRun", isDryRun));
+                            .with("dryRun", isDryRun)
+                            .with("continued", isContinued));
         } else {
             streams.out()
                     .line(Amount.count(records, "record") + (isDryRun ? " would be" : "") + " copied from " + sourceName

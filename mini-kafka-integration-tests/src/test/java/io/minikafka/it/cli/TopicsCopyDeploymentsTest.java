@@ -53,6 +53,8 @@ final class TopicsCopyDeploymentsTest extends CliTestBase {
 
             ok(copy);
             assertThat(ok(run(words(admin, "consume test"))).out()).isEqualTo("a\nb\n");
+            ok(run(words(admin, "groups delete test.copy-of.shop --yes")));
+            ok(run(words(ann, "topics copy shop test --append")));
         }
     }
 
@@ -91,7 +93,9 @@ final class TopicsCopyDeploymentsTest extends CliTestBase {
 
             assertThat(copy.err()).contains("retention may delete").hasLineCount(1);
             assertThat(copy.status()).isZero();
-            assertThat(ok(run(words(all, "topics copy shop test"))).out()).startsWith("0 records");
+            assertThat(TopicsCopyTest.continued(run(words(all, "topics copy shop test")))
+                            .out())
+                    .startsWith("0 records");
             String expected = ok(run(words(all, "consume shop -p 0"))).out();
             IntStream.range(0, 3)
                     .forEach(p -> assertThat(

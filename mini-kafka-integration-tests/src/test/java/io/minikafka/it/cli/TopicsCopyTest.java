@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.minikafka.admin.MiniKafkaAdmin;
 import io.minikafka.cli.failure.ExitCode;
 import io.minikafka.cli.terminal.Interrupts;
 import io.minikafka.cli.terminal.Terminals;
@@ -47,6 +48,13 @@ final class TopicsCopyTest extends CliTestBase {
     private static void assertRefused(Ran ran, String reason) {
         assertThat(ran.err()).contains(reason);
         assertThat(ran.status()).isEqualTo(ExitCode.FAILED);
+    }
+
+    /** It worked, and said only that it continues. */
+    static Ran continued(Ran ran) {
+        assertThat(ran.err()).contains("this run continues an earlier one").hasLineCount(1);
+        assertThat(ran.status()).isZero();
+        return ran;
     }
 
     private static void recreate(String topic) {
@@ -147,8 +155,8 @@ final class TopicsCopyTest extends CliTestBase {
 
         assertRefused(copy("some", "--from", "1"), "needs the same --from");
         assertRefused(copy("some", "--where", "offset != 2"), "needs the same --from");
-        ok(copy("some", "--from", "1", "--where", "offset != 2"));
-        ok(copy("some", "--from", "1", "--where", "offset != 2"));
+        continued(copy("some", "--from", "1", "--where", "offset != 2"));
+        continued(copy("some", "--from", "1", "--where", "offset != 2"));
 
         assertThat(values("some2")).isEqualTo("1\n3\n4\n5\n");
     }
@@ -184,7 +192,7 @@ final class TopicsCopyTest extends CliTestBase {
 
         ok(run("configs", "unset", "large2", "max.message.bytes"));
 
-        assertThat(ok(copy("large")).out()).startsWith("2 records copied");
+        assertThat(continued(copy("large")).out()).startsWith("2 records copied");
         assertThat(values("large2")).isEqualTo(values("large"));
     }
 
@@ -210,7 +218,7 @@ final class TopicsCopyTest extends CliTestBase {
         ok(run("topics", "trim", "gaps", "--before", "2", "--yes"));
 
         assertRefused(copy("gaps"), "has deleted the offsets 1 to 1");
-        assertThat(ok(copy("gaps", "--skip-deleted")).out()).contains("1 deleted offset skipped");
+        assertThat(continued(copy("gaps", "--skip-deleted")).out()).contains("1 deleted offset skipped");
         ok(run("groups", "delete", "gaps2.copy-of.gaps", "--yes"));
         assertRefused(copy("gaps"), "not known to be from this copy");
         assertRefused(copy("gaps"), "repeats the records of any earlier copy");
@@ -231,7 +239,7 @@ final class TopicsCopyTest extends CliTestBase {
 
         assertRefused(copy("grown", "--from", "latest"), "topics grow grown2 -p 2");
         ok(run("topics", "grow", "grown2", "-p", "2"));
-        ok(copy("grown", "--from", "latest"));
+        continued(copy("grown", "--from", "latest"));
 
         assertThat(values("grown2")).isEqualTo("a\n");
     }
@@ -246,5 +254,69 @@ final class TopicsCopyTest extends CliTestBase {
         assertThat(declined.err()).contains("--config retention.ms=-1");
         assertThat(declined.status()).isEqualTo(ExitCode.DECLINED);
         assertThat(run("topics", "describe", "old2").status()).isEqualTo(ExitCode.NOT_FOUND);
+    }
+
+    @Test
+    void eachReplayHasItsOwnPosition() {
+        create("replay", 1);
+        create("replay2", 1);
+        produce("replay", "o-5:a\no-6:b\no-7:c\n", "-k", ":");
+        String[] five = {"--append", "--where", "key == \"o-5\""};
+        String[] six = {"--append", "--where", "key == \"o-6\""};
+        ok(copy("replay", five));
+
+        Ran second = copy("replay", six);
+        produce("replay", "o-5:d\no-6:e\n", "-k", ":");
+        continued(copy("replay", five));
+        ok(run("groups", "delete", "replay2.copy-of.replay", "--yes"));
+        continued(copy("replay", six));
+
+        assertThat(second.out()).startsWith("1 record copied");
+        assertThat(second.err()).contains("starts anew, and repeats the records that both select");
+        assertThat(values("replay2")).isEqualTo("a\nb\nd\ne\n");
+    }
+
+    @Test
+    void aConditionThatCopiedNothingCanBeCorrected() {
+        create("typo", 1);
+        produce("typo", "{\"total\":1}\n");
+        assertThat(copy("typo", "--where", "value.totl == 1").out()).startsWith("0 records");
+
+        ok(copy("typo", "--where", "value.total == 1"));
+
+        assertThat(values("typo2")).isEqualTo(values("typo"));
+    }
+
+    @Test
+    void aRunSaysThatItsFromNoLongerApplies() {
+        create("recent", 1);
+        assertThat(ok(copy("recent", "--from", "5s", "--json")).out()).contains("\"continued\":false");
+
+        Ran second = continued(copy("recent", "--from", "5s", "--json"));
+
+        assertThat(second.err()).contains("not at --from 5s", "groups delete recent2.copy-of.recent");
+        assertThat(second.out()).contains("\"continued\":true");
+    }
+
+    /** The metadata is as release 64e12db1c leaves it if it is killed just before it sends b and c. */
+    @Test
+    void continuesACopyOfTheLastRelease() {
+        create("begun", 1);
+        create("begun2", 1);
+        produce("begun", "a\nb\nc\nd\n");
+        produce("begun2", "a\n");
+        try (MiniKafkaAdmin admin = new MiniKafkaAdmin(Map.of("bootstrap.servers", address()))) {
+            String metadata = "copy:" + admin.describeTopic("begun").join().topicId()
+                    + " 89b174a0-92b8-3802-88be-39b67a4c102d 1 1 1 3 4711 0";
+            ok(run(
+                    "rpc",
+                    "offsetCommit",
+                    "{\"groupId\":\"begun2.copy-of.begun\",\"partitions\":[{\"topic\":\"begun2\",\"partition\":0,"
+                            + "\"offset\":1,\"metadata\":\"" + metadata + "\"}]}"));
+        }
+
+        assertThat(copy("begun").out()).startsWith("3 records copied");
+
+        assertThat(values("begun2")).isEqualTo("a\nb\nc\nd\n");
     }
 }
