@@ -213,6 +213,11 @@ public final class InternalTopicLogs implements InternalTopic {
         }
 
         @Override
+        public boolean isReplicated() {
+            return partition.isReplicated();
+        }
+
+        @Override
         public int leaderEpoch() {
             return leaderEpoch;
         }

@@ -76,6 +76,11 @@ public final class GroupRecords {
         return new StateRecord(pendingKey(groupId, producerId, partition), Optional.empty());
     }
 
+    /** Changes no group, because no topic has an empty name. */
+    static StateRecord noPendingOffsets(long producerId) {
+        return noPendingOffset("", producerId, new TopicPartition("", 0));
+    }
+
     private static byte[] pendingKey(String groupId, long producerId, TopicPartition partition) {
         return key(PENDING_OFFSET, groupId, out -> {
             out.writeNumberField("producerId", producerId);

@@ -220,12 +220,19 @@ final class GroupShard implements CoordinatorShard {
 
     /** Commits or forgets the offsets of a producer's transaction, in one batch for each group. To repeat this is harmless. */
     void endTransaction(TransactionMarker marker) {
+        boolean hasWritten = false;
         for (String groupId : List.copyOf(groupsInTransactions.getOrDefault(marker.producerId(), Set.of()))) {
             GroupOffsets offsets = groups.get(groupId).offsets();
             if (marker.ends(offsets.pending().get(marker.producerId()).producerEpoch())) {
                 offsets.end(marker.producerId(), marker.committed());
                 notInTransaction(marker.producerId(), groupId);
+                hasWritten = true;
             }
+        }
+        if (!hasWritten && context.log().isReplicated()) {
+            // If this coordinator has been replaced, its successor may have the offsets. Then this write cannot be
+            // committed.
+            context.write(List.of(GroupRecords.noPendingOffsets(marker.producerId())));
         }
     }
 

@@ -45,7 +45,7 @@ public final class LogTransactions {
 
     /**
      * Ends a producer's transaction. Writes a control batch if the log has an open transaction. Otherwise the transaction has no
-     * records here, or the marker is repeated, which is no error.
+     * records here, or the marker is repeated, which is no error. In a cluster, only a repeated marker is left out.
      *
      * @return the marker is on disk when all records before this offset are
      * @throws BrokerException KAFKA_STORAGE_ERROR; INVALID_PRODUCER_EPOCH if the producer has gone on;

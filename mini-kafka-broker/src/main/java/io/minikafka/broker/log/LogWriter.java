@@ -133,7 +133,7 @@ final class LogWriter {
         }
     }
 
-    /** See {@link LogTransactions#append}. Empty if no transaction was open. Does not tell the flush policy. */
+    /** See {@link LogTransactions#append}. Empty if no marker was written. Does not tell the flush policy. */
     Optional<AppendResult> append(TransactionMarker marker, int leaderEpoch) {
         appendLock.lock();
         try {
@@ -141,7 +141,8 @@ final class LogWriter {
             publishRest();
             long nowMs = context.ageClock().millis();
             int epoch = Math.max(leaderEpoch, epochs.latest());
-            return producers.states().mustWrite(marker, nowMs)
+            ProducerStates states = producers.states();
+            return (highWatermark == null ? states.mustWrite(marker, nowMs) : states.mustReplicate(marker, nowMs))
                     ? Optional.of(appendNew(marker.toBatch(context.clock().millis()), epoch, nowMs))
                     : Optional.empty();
         } finally {

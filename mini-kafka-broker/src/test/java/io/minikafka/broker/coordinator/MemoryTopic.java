@@ -21,6 +21,7 @@ public final class MemoryTopic implements InternalTopic {
     private volatile boolean failingReads;
     private int appends;
     private boolean failing;
+    private volatile boolean replicated;
     private volatile int endless = -1;
     private final Set<Integer> ledByOthers = ConcurrentHashMap.newKeySet();
     private CompletableFuture<Void> settled = CompletableFuture.completedFuture(null);
@@ -105,6 +106,11 @@ public final class MemoryTopic implements InternalTopic {
         }
 
         @Override
+        public boolean isReplicated() {
+            return replicated;
+        }
+
+        @Override
         public int leaderEpoch() {
             return leaderEpoch;
         }
@@ -127,6 +133,10 @@ public final class MemoryTopic implements InternalTopic {
 
     public void takeAll(MemoryTopic other) {
         stored.addAll(other.stored);
+    }
+
+    public void replicate() {
+        replicated = true;
     }
 
     public void fail(boolean now) {

@@ -97,6 +97,20 @@ final class TransactionalOffsetsTest {
         assertThat(stableError(0)).isEmpty();
     }
 
+    /** A coordinator that has been replaced cannot commit this write, and so does not confirm what its successor has to end. */
+    @Test
+    void inAClusterTheEndOfATransactionWithoutOffsetsIsWrittenToo() {
+        end(1, true);
+        assertThat(harness.store.records()).isEmpty();
+        harness.store.replicate();
+
+        end(2, true);
+
+        assertThat(harness.store.records()).hasSize(1);
+        harness.restart();
+        assertThat(harness.store.records()).hasSize(1);
+    }
+
     @Test
     void aLateMarkerDoesNotEndTheNextTransaction() {
         commit(1, 10, 0);

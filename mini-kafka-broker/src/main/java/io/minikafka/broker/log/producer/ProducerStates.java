@@ -208,6 +208,15 @@ public final class ProducerStates {
         return false;
     }
 
+    /**
+     * The same for a leader in a cluster, which also writes a marker that ends nothing here. It may have been replaced without knowing it,
+     * and then lacks the transaction that its successor has. Only a write shows that, because it cannot be committed.
+     */
+    public boolean mustReplicate(TransactionMarker marker, long nowMs) {
+        Optional<ProducerState> state = known(marker.producerId(), nowMs);
+        return rules.ends(marker, state) || state.isEmpty() || !ProducerRules.isRepeated(marker, state.get());
+    }
+
     private ProducerState ended(long producerId, short epoch, int coordinatorEpoch, long nowMs) {
         ProducerState state = writing(producerId, nowMs);
         state.continueIn(epoch, nowMs);

@@ -429,6 +429,27 @@ final class ReplicationTest {
         }
     }
 
+    @Test
+    void aReplacedLeaderDoesNotConfirmTheEndOfATransactionThatItLacks() throws Exception {
+        try (ReplicaCluster cluster = new ReplicaCluster(path, LAG, Map.of(), 1, 2, 3)) {
+            cluster.append(1, "a");
+            cluster.awaitCommitted(1, 1, 2, 3);
+            Partition replaced = cluster.broker(1).replica(PARTITION);
+            PartitionRole role = replaced.role();
+            cluster.altersIsr = false;
+            cluster.kill(2); // as a successor, it would not fetch either
+
+            CompletableFuture<Void> ended =
+                    role.whenCommitted(replaced.appendMarker(new TransactionMarker(7, (short) 1, true, 0, 2)));
+            cluster.elect(3, 1, 3);
+
+            assertThat(ended)
+                    .failsWithin(Duration.ofMinutes(1))
+                    .withThrowableThat()
+                    .withMessageContaining("NOT_LEADER_OR_FOLLOWER");
+        }
+    }
+
     private byte[] log(int broker) throws Exception {
         return Files.readAllBytes(path.resolve("broker-" + broker + "/orders-0/00000000000000000000.log"));
     }
