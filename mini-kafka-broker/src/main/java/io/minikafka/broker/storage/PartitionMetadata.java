@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.FileSystemException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
@@ -30,7 +31,15 @@ public final class PartitionMetadata {
         if (!listing.has(FILE)) {
             return Optional.empty();
         }
-        String content = new String(files.read(file), StandardCharsets.UTF_8);
+        String content;
+        try {
+            content = new String(files.read(file), StandardCharsets.UTF_8);
+        } catch (FileSystemException cannotBeOpened) {
+            throw cannotBeOpened; // it may be intact
+        } catch (IOException badSector) {
+            LOG.warn("{} cannot be read and is written again: {}", file, badSector.toString());
+            return Optional.empty();
+        }
         List<String> lines = content.lines().toList();
         boolean isWhole = lines.size() == 2 && content.endsWith("\n"); // a power cut may take the end
         if (!isWhole || !lines.get(0).equals(VERSION) || !lines.get(1).startsWith(TOPIC_ID)) {

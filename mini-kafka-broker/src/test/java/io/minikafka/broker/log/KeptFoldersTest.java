@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import io.minikafka.broker.TestCluster;
+import io.minikafka.broker.disk.BadSector;
 import io.minikafka.broker.disk.CaseIgnoringDisk;
 import io.minikafka.broker.disk.FaultyDisk;
 import io.minikafka.broker.metadata.BrokerImage;
@@ -133,6 +134,19 @@ final class KeptFoldersTest {
         FolderBroker.start(data, disk).close();
 
         assertThat(data.resolve("orders-0.0-stray").resolve(SEGMENT)).isNotEmptyFile();
+    }
+
+    @Test
+    void aBadSectorUnderTheTopicIdKeepsThePartitionInService() throws IOException {
+        try (FolderBroker broker = FolderBroker.start(data, disk)) {
+            broker.create("orders", "a");
+        }
+        BadSector damaged = new BadSector(disk);
+        damaged.breakAt(data.resolve("orders-0/partition.metadata"), 0);
+
+        try (FolderBroker broker = FolderBroker.start(data, damaged)) {
+            assertThat(broker.values("orders")).containsExactly("a");
+        }
     }
 
     @Test
