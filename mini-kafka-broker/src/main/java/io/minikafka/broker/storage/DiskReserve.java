@@ -7,6 +7,7 @@ import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.ReentrantLock;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -30,6 +31,7 @@ final class DiskReserve {
     private final ReentrantLock lock = new ReentrantLock(); // guards the file and the writing of the next two
     private int changes; // those under way that may use the room
     private volatile boolean full;
+    private final AtomicBoolean unsynced = new AtomicBoolean();
 
     DiskReserve(FileSystem files, Path folder) {
         this.files = files;
@@ -58,6 +60,14 @@ final class DiskReserve {
      */
     void lendTo(Change change) throws IOException {
         try {
+            runWithRoom(change);
+        } finally {
+            sync();
+        }
+    }
+
+    private void runWithRoom(Change change) throws IOException {
+        try {
             change.run();
             return;
         } catch (SyncFailedException e) {
@@ -70,6 +80,17 @@ final class DiskReserve {
             change.run();
         } finally {
             takeBack();
+        }
+    }
+
+    /** The start after a power cut needs the room too. Appends, which also fill the file, must not wait for this. */
+    private void sync() {
+        if (unsynced.getAndSet(false)) {
+            try (FileChannel reserve = open()) {
+                reserve.force(true);
+            } catch (IOException e) {
+                LOG.debug("{} may not survive a power cut", path, e);
+            }
         }
     }
 
@@ -106,6 +127,8 @@ final class DiskReserve {
                 int missing = (int) Math.min(BLOCK_BYTES, BYTES - size);
                 FileSystem.writeFully(reserve, ByteBuffer.allocate(missing), size);
             }
+        } finally {
+            unsynced.set(true);
         }
         full = true;
     }

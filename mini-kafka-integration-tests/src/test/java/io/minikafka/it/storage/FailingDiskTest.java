@@ -2,6 +2,7 @@ package io.minikafka.it.storage;
 
 import static io.minikafka.it.AcknowledgedRecords.LIMIT;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.awaitility.Awaitility.await;
 
 import io.minikafka.doubles.BrokerProcess;
@@ -12,7 +13,10 @@ import io.minikafka.it.cli.Ran;
 import io.minikafka.it.compatibility.KafkaClients;
 import io.netty.util.NetUtil;
 import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.clients.producer.KafkaProducer;
@@ -93,6 +97,44 @@ final class FailingDiskTest {
             start();
 
             records.assertAllAreRead(clients);
+        }
+    }
+
+    /** A broker with a queue has to store new leader epochs at such a start. */
+    @Test
+    void theBrokerStartsAfterAPowerCutOnACompletelyFullDisk() throws Exception {
+        Ran queue = CliTestBase.run("queues", "create", "workers", "jobs", "--bootstrap-server", clients.address());
+        assertThat(queue.status()).as(queue.err()).isZero();
+        AcknowledgedRecords records = new AcknowledgedRecords(clients.topic("orders", 6), 6);
+        write(records, 300);
+        fill(data.resolve("filler"));
+        Ran change =
+                CliTestBase.run("configs", "set", "jobs", "retention.ms=1h", "--bootstrap-server", clients.address());
+        assertThat(change.status()).as(change.err()).isZero(); // it has used the reserve
+
+        disk.set(FailingDisk.Mode.POWERLESS);
+        broker.close();
+        disk.reboot();
+        assertThat(data.resolve("disk-reserve")).isNotEmptyFile();
+        fill(data.resolve("another-filler")); // a program that starts before the broker
+        start();
+
+        records.assertAllAreRead(clients);
+    }
+
+    /** A sync releases space that the file system had only set aside. */
+    private static void fill(Path file) throws IOException {
+        try (FileChannel filler = FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
+            for (long before = -1; filler.size() > before; filler.force(true)) {
+                before = filler.size();
+                assertThatIOException()
+                        .isThrownBy(() -> {
+                            while (true) {
+                                filler.write(ByteBuffer.allocate(4096));
+                            }
+                        })
+                        .withMessageContaining("No space left");
+            }
         }
     }
 
