@@ -229,15 +229,15 @@ final class SegmentSync {
             if (segment.tryRetain()) {
                 try {
                     segment.requireUnchanged(view.bytesOf(i));
-                    long rewriteFrom = Math.max(syncedOffset, syncedBeforeOpen);
-                    boolean rewrites =
-                            Math.max(rewriteFrom, segment.baseOffset()) < Math.min(rewriteUpTo, view.endOffsetOf(i));
+                    long doubtfulFrom = Math.max(segment.baseOffset(), Math.max(syncedOffset, syncedBeforeOpen));
+                    boolean isDoubtful = doubtfulFrom < view.endOffsetOf(i);
+                    boolean rewrites = isDoubtful && doubtfulFrom < rewriteUpTo;
                     if (rewrites) {
-                        TailRewrite.run(files, segment, rewriteFrom, rewriteUpTo, view.bytesOf(i));
+                        TailRewrite.run(files, segment, doubtfulFrom, rewriteUpTo, view.bytesOf(i));
                     }
                     force(segment.channel(), segment.path());
-                    if (rewrites || segment.wasClosedUnsynced()) {
-                        requireWritten(segment, view.bytesOf(i));
+                    if (rewrites || (isDoubtful && segment.wasClosedUnsynced())) {
+                        requireWritten(segment, doubtfulFrom, view.bytesOf(i));
                     }
                     segment.synced(view.bytesOf(i));
                 } finally {
@@ -254,13 +254,10 @@ final class SegmentSync {
      * the file from its cache meanwhile, and the error with it. Then reading shows what the disk has. A rewrite may have read such a
      * page, too.
      */
-    private void requireWritten(Segment segment, int bytes) throws IOException {
-        int start = segment.batches()
-                .endBefore(Math.max(syncedOffset, syncedBeforeOpen), bytes)
-                .position();
-        while (start
-                < bytes) { // a new scanner accepts a falling leader epoch, as recovery does after it has repaired a
-            // header
+    private void requireWritten(Segment segment, long fromOffset, int bytes) throws IOException {
+        int start = segment.batches().endBefore(fromOffset, bytes).position();
+        // A new scanner accepts a falling leader epoch, as recovery does after it has repaired a header.
+        while (start < bytes) {
             BatchScanner scanner =
                     new BatchScanner(segment.channel(), start, bytes, segment.baseOffset(), Long.MAX_VALUE);
             if (scanner.next().isEmpty()) {
