@@ -43,6 +43,7 @@ final class CompletedFetch implements AutoCloseable {
     private int readOfBatch;
     private boolean isAtUnreadable; // the cursor stays at a record that a deserializer has refused
     private int abortMarkers;
+    private long returnedBytes;
     private Runnable onClose = () -> {};
 
     /** Takes ownership of {@code records}, fetched from {@code startOffset} on. */
@@ -104,6 +105,11 @@ final class CompletedFetch implements AutoCloseable {
         return abortMarkers;
     }
 
+    /** The uncompressed size of the records that reads have returned. */
+    long returnedBytes() {
+        return returnedBytes;
+    }
+
     /** The approximate number of bytes that are not read yet. */
     int remainingBytes() {
         int remaining = bytes.limit() - at;
@@ -115,19 +121,20 @@ final class CompletedFetch implements AutoCloseable {
     }
 
     /**
-     * Adds at most {@code max} records to {@code out}. After an exception {@link #nextOffset} is the record that could
-     * not be read, and the records before it are in {@code out}.
+     * Adds at most {@code max} records to {@code out}, and none after they have reached {@code maxBytes}. After an exception
+     * {@link #nextOffset} is the record that could not be read, and the records before it are in {@code out}.
      *
      * @return whether there may be more
      */
-    <K, V> boolean read(List<ConsumerRecord<K, V>> out, int max, RecordParser<K, V> parser) {
+    <K, V> boolean read(List<ConsumerRecord<K, V>> out, int max, long maxBytes, RecordParser<K, V> parser) {
         int full = out.size() + max;
+        long fullBytes = returnedBytes + Math.min(maxBytes, Long.MAX_VALUE - returnedBytes);
         try {
-            while (out.size() < full) {
+            while (out.size() < full && returnedBytes < fullBytes) {
                 if (cursor == null && !openBatch()) {
                     return false;
                 }
-                if (!readBatch(out, full, parser)) {
+                if (!readBatch(out, full, fullBytes, parser)) {
                     closeBatch();
                     nextOffset = Math.max(nextOffset, batch.nextOffset());
                     at += batch.sizeInBytes();
@@ -148,9 +155,10 @@ final class CompletedFetch implements AutoCloseable {
         }
     }
 
-    private <K, V> boolean readBatch(List<ConsumerRecord<K, V>> out, int full, RecordParser<K, V> parser) {
+    private <K, V> boolean readBatch(
+            List<ConsumerRecord<K, V>> out, int full, long fullBytes, RecordParser<K, V> parser) {
         RecordCursor records = cursor;
-        while (out.size() < full) {
+        while (out.size() < full && returnedBytes < fullBytes) {
             if (isAtUnreadable) {
                 isAtUnreadable = false;
             } else if (records.next()) {
@@ -161,6 +169,7 @@ final class CompletedFetch implements AutoCloseable {
             long offset = records.offset();
             if (offset >= nextOffset) {
                 out.add(parser.parse(partition, records, timestampType).inEpoch(batchEpoch));
+                returnedBytes += records.sizeInBytes();
                 nextOffset = offset + 1;
             }
         }

@@ -210,10 +210,11 @@ final class FetchCollector<K, V> {
     }
 
     private void collectInto(Map<TopicPartition, List<ConsumerRecord<K, V>>> records) {
-        int limit = Math.min(maxPollRecords, partitions.allowedInPoll);
+        int limit = Math.min(maxPollRecords, partitions.allowedInPoll.records);
         int left = limit;
+        long leftBytes = partitions.allowedInPoll.bytes;
         PartitionState state = partitions.firstReady();
-        while (left > 0 && state != null) {
+        while (left > 0 && leftBytes > 0 && state != null) {
             if (!state.isReadable() || (state.failure == null && state.firstRecords() == null)) {
                 partitions.rotate();
             } else {
@@ -223,8 +224,10 @@ final class FetchCollector<K, V> {
                     list = new ArrayList<>(Math.min(left, MAX_INITIAL_RECORDS));
                 }
                 long from = state.position();
-                RuntimeException failure = read(state, list, left);
+                long allowedBytes = state.allowedBytes;
+                RuntimeException failure = read(state, list, left, leftBytes);
                 left -= list.size() - before;
+                leftBytes -= allowedBytes - state.allowedBytes;
                 if (!list.isEmpty()) {
                     records.put(state.partition(), list);
                 } else if (state.position() != from) {
@@ -253,7 +256,7 @@ final class FetchCollector<K, V> {
     }
 
     /** Returns the failure, or null. */
-    private RuntimeException read(PartitionState state, List<ConsumerRecord<K, V>> list, int max) {
+    private RuntimeException read(PartitionState state, List<ConsumerRecord<K, V>> list, int max, long maxBytes) {
         if (state.failure != null) {
             return state.failure;
         }
@@ -262,8 +265,10 @@ final class FetchCollector<K, V> {
         int recordsBefore = list.size();
         int abortsBefore = fetch.abortMarkers();
         int bytesBefore = fetch.remainingBytes();
+        long returnedBefore = fetch.returnedBytes();
         try {
-            boolean more = fetch.read(list, (int) Math.min(max, state.allowedRecords), parser);
+            boolean more = fetch.read(
+                    list, (int) Math.min(max, state.allowedRecords), Math.min(maxBytes, state.allowedBytes), parser);
             state.advance(!more);
             if (!more) {
                 partitions.rotate();
@@ -281,6 +286,7 @@ final class FetchCollector<K, V> {
             throw e;
         } finally {
             state.allowedRecords -= list.size() - recordsBefore;
+            state.allowedBytes -= fetch.returnedBytes() - returnedBefore;
             metrics.passedAborts(fetch.abortMarkers() - abortsBefore);
             metrics.consumed(state, list.size() - recordsBefore, Math.max(0, bytesBefore - fetch.remainingBytes()));
         }

@@ -2,8 +2,10 @@ package io.minikafka.consumer;
 
 import io.minikafka.common.OffsetAndMetadata;
 import io.minikafka.common.TopicPartition;
+import io.minikafka.consumer.ownership.Amount;
 import io.minikafka.consumer.ownership.OwnedPartition;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.LongSupplier;
 
 /** Shows a {@link PartitionState} to its owner. On the polling thread. */
@@ -32,15 +34,17 @@ final class OwnedState implements OwnedPartition {
     }
 
     @Override
-    public Optional<Integer> leaderEpochAt(long offset) {
-        return state.epochBefore(offset + 1);
+    public OptionalLong endOffset() {
+        long end = state.progress.endOffset;
+        return end == PartitionProgress.UNKNOWN ? OptionalLong.empty() : OptionalLong.of(end);
     }
 
     @Override
-    public void limit(int records, int recordsInPoll) {
+    public void limit(Amount ofPartition, Amount ofPoll) {
         boolean wasReadable = state.isReadable();
-        state.allowedRecords = records;
-        partitions.allowedInPoll = recordsInPoll;
+        state.allowedRecords = ofPartition.records;
+        state.allowedBytes = ofPartition.bytes;
+        partitions.allowedInPoll = ofPoll;
         if (!wasReadable && state.isReadable()) {
             partitions.resume(state);
         }

@@ -56,6 +56,8 @@ final class PartitionState {
     boolean queued;
     /** How many more records polls may return. Only a listener limits that. */
     long allowedRecords = Long.MAX_VALUE;
+    /** The same in uncompressed bytes. */
+    long allowedBytes = Long.MAX_VALUE;
 
     PartitionState(TopicPartition partition) {
         this.partition = partition;
@@ -111,7 +113,7 @@ final class PartitionState {
 
     /** Whether a poll may return its records. */
     boolean isReadable() {
-        return !paused && !unsubscribed && allowedRecords > 0;
+        return !paused && !unsubscribed && allowedRecords > 0 && allowedBytes > 0;
     }
 
     void pause(boolean nowPaused) {

@@ -1,6 +1,7 @@
 package io.minikafka.consumer;
 
 import io.minikafka.common.TopicPartition;
+import io.minikafka.consumer.ownership.Amount;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -22,8 +23,8 @@ final class Partitions {
     private final Deque<PartitionState> ready = new ArrayDeque<>();
     private volatile int count; // written by the polling thread only
 
-    /** How many records one poll may return. Only a listener limits that. */
-    int allowedInPoll = Integer.MAX_VALUE;
+    /** How much one poll may return. Only a listener limits that. */
+    Amount allowedInPoll = Amount.UNLIMITED;
     /** Whether a partition may need a fetch. Saves checking all of them in each poll. */
     boolean fetchesDue;
     /** Whether a partition may need a position. */

@@ -58,7 +58,7 @@ final class CompletedFetchTest {
             try (CompletedFetch records = fetched(10, batch(10, 3), batch(13, 1), batch(14, 3))) {
                 assertThat(records.endOffset()).isEqualTo(17);
                 int reads = 0;
-                while (records.read(out, piece, parser)) {
+                while (records.read(out, piece, Long.MAX_VALUE, parser)) {
                     reads++;
                     assertThat(out).hasSize(reads * piece);
                     assertThat(records.nextOffset()).isEqualTo(10 + out.size());
@@ -73,7 +73,7 @@ final class CompletedFetchTest {
     void remainingBytesShrinkWithinABatch() {
         try (CompletedFetch records = fetched(0, batch(0, 10))) {
             int all = records.remainingBytes();
-            records.read(out, 5, parser);
+            records.read(out, 5, Long.MAX_VALUE, parser);
 
             assertThat(records.remainingBytes()).isBetween(all / 3, all * 2 / 3);
         }
@@ -84,7 +84,7 @@ final class CompletedFetchTest {
         ByteBuffer hollow = batch(3, 2);
         hollow.putInt(RecordBatch.LAST_OFFSET_DELTA_AT, 6); // its last records were removed
         try (CompletedFetch records = new CompletedFetch(PARTITION, copy(hollow), 3, List.of(), false)) {
-            assertThat(records.read(out, 10, parser)).isFalse();
+            assertThat(records.read(out, 10, Long.MAX_VALUE, parser)).isFalse();
 
             assertThat(offsets()).containsExactly(3L, 4L);
             assertThat(records.nextOffset()).isEqualTo(10);
@@ -94,11 +94,11 @@ final class CompletedFetchTest {
     @Test
     void recordsBeforeTheOffsetAreSkippedAndNothingElseIsAnError() {
         try (CompletedFetch records = fetched(12, batch(10, 5))) {
-            records.read(out, 10, parser);
+            records.read(out, 10, Long.MAX_VALUE, parser);
             assertThat(offsets()).containsExactly(12L, 13L, 14L);
         }
         try (CompletedFetch records = fetched(20, batch(10, 5))) {
-            assertThatThrownBy(() -> records.read(out, 10, parser))
+            assertThatThrownBy(() -> records.read(out, 10, Long.MAX_VALUE, parser))
                     .isInstanceOf(CorruptRecordException.class)
                     .hasMessageContaining("before it");
         }
@@ -110,7 +110,7 @@ final class CompletedFetchTest {
         bad.put(RecordBatch.MAGIC_AT, (byte) 1);
         try (CompletedFetch records = fetched(0, batch(0, 2), bad)) {
             assertThat(records.hasEndOffset()).isFalse();
-            assertThatThrownBy(() -> records.read(out, 10, parser))
+            assertThatThrownBy(() -> records.read(out, 10, Long.MAX_VALUE, parser))
                     .isInstanceOfSatisfying(
                             CorruptRecordException.class,
                             e -> assertThat(e.offset()).isEqualTo(2))
@@ -127,7 +127,8 @@ final class CompletedFetchTest {
             out.clear();
             ByteBuffer cut = second.duplicate().limit(kept);
             try (CompletedFetch records = fetched(0, first, cut)) {
-                assertThatThrownBy(() -> records.read(out, 10, parser)).isInstanceOf(CorruptRecordException.class);
+                assertThatThrownBy(() -> records.read(out, 10, Long.MAX_VALUE, parser))
+                        .isInstanceOf(CorruptRecordException.class);
                 assertThat(offsets()).containsExactly(0L, 1L);
                 assertThat(records.nextOffset()).isEqualTo(2);
             }

@@ -5,7 +5,7 @@ import io.minikafka.common.TopicPartition;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.consumer.Consumer;
 import io.minikafka.consumer.ConsumerRebalanceListener;
-import io.minikafka.consumer.ConsumerRecord;
+import io.minikafka.consumer.ownership.Amount;
 import io.minikafka.consumer.ownership.OwnedPartition;
 import io.minikafka.consumer.ownership.PartitionOwner;
 import java.time.Duration;
@@ -55,10 +55,17 @@ final class Assignment implements ConsumerRebalanceListener, PartitionOwner {
         return Objects.requireNonNull(cursors.get(partition), () -> partition + " is not assigned");
     }
 
-    /** As {@link Cursor#isFinished}. An interceptor may have given the record a partition that is not assigned. */
-    boolean isFinished(ConsumerRecord<?, ?> record) {
-        Cursor cursor = cursors.get(record.topicPartition());
-        return cursor != null && cursor.isFinished(record.offset(), record.leaderEpoch(), record.timestamp());
+    /** As {@link Cursor#skips}. An interceptor may have given the record a partition that is not assigned. */
+    boolean skips(Task<?, ?> task, long hash) {
+        Cursor cursor = cursors.get(task.partition());
+        return cursor != null && cursor.skips(task, hash);
+    }
+
+    /** Reads those partitions again in which records may have been skipped wrongly. */
+    void rewindRefuted() {
+        for (Cursor cursor : cursors()) {
+            cursor.rewindIfRefuted().ifPresent(offset -> consumer.seek(cursor.partition, offset));
+        }
     }
 
     void advance(Map<TopicPartition, OffsetAndMetadata> positions) {
@@ -86,7 +93,8 @@ final class Assignment implements ConsumerRebalanceListener, PartitionOwner {
                 }
                 // A pause lets the consumer discard fetched records in favour of other partitions. Only idle handlers
                 // are worth that.
-                limit(cursor, records, room.ofAll(), records == 0 && room.hasIdleHandler);
+                Amount amount = new Amount(records, room.bytesOf(cursor.partition));
+                limit(cursor, amount, room.ofAll(), records == 0 && room.hasIdleHandler);
             }
         }
     }
@@ -132,15 +140,20 @@ final class Assignment implements ConsumerRebalanceListener, PartitionOwner {
         cursorsOf(partitions).forEach(this::holdBack);
     }
 
-    /** Waits for running handlers as long as the group allows, so that the next owner does not work on their keys too. */
+    /**
+     * Waits for running handlers as long as the group allows, so that the next owner does not work on their keys too. The group
+     * counts that time from the first revocation, also if it revokes further partitions meanwhile.
+     */
     @Override
     public boolean isReadyToRevoke(Set<TopicPartition> partitions) {
         List<Cursor> revoked = cursorsOf(partitions);
         if (revocation == null || revoked.stream().anyMatch(cursor -> cursor.phase != Cursor.Phase.REVOKING)) {
             revoked.forEach(cursor -> cursor.phase = Cursor.Phase.REVOKING);
             revoked.forEach(this::holdBack);
-            revocation =
-                    Drain.begin(buffer, tasksOf(partitions), eighthOfRebalance().multipliedBy(6));
+            revocation = revocation == null
+                    ? Drain.begin(
+                            buffer, tasksOf(partitions), eighthOfRebalance().multipliedBy(6))
+                    : revocation.extendedTo(tasksOf(partitions));
         }
         return revocation.isOver();
     }
@@ -165,12 +178,12 @@ final class Assignment implements ConsumerRebalanceListener, PartitionOwner {
     }
 
     private void holdBack(Cursor cursor) {
-        limit(cursor, 0, 0, true);
+        limit(cursor, Amount.NONE, Amount.NONE, true);
     }
 
-    private void limit(Cursor cursor, int records, int recordsInPoll, boolean pauses) {
-        cursor.isHeldBack = records == 0;
-        cursor.owned.limit(records, recordsInPoll);
+    private void limit(Cursor cursor, Amount ofPartition, Amount ofPoll, boolean pauses) {
+        cursor.isHeldBack = ofPartition.records == 0;
+        cursor.owned.limit(ofPartition, ofPoll);
         if (pauses != cursor.isPaused) {
             cursor.isPaused = pauses;
             if (pauses) {

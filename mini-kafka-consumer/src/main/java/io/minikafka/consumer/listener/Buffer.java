@@ -126,6 +126,11 @@ final class Buffer<K extends @Nullable Object, V extends @Nullable Object> {
                 .toArray());
     }
 
+    /** In the order in which they were read. */
+    List<Task<K, V>> unfinishedTasks(TopicPartition partition) {
+        return monitor.locked(() -> lanes.containsKey(partition) ? List.copyOf(lanes.get(partition).tasks) : List.of());
+    }
+
     /** Waits for tasks and a free handler. The caller must {@link #end} the turn. Empty when the buffer is closed. */
     Optional<Turn<K, V>> take() {
         return monitor.whenTakeable(() -> {

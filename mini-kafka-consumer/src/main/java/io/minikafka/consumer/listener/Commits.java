@@ -107,7 +107,7 @@ final class Commits {
         Map<TopicPartition, OffsetAndMetadata> offsets = new HashMap<>();
         for (Cursor cursor : cursors) {
             if (cursor.hasPosition()) {
-                OffsetAndMetadata commit = cursor.toCommit(buffer.unfinishedOffsets(cursor.partition));
+                OffsetAndMetadata commit = cursor.toCommit(buffer.unfinishedTasks(cursor.partition));
                 offsets.put(cursor.partition, storesRanges ? commit : new OffsetAndMetadata(commit.offset()));
             }
         }

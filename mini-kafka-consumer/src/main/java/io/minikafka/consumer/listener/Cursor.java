@@ -3,12 +3,19 @@ package io.minikafka.consumer.listener;
 import io.minikafka.common.OffsetAndMetadata;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.consumer.ownership.OwnedPartition;
+import java.util.Collection;
+import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.TreeMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * How far the listener has read an assigned partition, and which of the further records an earlier owner has finished.
+ *
+ * <p>It skips those records on trust, but no commit passes them until all records of their {@link Fingerprint} are read and match
+ * it. If they do not, the partition is read again from the committed offset.
  *
  * <p>Threads: the polling thread.
  */
@@ -31,10 +38,15 @@ final class Cursor {
     boolean isHeldBack;
 
     private final String groupId;
-    private final LogIdentity read = new LogIdentity();
+    /** The ranges of an earlier owner, until the log has confirmed them or is read again. */
     private FinishedRanges inherited = FinishedRanges.NONE;
-    /** Each record below it is finished or in the buffer. */
+    /** Whether the log has other records than the inherited ranges describe. */
+    private boolean isRefuted;
+    /** Each record below it is finished, in the buffer, or skipped on trust. */
     private long position = UNKNOWN;
+
+    private long sum; // of the hashes of all records that were read
+    private long newestTimestamp = -1;
 
     Cursor(OwnedPartition owned, String groupId) {
         this.owned = owned;
@@ -52,38 +64,90 @@ final class Cursor {
                     .filter(commit -> commit.offset() == next)
                     .flatMap(commit -> scope().map(scope -> FinishedRanges.read(commit, scope)))
                     .orElse(FinishedRanges.NONE);
-        } else if (next < position || next >= inherited.end()) {
-            inherited = FinishedRanges.NONE;
+        } else if (inherits()) {
+            checkAt(next);
         }
         position = next;
     }
 
-    /** Notes the next record, and returns whether an earlier owner has finished it. */
-    boolean isFinished(long offset, Optional<Integer> leaderEpoch, long timestamp) {
-        int epoch = leaderEpoch.orElse(-1);
-        read.add(offset, epoch, timestamp);
-        if (offset < inherited.end() && (offset < position || !inherited.identity.includes(offset, epoch, timestamp))) {
-            LOG.warn(
-                    "{} has another record at offset {} than group {} has read before, so all from there on are handled",
-                    partition,
-                    offset,
-                    groupId);
-            inherited = FinishedRanges.NONE;
+    /** Notes the next record. Returns true if an earlier owner has finished it, or if it is going to be read again. */
+    boolean skips(Task<?, ?> task, long hash) {
+        long offset = task.record.offset();
+        long timestamp = task.record.timestamp();
+        if (inherits()) {
+            checkAt(offset);
+            isRefuted |= inherits() && timestamp > inherited.fingerprint.newestTimestamp;
         }
-        return inherited.contains(offset);
+        task.sumBefore = sum;
+        sum += hash;
+        newestTimestamp = Math.max(newestTimestamp, timestamp);
+        return isRefuted ? offset >= inherited.start : inherited.contains(offset);
+    }
+
+    /** Gives up inherited ranges that do not match the log. Returns the offset to which the consumer must go back then. */
+    OptionalLong rewindIfRefuted() {
+        if (!inherits() || (!isRefuted && owned.endOffset().orElse(Long.MAX_VALUE) >= inherited.fingerprint.end)) {
+            return OptionalLong.empty();
+        }
+        long start = inherited.start;
+        LOG.warn(
+                "{} has other records from offset {} on than group {} has read before, so all of them are handled",
+                partition,
+                start,
+                groupId);
+        inherited = FinishedRanges.NONE;
+        isRefuted = false;
+        if (position <= start) {
+            return OptionalLong.empty();
+        }
+        position = start;
+        return OptionalLong.of(start);
     }
 
     /** As {@link FinishedRanges#room}. Inherited ranges did fit, and reading through them only makes them fewer. */
     int roomInRanges(long[] unfinished) {
-        long inheritedOffsets = Math.min(Integer.MAX_VALUE, inherited.end() - position);
+        long inheritedOffsets = Math.min(Integer.MAX_VALUE, inherited.fingerprint.end - position);
         return (int) Math.max(FinishedRanges.room(unfinished, position), inheritedOffsets);
     }
 
-    /** @param unfinished the offsets in the buffer, ascending */
-    OffsetAndMetadata toCommit(long[] unfinished) {
-        read.forgetBefore(unfinished.length == 0 ? position : Math.min(position, unfinished[0]));
-        FinishedRanges finished = FinishedRanges.of(unfinished, position, read, inherited);
-        return scope().map(finished::toCommit).orElseGet(() -> new OffsetAndMetadata(finished.start));
+    /** @param unfinished the partition's tasks in the buffer, in the order in which they were read */
+    OffsetAndMetadata toCommit(Collection<? extends Task<?, ?>> unfinished) {
+        NavigableMap<Long, Long> sumsBefore = new TreeMap<>(); // by offset
+        unfinished.forEach(task -> sumsBefore.put(task.record.offset(), task.sumBefore));
+        sumsBefore.tailMap(position, true).clear();
+        long[] offsets = sumsBefore.keySet().stream().mapToLong(Long::longValue).toArray();
+        sumsBefore.put(position, sum);
+
+        long start = inherits() ? Math.min(inherited.start, sumsBefore.firstKey()) : sumsBefore.firstKey();
+        if (isRefuted || scope().isEmpty()) {
+            return new OffsetAndMetadata(start);
+        }
+        Fingerprint fingerprint = inherits() ? inherited.fingerprint : fingerprintOf(sumsBefore);
+        return FinishedRanges.of(start, offsets, position, fingerprint, inherited)
+                .toCommit(scope().orElseThrow());
+    }
+
+    /** Ends after the last finished record, so that the next owner can confirm it early. */
+    private Fingerprint fingerprintOf(NavigableMap<Long, Long> sumsBefore) {
+        long end = position;
+        while (sumsBefore.containsKey(end - 1)) {
+            end--;
+        }
+        return new Fingerprint(
+                end, sumsBefore.get(end) - sumsBefore.firstEntry().getValue(), newestTimestamp);
+    }
+
+    private boolean inherits() {
+        return inherited != FinishedRanges.NONE;
+    }
+
+    /** All records before the offset have been read. */
+    private void checkAt(long offset) {
+        boolean isComplete = offset >= inherited.fingerprint.end;
+        isRefuted |= offset < position || (isComplete && sum != inherited.fingerprint.sum);
+        if (isComplete && !isRefuted) {
+            inherited = FinishedRanges.NONE;
+        }
     }
 
     private Optional<String> scope() {

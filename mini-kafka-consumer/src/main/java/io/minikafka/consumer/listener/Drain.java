@@ -19,10 +19,12 @@ final class Drain {
     private final Predicate<Task<?, ?>> chosen;
     private final Duration timeout;
     private final Duration catchUp;
-    private final long startNanos = System.nanoTime();
+    private final long startNanos;
     private boolean isCatchUpOver;
 
-    private Drain(Buffer<?, ?> buffer, Predicate<Task<?, ?>> chosen, Duration timeout, Duration catchUp) {
+    private Drain(
+            Buffer<?, ?> buffer, Predicate<Task<?, ?>> chosen, Duration timeout, Duration catchUp, long startNanos) {
+        this.startNanos = startNanos;
         this.catchUp = catchUp;
         this.buffer = buffer;
         this.chosen = chosen;
@@ -31,12 +33,18 @@ final class Drain {
 
     static Drain begin(Buffer<?, ?> buffer, Predicate<Task<?, ?>> chosen, Duration timeout) {
         buffer.cancelTail(chosen);
-        return new Drain(buffer, chosen, timeout, MAX_CATCH_UP);
+        return new Drain(buffer, chosen, timeout, MAX_CATCH_UP, System.nanoTime());
     }
 
     /** Still runs all tasks during the first half of the timeout, because an older broker counts the delivery of a job that goes back. */
     static Drain ofJobs(Buffer<?, ?> buffer, Duration timeout) {
-        return new Drain(buffer, task -> true, timeout, timeout);
+        return new Drain(buffer, task -> true, timeout, timeout, System.nanoTime());
+    }
+
+    /** A drain of more tasks, with the same deadlines. */
+    Drain extendedTo(Predicate<Task<?, ?>> all) {
+        buffer.cancelTail(all);
+        return new Drain(buffer, all, timeout, catchUp, startNanos);
     }
 
     boolean isCatchUpOver() {

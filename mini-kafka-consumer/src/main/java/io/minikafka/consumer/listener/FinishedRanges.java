@@ -12,7 +12,7 @@ import java.util.zip.CRC32C;
 
 /**
  * The offsets of a partition that are finished although an earlier one is not. A commit stores them in its metadata, as {@code
- * listener/1 IDENTITY LENGTHS CHECKSUM}. The {@link RunLengths} begin one before the committed offset, and are of unfinished and finished
+ * listener/1 FINGERPRINT LENGTHS CHECKSUM}. The {@link RunLengths} begin one before the committed offset, and are of unfinished and finished
  * offsets in turn. The checksum also covers the committed offset and a scope that names the group, the topic id and the partition.
  * Metadata that was copied to another offset or place is therefore ignored, like that of another version or program.
  *
@@ -21,7 +21,7 @@ import java.util.zip.CRC32C;
  * <p>Threads: the polling thread. An object does not change once a factory method has returned it.
  */
 final class FinishedRanges {
-    static final FinishedRanges NONE = new FinishedRanges(0, new LogIdentity());
+    static final FinishedRanges NONE = new FinishedRanges(0, new Fingerprint(0, 0, 0));
 
     /** With all other parts, the metadata has less than 4,096 bytes, which is the broker's default limit. */
     private static final int MAX_BITS = 22_000;
@@ -30,29 +30,34 @@ final class FinishedRanges {
 
     private static final String VERSION = "listener/1";
 
-    /** The first offset that is unfinished or unread. */
+    /** The offset to commit. */
     final long start;
 
-    final LogIdentity identity;
+    /** Covers all ranges. */
+    final Fingerprint fingerprint;
+
     private final NavigableMap<Long, Long> ends =
             new TreeMap<>(); // exclusive, by the first offset; no two ranges touch
 
-    private FinishedRanges(long start, LogIdentity identity) {
+    private FinishedRanges(long start, Fingerprint fingerprint) {
         this.start = start;
-        this.identity = identity;
+        this.fingerprint = fingerprint;
     }
 
     /**
-     * Every offset below the position is finished unless it is in {@code unfinished}, which ascends. From the position on, those
-     * that an earlier owner has finished are.
+     * Every offset from the start up to the position is finished unless it is in {@code unfinished}, which ascends. From the
+     * position on, those that an earlier owner has finished are.
      */
-    static FinishedRanges of(long[] unfinished, long position, LogIdentity read, FinishedRanges inherited) {
-        long start = unfinished.length == 0 ? position : Math.min(unfinished[0], position);
-        FinishedRanges ranges = new FinishedRanges(start, read.continuedBy(inherited.identity, position));
-        for (int i = 0; i < unfinished.length; i++) {
-            ranges.add(unfinished[i] + 1, i + 1 < unfinished.length ? Math.min(unfinished[i + 1], position) : position);
+    static FinishedRanges of(
+            long start, long[] unfinished, long position, Fingerprint fingerprint, FinishedRanges inherited) {
+        FinishedRanges ranges = new FinishedRanges(start, fingerprint);
+        long first = start;
+        for (long offset : unfinished) {
+            ranges.add(first, offset);
+            first = offset + 1;
         }
-        inherited.ends.forEach((first, end) -> ranges.add(Math.max(first, position), end));
+        ranges.add(first, position);
+        inherited.ends.forEach((from, end) -> ranges.add(Math.max(from, position), end));
         return ranges;
     }
 
@@ -63,7 +68,7 @@ final class FinishedRanges {
             return NONE;
         }
         try {
-            FinishedRanges ranges = new FinishedRanges(commit.offset(), LogIdentity.parse(parts[1]));
+            FinishedRanges ranges = new FinishedRanges(commit.offset(), Fingerprint.parse(parts[1]));
             List<Long> lengths = RunLengths.read(parts[2]);
             long end = commit.offset() - 1;
             for (int i = 0; i + 1 < lengths.size(); i += 2) {
@@ -80,11 +85,10 @@ final class FinishedRanges {
     /** Has the first ranges, as many as fit. Without any, the metadata is empty. */
     OffsetAndMetadata toCommit(String scope) {
         List<Long> lengths = new ArrayList<>();
-        long describedEnd = identity.describedEnd();
-        long at = start - 1; // an inherited range can begin at the start, and no length may be 0
+        long at = start - 1; // with inherited ranges the start can be finished, and no length may be 0
         int bits = 0;
-        for (Map.Entry<Long, Long> range : ends.headMap(describedEnd).entrySet()) {
-            long end = Math.min(range.getValue(), describedEnd);
+        for (Map.Entry<Long, Long> range : ends.entrySet()) {
+            long end = range.getValue();
             bits += RunLengths.bitsOf(range.getKey() - at) + RunLengths.bitsOf(end - range.getKey());
             if (bits > MAX_BITS) {
                 break;
@@ -93,7 +97,8 @@ final class FinishedRanges {
             at = end;
         }
         return new OffsetAndMetadata(
-                start, lengths.isEmpty() ? "" : metadata(identity.toString(), RunLengths.write(lengths), start, scope));
+                start,
+                lengths.isEmpty() ? "" : metadata(fingerprint.toString(), RunLengths.write(lengths), start, scope));
     }
 
     /**
@@ -118,11 +123,6 @@ final class FinishedRanges {
         return (int) Math.max(0, (MAX_BITS - bits) * 2 / 3 - Math.min(followers, MAX_RESERVED_RECORDS));
     }
 
-    /** The offset after the last range; 0 without one. */
-    long end() {
-        return ends.isEmpty() ? 0 : ends.lastEntry().getValue();
-    }
-
     boolean contains(long offset) {
         Map.Entry<Long, Long> range = ends.floorEntry(offset);
         return range != null && offset < range.getValue();
@@ -131,12 +131,12 @@ final class FinishedRanges {
     /** Ranges are added in ascending order. */
     private void add(long first, long end) {
         if (first < end) {
-            ends.put(!ends.isEmpty() && end() == first ? ends.lastKey() : first, end);
+            ends.put(!ends.isEmpty() && ends.lastEntry().getValue() == first ? ends.lastKey() : first, end);
         }
     }
 
-    private static String metadata(String identity, String lengths, long offset, String scope) {
-        String text = String.join(" ", VERSION, identity, lengths);
+    private static String metadata(String fingerprint, String lengths, long offset, String scope) {
+        String text = String.join(" ", VERSION, fingerprint, lengths);
         CRC32C checksum = new CRC32C();
         checksum.update(String.join(" ", text, Long.toString(offset), scope).getBytes(UTF_8));
         return text + " " + Long.toHexString(checksum.getValue());

@@ -62,6 +62,7 @@ final class GroupSource<K extends @Nullable Object, V extends @Nullable Object> 
             throw unreadable;
         }
         try {
+            assignment.rewindRefuted();
             commits.commitIfDue(assignment.cursors());
             if (shutdown.hasBegun() || unreadable != null || System.nanoTime() - backoffEndNanos < 0) {
                 assignment.holdBack();
@@ -107,8 +108,9 @@ final class GroupSource<K extends @Nullable Object, V extends @Nullable Object> 
         ConsumerRecords<K, V> records = consumer.poll(timeout);
         List<Task<K, V>> unfinished = new ArrayList<>(records.count());
         for (ConsumerRecord<K, V> record : records) {
-            if (!assignment.isFinished(record)) {
-                unfinished.add(tasks.of(record));
+            Task<K, V> task = tasks.of(record);
+            if (!assignment.skips(task, tasks.hashOf(record))) {
+                unfinished.add(task);
             }
         }
         buffer.add(unfinished);
@@ -133,9 +135,10 @@ final class GroupSource<K extends @Nullable Object, V extends @Nullable Object> 
         Cursor cursor = assignment.cursor(failure.topicPartition());
         long offset = failure.offset();
         consumer.seek(cursor.partition, offset + 1);
-        if (!cursor.isFinished(offset, cursor.owned.leaderEpochAt(offset), failure.timestamp())) {
+        Task<K, V> task = tasks.of(failure);
+        if (!cursor.skips(task, tasks.hashOf(failure))) {
             if (unreadables.action == Unreadables.Action.DEAD_LETTER) {
-                buffer.add(List.of(tasks.of(failure)));
+                buffer.add(List.of(task));
             } else {
                 unreadables.onSkip.accept(failure);
                 buffer.countSkipped();

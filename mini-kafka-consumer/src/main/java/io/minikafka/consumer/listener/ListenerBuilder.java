@@ -111,7 +111,8 @@ public final class ListenerBuilder<K extends @Nullable Object, V extends @Nullab
      *
      * @param maxRecords from 1 to 1,000,000. The default is 10,000 for a group, and for a queue four times the records that
      *     its handlers take at once
-     * @param maxBytes of serialized keys, values and headers; the records of one poll may exceed it. The default is 32 MiB
+     * @param maxBytes of serialized keys, values and headers; one record may exceed it, or for a queue those of one
+     *     poll. The default is 32 MiB
      */
     public ListenerBuilder<K, V> buffer(int maxRecords, long maxBytes) {
         bufferRecords = Optional.of(inRange("maxRecords", maxRecords, 1, MAX_BUFFER_RECORDS));

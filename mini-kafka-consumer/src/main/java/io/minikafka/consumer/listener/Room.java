@@ -1,8 +1,9 @@
 package io.minikafka.consumer.listener;
 
 import io.minikafka.common.TopicPartition;
+import io.minikafka.consumer.ownership.Amount;
 
-/** How many more records the buffer takes at one moment. */
+/** How much more the buffer takes at one moment. */
 final class Room {
     final boolean hasIdleHandler;
     private final Shares records;
@@ -18,12 +19,15 @@ final class Room {
         return (int) records.used(partition);
     }
 
-    /** The size of records is not known in advance, so those of one poll may exceed the limit of bytes. */
     int of(TopicPartition partition) {
-        return bytes.room(partition) > 0 ? (int) records.room(partition) : 0;
+        return bytesOf(partition) > 0 ? (int) records.room(partition) : 0;
     }
 
-    int ofAll() {
-        return (int) records.roomOfAll();
+    long bytesOf(TopicPartition partition) {
+        return bytes.room(partition);
+    }
+
+    Amount ofAll() {
+        return new Amount((int) records.roomOfAll(), bytes.roomOfAll());
     }
 }

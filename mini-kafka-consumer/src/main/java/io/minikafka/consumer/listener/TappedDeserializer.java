@@ -28,13 +28,13 @@ final class TappedDeserializer<T extends @Nullable Object> implements Deserializ
     /** What a deserializer got. The bytes and headers are copies, because it or a handler may change them. */
     static final class Input {
         final long checksum;
+        final int headersHash;
         final byte @Nullable [] bytes;
         final List<Header> headers;
 
         private Input(byte[] data, Headers given, boolean copies) {
-            CRC32C crc = new CRC32C();
-            crc.update(data);
-            this.checksum = crc.getValue();
+            this.checksum = checksumOf(data);
+            this.headersHash = given.toList().hashCode();
             this.bytes = copies ? data.clone() : null;
             this.headers = copies ? List.copyOf(given.toList()) : List.of();
         }
@@ -48,11 +48,20 @@ final class TappedDeserializer<T extends @Nullable Object> implements Deserializ
     private boolean inNewPoll;
     private volatile @Nullable Deserializer<T> delegate; // written before the first poll
 
-    /** Without {@code copies}, an input has only its checksum. */
+    /** Without {@code copies}, an input has only its checksum and hash. */
     TappedDeserializer(@Nullable Deserializer<T> given, Key<String> setting, boolean copies) {
         this.delegate = given;
         this.setting = setting;
         this.copies = copies;
+    }
+
+    /** 0 for null. */
+    static long checksumOf(byte @Nullable [] data) {
+        CRC32C crc = new CRC32C();
+        if (data != null) {
+            crc.update(data);
+        }
+        return crc.getValue();
     }
 
     /** Creates the deserializer that the settings name, unless one was given. */

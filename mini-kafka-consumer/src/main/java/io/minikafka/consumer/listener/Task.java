@@ -37,6 +37,8 @@ final class Task<K extends @Nullable Object, V extends @Nullable Object> {
     final Object orderKey;
 
     final long readNanos = System.nanoTime();
+    /** For a {@link Fingerprint}: the running sum of its partition before this record. Only the polling thread uses it. */
+    long sumBefore;
 
     // The buffer's lock guards these fields. While the task is taken, its handler's thread uses the last two without
     // the lock.

@@ -8,6 +8,7 @@ import io.minikafka.consumer.RecordDeserializationException;
 import io.minikafka.consumer.listener.TappedDeserializer.Input;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -28,32 +29,26 @@ final class Tasks<K extends @Nullable Object, V extends @Nullable Object> {
     private final Order order;
     private final boolean keepsOriginals;
     private final TappedDeserializer<K> keys;
-    private final @Nullable Deserializer<V> givenValues;
-    private final TappedDeserializer<V> values; // used only for originals
+    private final TappedDeserializer<V> values;
 
     Tasks(@Nullable Deserializer<K> keys, @Nullable Deserializer<V> values, Order order, boolean keepsOriginals) {
         this.order = order;
         this.keepsOriginals = keepsOriginals;
         this.keys = new TappedDeserializer<>(keys, ConsumerConfig.KEY_DESERIALIZER, keepsOriginals);
-        this.givenValues = values;
-        this.values = new TappedDeserializer<>(values, ConsumerConfig.VALUE_DESERIALIZER, true);
+        this.values = new TappedDeserializer<>(values, ConsumerConfig.VALUE_DESERIALIZER, keepsOriginals);
     }
 
     Deserializer<K> keyDeserializer() {
         return keys;
     }
 
-    /** Null if the consumer has to create it. */
-    @Nullable
     Deserializer<V> valueDeserializer() {
-        return keepsOriginals ? values : givenValues;
+        return values;
     }
 
     void load(ClientSettings settings) {
         keys.load(settings);
-        if (keepsOriginals) {
-            values.load(settings);
-        }
+        values.load(settings);
     }
 
     void pollBegins() {
@@ -72,6 +67,29 @@ final class Tasks<K extends @Nullable Object, V extends @Nullable Object> {
                 bytesOf(failure.valueBuffer()),
                 failure.headers().toList());
         return new Task<>(standInFor(failure), new Object(), original, failure);
+    }
+
+    /** For a {@link Fingerprint}. Of a record that an interceptor has replaced, only the objects are known. */
+    long hashOf(ConsumerRecord<K, V> record) {
+        Input key = keys.inputOf(record);
+        Input value = values.inputOf(record);
+        Input first = key != null ? key : value;
+        return Fingerprint.hash(
+                record.offset(),
+                record.timestamp(),
+                key != null ? key.checksum : Objects.hashCode(record.key()),
+                value != null ? value.checksum : Objects.hashCode(record.value()),
+                first != null ? first.headersHash : record.headers().toList().hashCode());
+    }
+
+    /** The same as for an owner that can read the record. */
+    long hashOf(RecordDeserializationException failure) {
+        return Fingerprint.hash(
+                failure.offset(),
+                failure.timestamp(),
+                TappedDeserializer.checksumOf(bytesOf(failure.keyBuffer())),
+                TappedDeserializer.checksumOf(bytesOf(failure.valueBuffer())),
+                failure.headers().toList().hashCode());
     }
 
     /** The unreadable record without its key and value. */

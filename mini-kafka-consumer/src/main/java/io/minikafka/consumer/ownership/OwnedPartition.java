@@ -3,6 +3,7 @@ package io.minikafka.consumer.ownership;
 import io.minikafka.common.OffsetAndMetadata;
 import io.minikafka.common.TopicPartition;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.LongSupplier;
 
 /** An assigned partition. No method waits. On the polling thread. */
@@ -15,16 +16,16 @@ public interface OwnedPartition {
     /** The last commit that the consumer knows. Before its own first commit, that is the one at which it has started. */
     Optional<OffsetAndMetadata> committed();
 
-    /** The leader epoch of a record before the position, if that is known. */
-    Optional<Integer> leaderEpochAt(long offset);
+    /** The offset up to which the consumer may read, as the broker has last reported it. */
+    OptionalLong endOffset();
 
     /**
-     * Lets later polls return at most {@code records} more records of this partition. Unlike a pause, a limit of 0 never discards
-     * what was fetched or requested.
+     * Limits what later polls return of this partition in total. Unlike a pause, a limit of 0 never discards what was fetched or
+     * requested.
      *
-     * @param recordsInPoll lowers {@code max.poll.records} for all partitions together
+     * @param ofPoll limits each poll, for all partitions together
      */
-    void limit(int records, int recordsInPoll);
+    void limit(Amount ofPartition, Amount ofPoll);
 
     /** Adds these records to the lag in the metrics. Any thread may ask for their number. */
     void countAsLag(LongSupplier unfinishedRecords);

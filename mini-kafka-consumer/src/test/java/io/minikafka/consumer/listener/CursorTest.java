@@ -4,50 +4,53 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.minikafka.common.OffsetAndMetadata;
 import io.minikafka.common.TopicPartition;
-import io.minikafka.consumer.ownership.OwnedPartition;
+import io.minikafka.common.record.Headers;
+import io.minikafka.common.record.TimestampType;
+import io.minikafka.consumer.ConsumerRecord;
 import io.minikafka.testing.Seeds;
 import java.util.ArrayList;
-import java.util.Collection;
-import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Random;
 import java.util.Set;
-import java.util.function.LongSupplier;
+import java.util.function.LongPredicate;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 /** The finished ranges that one owner of a partition commits, and the next one obeys. */
 final class CursorTest {
-    private static final int EPOCH = 3;
     private static final long TIME = 1_767_225_600_000L;
 
-    private final OffsetAndMetadata commit =
-            readUpTo(20, cursor(new OffsetAndMetadata(10))).toCommit(new long[] {12, 13, 17});
+    private final OffsetAndMetadata commit = new Owner(new OffsetAndMetadata(10))
+            .readUpTo(20)
+            .finish(offset -> offset != 12 && offset != 13 && offset != 17)
+            .commit();
 
     @Test
     void theFormatOfTheMetadataIsStable() {
-        assertThat(commit).isEqualTo(new OffsetAndMetadata(12, "listener/1 1767225600000,10:3 dgE 492b133f"));
-        assertThat(finishedOf(cursor(commit))).containsExactly(14L, 15L, 16L, 18L, 19L);
+        assertThat(commit)
+                .isEqualTo(new OffsetAndMetadata(12, "listener/1 20,f3df9117889fea28,1767225600000 dgE 8cd0853b"));
+        assertThat(new Owner(commit).readUpTo(30).skipped).containsExactly(14L, 15L, 16L, 18L, 19L);
     }
 
     @Test
     void withoutAnOvertakenRecordTheMetadataIsEmpty() {
-        Cursor cursor = readUpTo(20, cursor(new OffsetAndMetadata(10)));
+        Owner owner = new Owner(new OffsetAndMetadata(10)).readUpTo(20);
 
-        assertThat(cursor.toCommit(new long[] {18, 19})).isEqualTo(new OffsetAndMetadata(18));
-        assertThat(cursor.toCommit(new long[0])).isEqualTo(new OffsetAndMetadata(20));
+        assertThat(owner.finish(offset -> offset < 18).commit()).isEqualTo(new OffsetAndMetadata(18));
+        assertThat(owner.finish(offset -> true).commit()).isEqualTo(new OffsetAndMetadata(20));
     }
 
     @Test
     void rangesOfAnotherOffsetTopicPartitionOrGroupAreIgnored() {
         assertThat(List.of(
-                        cursor(new OffsetAndMetadata(11, commit.metadata())),
-                        cursor(commit, "other id", 0, "billing"),
-                        cursor(commit, "id", 1, "billing"),
-                        cursor(commit, "id", 0, "other group")))
-                .allSatisfy(cursor -> assertThat(finishedOf(cursor)).isEmpty());
+                        new Owner(new OffsetAndMetadata(11, commit.metadata())),
+                        new Owner(commit, "other id", 0, "billing", OptionalLong.empty()),
+                        new Owner(commit, "id", 1, "billing", OptionalLong.empty()),
+                        new Owner(commit, "id", 0, "other group", OptionalLong.empty())))
+                .allSatisfy(owner -> assertThat(owner.readUpTo(30).skipped).isEmpty());
     }
 
     @Test
@@ -61,30 +64,66 @@ final class CursorTest {
         }
 
         assertThat(foreign)
-                .allSatisfy(text -> assertThat(finishedOf(cursor(new OffsetAndMetadata(12, text))))
+                .allSatisfy(text -> assertThat(new Owner(new OffsetAndMetadata(12, text)).readUpTo(30).skipped)
                         .isEmpty());
     }
 
     @Test
-    void recordsThatReplaceLostOnesAreNotFinished() {
-        for (long[] other : new long[][] {{EPOCH + 1, TIME}, {EPOCH - 1, TIME}, {EPOCH, TIME + 1}}) {
-            Cursor cursor = readUpTo(15, cursor(commit));
+    void noCommitPassesASkippedRecordUntilTheLastFinishedOneIsRead() {
+        Owner owner = new Owner(commit).readUpTo(19).finish(offset -> true);
 
-            assertThat(cursor.isFinished(15, Optional.of((int) other[0]), other[1]))
-                    .isFalse();
-            assertThat(cursor.isFinished(16, Optional.of(EPOCH), TIME)).isFalse();
+        assertThat(owner.commit().offset()).isEqualTo(12);
+        assertThat(new Owner(owner.commit()).readUpTo(20).buffer).isEmpty();
+        assertThat(owner.readUpTo(20).commit()).isEqualTo(new OffsetAndMetadata(20));
+        assertThat(owner.cursor.rewindIfRefuted()).isEmpty();
+    }
+
+    @Test
+    void anyOtherRecordAmongThemMakesTheNextOwnerReadAllAgain() {
+        for (long other = 12; other < 20; other++) {
+            Owner owner = new Owner(commit).readUpTo(other);
+            owner.read(TIME, 1);
+
+            assertThat(owner.readUpTo(25).finish(offset -> true).commit()).isEqualTo(new OffsetAndMetadata(12));
+            assertThat(owner.rewind().readUpTo(25).unfinished())
+                    .containsExactly(LongStream.range(12, 25).toArray());
         }
     }
 
     @Test
-    void aPositionThatMovesBackEndsTheRanges() {
-        Cursor cursor = readUpTo(19, cursor(commit));
+    void aNewerRecordIsNoticedBeforeItOvertakesASkippedOne() {
+        Owner owner = new Owner(commit).readUpTo(17);
 
-        cursor.moveTo(15);
+        owner.read(TIME + 1, 0);
 
-        assertThat(cursor.toCommit(new long[] {12, 13, 17}))
-                .extracting(next -> finishedOf(cursor(next)))
-                .isEqualTo(List.of(14L));
+        assertThat(owner.unfinished()).containsExactly(12, 13);
+        assertThat(owner.cursor.rewindIfRefuted()).hasValue(12);
+    }
+
+    @Test
+    void aLogThatEndsBeforeTheLastFinishedRecordIsReadAgain() {
+        assertThat(new Owner(commit, "id", 0, "billing", OptionalLong.of(19))
+                        .readUpTo(16)
+                        .cursor
+                        .rewindIfRefuted())
+                .hasValue(12);
+        assertThat(new Owner(commit, "id", 0, "billing", OptionalLong.of(20))
+                        .readUpTo(16)
+                        .cursor
+                        .rewindIfRefuted())
+                .isEmpty();
+    }
+
+    @Test
+    void aPositionThatMovesBackEndsTheRangesAndSkipsNothing() {
+        Owner owner = new Owner(commit).readUpTo(19).finish(offset -> true);
+
+        owner.position = 8;
+        owner.readUpTo(15);
+
+        assertThat(owner.commit()).isEqualTo(new OffsetAndMetadata(8));
+        assertThat(owner.rewind().readUpTo(20).unfinished())
+                .containsExactly(LongStream.range(8, 20).toArray());
     }
 
     @Test
@@ -92,91 +131,104 @@ final class CursorTest {
         Random random = new Random(Seeds.one());
         Set<Long> finished = new HashSet<>();
         OffsetAndMetadata last = new OffsetAndMetadata(0);
-        for (int owner = 0; owner < 30; owner++) {
-            Cursor cursor = cursor(last);
-            List<Long> buffer = new ArrayList<>();
-            long position = last.offset();
+        for (int round = 0; round < 30; round++) {
+            Owner owner = new Owner(last);
             for (int poll = random.nextInt(8); poll > 0; poll--) {
-                long end = position + Math.min(10_000 - buffer.size(), cursor.roomInRanges(sorted(buffer)));
-                for (; position < end; position++) {
-                    boolean skipped = cursor.isFinished(position, Optional.of((int) (position / 100_000)), TIME);
-                    assertThat(skipped).isEqualTo(finished.contains(position));
-                    if (!skipped) {
-                        buffer.add(position);
-                    }
-                }
-                cursor.moveTo(position);
-                Collections.shuffle(buffer, random);
-                List<Long> done = buffer.subList(0, random.nextInt(buffer.size() + 1));
-                finished.addAll(done);
-                done.clear();
+                int room = Math.min(10_000 - owner.buffer.size(), owner.cursor.roomInRanges(owner.unfinished()));
+                owner.readUpTo(owner.position + (random.nextBoolean() ? room : random.nextInt(room + 1)));
+                assertThat(owner.cursor.rewindIfRefuted()).isEmpty();
+                assertThat(finished.containsAll(owner.skipped)).isTrue();
+                assertThat(LongStream.of(owner.unfinished()).filter(finished::contains))
+                        .isEmpty();
+                double share = random.nextDouble();
+                owner.finish(offset -> random.nextDouble() < share && finished.add(offset));
             }
-            last = cursor.toCommit(sorted(buffer));
+            last = owner.commit();
             assertThat(last.metadata()).hasSizeLessThan(4096);
+            assertThat(LongStream.range(0, last.offset()).allMatch(finished::contains))
+                    .isTrue();
         }
     }
 
     @Test
     void rangesThatDoNotFitAreLeftOut() {
-        long first = Long.MAX_VALUE / 2;
-        Cursor cursor = cursor(new OffsetAndMetadata(first));
-        LongStream.range(0, 50_000).forEach(i -> cursor.isFinished(first + i, Optional.of((int) i / 3000), TIME));
-        cursor.moveTo(first + 50_000);
+        long first = Long.MAX_VALUE / 4 * 2;
+        OffsetAndMetadata cut = new Owner(new OffsetAndMetadata(first))
+                .readUpTo(first + 50_000)
+                .finish(offset -> offset % 2 == 1)
+                .commit();
 
-        OffsetAndMetadata cut = cursor.toCommit(
-                LongStream.range(0, 25_000).map(i -> first + 2 * i).toArray());
+        Owner next = new Owner(cut).readUpTo(first + 50_000);
 
-        Cursor next = cursor(cut);
         assertThat(cut.metadata()).hasSizeBetween(3700, 4095);
-        assertThat(LongStream.range(0, 50_000)
-                        .filter(i -> next.isFinished(first + i, Optional.of((int) i / 3000), TIME)))
-                .hasSizeBetween(10_000, 11_000)
-                .allMatch(i -> i % 2 == 1);
+        assertThat(next.skipped).hasSizeBetween(10_000, 11_000).allMatch(offset -> offset % 2 == 1);
+        assertThat(next.cursor.rewindIfRefuted()).isEmpty();
     }
 
-    private static long[] sorted(Collection<Long> offsets) {
-        return offsets.stream().mapToLong(Long::longValue).sorted().toArray();
-    }
+    /** A listener that starts at a commit. */
+    private static final class Owner {
+        final Cursor cursor;
+        final List<Task<?, ?>> buffer = new ArrayList<>();
+        final List<Long> skipped = new ArrayList<>();
+        long position;
 
-    private static Cursor readUpTo(long end, Cursor cursor) {
-        LongStream.range(startOf(cursor), end).forEach(offset -> cursor.isFinished(offset, Optional.of(EPOCH), TIME));
-        cursor.moveTo(end);
-        return cursor;
-    }
-
-    private static List<Long> finishedOf(Cursor cursor) {
-        return LongStream.range(startOf(cursor), 30)
-                .filter(offset -> cursor.isFinished(offset, Optional.of(EPOCH), TIME))
-                .boxed()
-                .toList();
-    }
-
-    private static long startOf(Cursor cursor) {
-        return cursor.owned.committed().orElseThrow().offset();
-    }
-
-    private static Cursor cursor(OffsetAndMetadata commit) {
-        return cursor(commit, "id", 0, "billing");
-    }
-
-    private static Cursor cursor(OffsetAndMetadata commit, String topicId, int partition, String group) {
-        Cursor cursor = new Cursor(
-                new Owned(new TopicPartition("orders", partition), Optional.of(topicId), Optional.of(commit)), group);
-        cursor.moveTo(commit.offset());
-        return cursor;
-    }
-
-    private record Owned(TopicPartition partition, Optional<String> topicId, Optional<OffsetAndMetadata> committed)
-            implements OwnedPartition {
-        @Override
-        public Optional<Integer> leaderEpochAt(long offset) {
-            return Optional.empty();
+        Owner(OffsetAndMetadata commit) {
+            this(commit, "id", 0, "billing", OptionalLong.empty());
         }
 
-        @Override
-        public void limit(int records, int recordsInPoll) {}
+        Owner(OffsetAndMetadata commit, String topicId, int partition, String group, OptionalLong end) {
+            TopicPartition id = new TopicPartition("orders", partition);
+            cursor = new Cursor(new FakePartition(id, Optional.of(topicId), Optional.of(commit), end), group);
+            position = commit.offset();
+            cursor.moveTo(position);
+        }
 
-        @Override
-        public void countAsLag(LongSupplier unfinishedRecords) {}
+        void read(long timestamp, long value) {
+            var record = new ConsumerRecord<>(
+                    "orders",
+                    0,
+                    position,
+                    timestamp,
+                    TimestampType.CREATE_TIME,
+                    0,
+                    0,
+                    "",
+                    "",
+                    new Headers(),
+                    Optional.empty());
+            Task<?, ?> task = new Task<>(record, "", null, null);
+            if (cursor.skips(task, Fingerprint.hash(position, timestamp, 0, value, 0))) {
+                skipped.add(position);
+            } else {
+                buffer.add(task);
+            }
+            position++;
+        }
+
+        Owner readUpTo(long end) {
+            while (position < end) {
+                read(TIME, 0);
+            }
+            cursor.moveTo(position);
+            return this;
+        }
+
+        Owner finish(LongPredicate offsets) {
+            buffer.removeIf(task -> offsets.test(task.record.offset()));
+            return this;
+        }
+
+        Owner rewind() {
+            position = cursor.rewindIfRefuted().orElseThrow();
+            return this;
+        }
+
+        long[] unfinished() {
+            return buffer.stream().mapToLong(task -> task.record.offset()).toArray();
+        }
+
+        OffsetAndMetadata commit() {
+            return cursor.toCommit(buffer);
+        }
     }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.minikafka.common.serialization.ByteArrayDeserializer;
 import io.minikafka.consumer.ConsumerRecord;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 final class TasksTest {
@@ -56,6 +57,24 @@ final class TasksTest {
         assertThat(original.key).containsExactly(1);
         assertThat(original.value).isNull();
         assertThat(original.headers).isEmpty();
+    }
+
+    @Test
+    void theHashCoversEveryPartOfARecordAsItWasReceived() {
+        ConsumerRecord<byte[], byte[]> record = read(tasks, new byte[] {1});
+        long hash = tasks.hashOf(record);
+        record.key()[0] = 9;
+        record.headers().add("trace", null);
+        assertThat(tasks.hashOf(record)).isEqualTo(hash).isEqualTo(tasks.hashOf(read(tasks, new byte[] {1})));
+
+        ConsumerRecord<byte[], byte[]> withValue = read(tasks, new byte[] {1});
+        tasks.valueDeserializer().deserialize("orders", withValue.headers(), new byte[] {2});
+        ConsumerRecord<byte[], byte[]> withHeader = record(new byte[] {1});
+        tasks.keyDeserializer().deserialize("orders", withHeader.headers().add("kind", null), withHeader.key());
+
+        assertThat(List.of(record, withValue, withHeader, read(tasks, new byte[] {2})))
+                .map(tasks::hashOf)
+                .doesNotHaveDuplicates();
     }
 
     private static Tasks<byte[], byte[]> tasks(Tasks.Order order, boolean keepsOriginals) {

@@ -12,6 +12,8 @@ import io.minikafka.consumer.listener.Listener;
 import io.minikafka.consumer.listener.ListenerBuilder;
 import io.minikafka.it.TestBroker;
 import io.minikafka.producer.ProducerRecord;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -19,6 +21,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -38,7 +41,7 @@ final class FinishedRangesTest extends ListenerTestBase {
         eventually(() -> assertThat(attempted).containsExactly(1L));
         idle.close();
 
-        assertThat(lastCommit().offset()).isEqualTo(first.offset());
+        assertThat(lastCommit(clients).offset()).isEqualTo(first.offset());
         assertThat(handledByNextOwner()).containsExactly(1L);
     }
 
@@ -68,7 +71,7 @@ final class FinishedRangesTest extends ListenerTestBase {
 
     @Test
     void aResetThatKeepsTheMetadataEndsThem() {
-        commit(new OffsetAndMetadata(0, leaveRanges().metadata()));
+        commit(clients, new OffsetAndMetadata(0, leaveRanges().metadata()));
 
         assertThat(handledByNextOwner()).containsExactly(0L, 1L, 2L, 3L);
     }
@@ -79,8 +82,8 @@ final class FinishedRangesTest extends ListenerTestBase {
 
         admin.deleteTopic(name);
         admin.createTopic(name, 2);
-        fill(clients);
-        commit(old);
+        fill(clients, KEYS);
+        commit(clients, old);
 
         assertThat(handledByNextOwner()).containsExactly(1L, 2L, 3L);
     }
@@ -89,7 +92,7 @@ final class FinishedRangesTest extends ListenerTestBase {
     void theMetadataOfAnotherProgramIsIgnored() {
         leaveRanges();
 
-        commit(new OffsetAndMetadata(1, "bgAKAAA="));
+        commit(clients, new OffsetAndMetadata(1, "bgAKAAA="));
 
         assertThat(handledByNextOwner()).containsExactly(1L, 2L, 3L);
     }
@@ -99,7 +102,7 @@ final class FinishedRangesTest extends ListenerTestBase {
         try (Broker small = TestBroker.start(folder, "offset.metadata.max.bytes=10", "offsets.topic.num.partitions=1");
                 Admin its = new Admin(TestBroker.addressOf(small))) {
             String servers = TestBroker.addressOf(small);
-            fill(new Clients(servers));
+            fill(new Clients(servers), KEYS);
 
             stopAtTheSlowRecord(group("bootstrap.servers", servers, "auto.commit.interval.ms", "3600000"));
 
@@ -107,12 +110,61 @@ final class FinishedRangesTest extends ListenerTestBase {
         }
     }
 
+    @Test
+    void theyDoNotApplyToRecordsThatReplaceLostOnes(@TempDir Path folder) throws Exception {
+        assertThat(handledAfterALoss(folder, List.of("a", "slow", "other", "bad")))
+                .endsWith(1L, 2L, 3L);
+    }
+
+    @Test
+    void theyDoNotApplyToFewerRecordsThanWereLost(@TempDir Path folder) throws Exception {
+        assertThat(handledAfterALoss(folder, List.of("a", "slow", "other"))).endsWith(1L, 2L);
+    }
+
+    /** A broker of directory format 1 starts no new leader epoch after a power cut, and a retried record keeps its timestamp. */
+    private List<Long> handledAfterALoss(Path folder, List<String> others) throws Exception {
+        Path beforeTheLoss = folder.resolve("before");
+        Path afterTheLoss = folder.resolve("after");
+        try (Broker broker = TestBroker.start(beforeTheLoss, "offsets.topic.num.partitions=1");
+                Admin its = new Admin(TestBroker.addressOf(broker))) {
+            its.createTopic(name, 1);
+        }
+        copy(beforeTheLoss, afterTheLoss);
+        OffsetAndMetadata ranges;
+        try (Broker broker = TestBroker.start(beforeTheLoss, "offsets.topic.num.partitions=1")) {
+            String servers = TestBroker.addressOf(broker);
+            fill(new Clients(servers), KEYS);
+            stopAtTheSlowRecord(group("bootstrap.servers", servers));
+            ranges = lastCommit(new Clients(servers));
+        }
+
+        try (Broker broker = TestBroker.start(afterTheLoss, "offsets.topic.num.partitions=1")) {
+            String servers = TestBroker.addressOf(broker);
+            fill(new Clients(servers), others);
+            commit(new Clients(servers), ranges);
+            Listener next = start(group("bootstrap.servers", servers), record -> {});
+
+            eventually(
+                    () -> assertThat(lastCommit(new Clients(servers)).offset()).isEqualTo(others.size()));
+            next.close();
+            return handled;
+        }
+    }
+
+    private static void copy(Path from, Path to) throws IOException {
+        try (Stream<Path> paths = Files.walk(from)) {
+            for (Path path : paths.toList()) {
+                Files.copy(path, to.resolve(from.relativize(path)));
+            }
+        }
+    }
+
     private OffsetAndMetadata leaveRanges() {
-        fill(clients);
+        fill(clients, KEYS);
         stopAtTheSlowRecord(group());
-        assertThat(lastCommit().offset()).isEqualTo(1);
-        assertThat(lastCommit().metadata()).isNotEmpty();
-        return lastCommit();
+        assertThat(lastCommit(clients).offset()).isEqualTo(1);
+        assertThat(lastCommit(clients).metadata()).isNotEmpty();
+        return lastCommit(clients);
     }
 
     private void stopAtTheSlowRecord(ListenerBuilder<String, String> builder) {
@@ -125,10 +177,10 @@ final class FinishedRangesTest extends ListenerTestBase {
         handled.clear();
     }
 
-    /** Each call writes the same records, with the same timestamps. */
-    private void fill(Clients to) {
+    /** All records have the same timestamp. */
+    private void fill(Clients to, List<String> keys) {
         try (var producer = to.producer()) {
-            KEYS.forEach(key -> producer.send(new ProducerRecord<>(name, 0, 4_000L, key, "value")));
+            keys.forEach(key -> producer.send(new ProducerRecord<>(name, 0, 4_000L, key, "value")));
         }
     }
 
@@ -142,14 +194,14 @@ final class FinishedRangesTest extends ListenerTestBase {
         return new TopicPartition(name, 0);
     }
 
-    private OffsetAndMetadata lastCommit() {
-        try (var consumer = clients.consumer("group.id", name)) {
+    private OffsetAndMetadata lastCommit(Clients of) {
+        try (var consumer = of.consumer("group.id", name)) {
             return consumer.committed(Set.of(partition())).get(partition());
         }
     }
 
-    private void commit(OffsetAndMetadata offset) {
-        try (var consumer = clients.consumer("group.id", name)) {
+    private void commit(Clients to, OffsetAndMetadata offset) {
+        try (var consumer = to.consumer("group.id", name)) {
             consumer.commitSync(Map.of(partition(), offset));
         }
     }

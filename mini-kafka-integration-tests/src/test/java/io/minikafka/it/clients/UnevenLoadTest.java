@@ -107,6 +107,18 @@ final class UnevenLoadTest extends ListenerTestBase {
     }
 
     @Test
+    void largeRecordsBehindASlowKeyHoldUpNoOtherPartition() {
+        produce(40, i -> new ProducerRecord<>(name, 0, "slow", "x".repeat(10_000)));
+        Listener listener = start(group().concurrency(2).buffer(1000, 100_000));
+        eventually(() -> assertThat(begun).isNotEmpty());
+
+        produce(1, "a");
+
+        awaitHandled(0L);
+        assertThat(metric(listener, "records-unfinished")).isLessThan(10);
+    }
+
+    @Test
     void everyPartitionOfABacklogKeepsItsHandlerBusy() throws Exception {
         name += "-12";
         admin.createTopic(name, 12);
