@@ -25,8 +25,6 @@ final class DeferredRecord {
     byte[] value;
     private CompletableFuture<UnaryOperator<byte[]>> keyFinisher; // null if the key is final
     private CompletableFuture<UnaryOperator<byte[]>> valueFinisher; // null if the value is final
-    /** The schema whose arrival wakes the sender; null before the record has waited for one. */
-    CompletableFuture<?> awaitedSchema;
 
     long acceptedNanos;
     /** Its share of {@code buffer.memory}, which is at least {@link #batchBytes}. */

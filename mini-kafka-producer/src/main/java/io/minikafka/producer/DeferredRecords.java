@@ -7,6 +7,7 @@ import io.minikafka.common.error.ErrorCode;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -39,6 +40,8 @@ final class DeferredRecords {
 
     private final ReentrantLock lock = new ReentrantLock(); // guards adding a record, and removing a topic
     private final Map<String, Deque<DeferredRecord>> topics = new ConcurrentHashMap<>(); // no queue is empty
+    /** By schema, the one callback that wakes the sender at its arrival, however many records wait for it and expire. */
+    private final IdentityHashMap<CompletableFuture<?>, CompletableFuture<?>> wakeups = new IdentityHashMap<>();
     /** The memory of the records that have just left. It pays for their batches, so an accepted record never lacks memory. */
     private long creditBytes;
 
@@ -99,8 +102,9 @@ final class DeferredRecords {
         long delayNanos = PartitionQueue.NEVER;
         for (Deque<DeferredRecord> records : topics.values()) {
             DeferredRecord first = records.getFirst();
-            CompletableFuture<?> awaited = first.isDraft() ? first.awaitedSchema : first.metadata;
-            boolean waits = awaited != null && !awaited.isDone();
+            boolean waits = first.isDraft()
+                    ? wakeups.containsKey(first.missingSchema())
+                    : first.metadata != null && !first.metadata.isDone();
             delayNanos = Math.min(delayNanos, waits ? untilExpiryNanos(first) : 0);
         }
         return delayNanos;
@@ -222,9 +226,9 @@ final class DeferredRecords {
             fail(topic, record, new BrokerException(ErrorCode.REQUEST_TIMED_OUT, message));
             return true;
         }
-        if (record.awaitedSchema != schema) {
-            record.awaitedSchema = schema;
-            var unused = schema.whenComplete((found, refusal) -> accumulator.wakeSender());
+        if (!wakeups.containsKey(schema)) {
+            wakeups.keySet().removeIf(CompletableFuture::isDone);
+            wakeups.put(schema, schema.whenComplete((found, refusal) -> accumulator.wakeSender()));
         }
         return false;
     }

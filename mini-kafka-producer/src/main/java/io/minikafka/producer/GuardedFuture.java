@@ -5,13 +5,16 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** A future that throws instead of blocking the thread that would have to complete it. Its dependent stages do the same. */
+/**
+ * A future that throws instead of blocking the thread that would have to complete it. Its dependent stages do the same. Once their
+ * record is done, they may wait for another thread or for another record, so they throw only after {@code delivery.timeout.ms}.
+ */
 abstract class GuardedFuture<T> extends CompletableFuture<T> {
     private static final String MESSAGE =
             "the producer's thread cannot wait for a record that it has yet to send; use thenCompose or a callback";
 
-    /** Whether the record is not done, and only the calling thread can change that. */
-    abstract boolean needsCallersThread();
+    /** The future of the record with which this one began. */
+    abstract SendFuture origin();
 
     @Override
     public final T join() {
@@ -28,38 +31,48 @@ abstract class GuardedFuture<T> extends CompletableFuture<T> {
     /** Throws immediately what it would throw after the timeout. */
     @Override
     public final T get(long timeout, TimeUnit unit) throws InterruptedException, ExecutionException, TimeoutException {
-        if (!isDone() && needsCallersThread()) {
+        if (blocksProducer() && !origin().isDone()) {
             throw new TimeoutException(MESSAGE);
         }
         return super.get(timeout, unit);
     }
 
-    private void refuseDeadlock() {
-        if (!isDone() && needsCallersThread()) {
-            throw new IllegalStateException(MESSAGE);
-        }
+    @Override
+    public final <U> CompletableFuture<U> newIncompleteFuture() {
+        return new Stage<>(origin()); // a long chain must not keep its earlier stages
     }
 
-    @Override
-    public <U> CompletableFuture<U> newIncompleteFuture() {
-        return new Stage<>(this);
+    private boolean blocksProducer() {
+        ProducerThread thread = origin().thread();
+        return !isDone() && thread != null && thread.isCurrent();
+    }
+
+    private void refuseDeadlock() {
+        if (!blocksProducer()) {
+            return;
+        }
+        if (!origin().isDone()) {
+            throw new IllegalStateException(MESSAGE);
+        }
+        long timeoutMs = origin().thread().deliveryTimeoutMs;
+        CompletableFuture<Boolean> ended = new CompletableFuture<>();
+        var unused = whenComplete((result, failure) -> ended.complete(true));
+        if (!ended.completeOnTimeout(false, timeoutMs, TimeUnit.MILLISECONDS).join()) {
+            throw new IllegalStateException(
+                    "a stage has not completed within " + timeoutMs + " ms (delivery.timeout.ms); " + MESSAGE);
+        }
     }
 
     private static final class Stage<T> extends GuardedFuture<T> {
-        private final GuardedFuture<?> send;
+        private final SendFuture origin;
 
-        Stage(GuardedFuture<?> send) {
-            this.send = send;
+        Stage(SendFuture origin) {
+            this.origin = origin;
         }
 
         @Override
-        boolean needsCallersThread() {
-            return send.needsCallersThread();
-        }
-
-        @Override
-        public <U> CompletableFuture<U> newIncompleteFuture() {
-            return new Stage<>(send); // a long chain must not keep its earlier stages
+        SendFuture origin() {
+            return origin;
         }
     }
 }

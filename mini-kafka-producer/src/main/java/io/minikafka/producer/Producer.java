@@ -35,6 +35,10 @@ public interface Producer<K, V> extends AutoCloseable {
      * REQUEST_TIMED_OUT if no broker was reached in time. After REQUEST_TIMED_OUT a record may still have been written.
      * Completing or cancelling the future does not stop the record.
      *
+     * <p>Callbacks and dependent stages run on the producer's thread, and must not wait for a record. There, {@code join} and
+     * {@code get} of this future and its stages throw instead of hanging. A future from {@link CompletableFuture#allOf} or
+     * {@link CompletableFuture#anyOf} cannot do that, so continue it with {@code thenRun}.
+     *
      * @param callback called before the future completes, see {@link Callback}; may be null
      * @throws SerializationException if key or value cannot be serialized
      * @throws IllegalStateException if the producer is closed, or has a {@code transactional.id} and no open transaction
@@ -51,8 +55,9 @@ public interface Producer<K, V> extends AutoCloseable {
      * runs later, on another thread. So do not change a key or value object that your own partitioner reads. A record for a
      * partition that the broker does not know fails with UNKNOWN_TOPIC_OR_PARTITION.
      *
-     * <p>With Mini Kafka's schema serializers, a record waits in the same way for the id of its schema. If the registry refuses the
-     * schema, or the data does not fit the registered one, the future of such a record fails with a {@link SerializationException}.
+     * <p>Mini Kafka's schema serializers block until they know the id of a schema, unless {@code schema.lookup.async} is true. Then a
+     * record waits for the id in the buffer. If the registry refuses the schema, or the data does not fit the registered one, the
+     * future of such a record fails with the {@link SerializationException} that the call would otherwise throw.
      *
      * <p>If {@code buffer.memory} is exhausted, the returned future has already failed with a {@link BufferExhaustedException}.
      *

@@ -19,9 +19,11 @@ final class RecordAppender<K, V> {
     private final FieldSerializer<K> keys;
     private final FieldSerializer<V> values;
     private final boolean needsOwnHeaders;
+    private final boolean defersSchemas;
     private final PartitionChooser partitions;
     private final RecordSizes sizes;
     private final ProducerLoop loop;
+    private final ProducerThread thread;
     private final TopicLookup lookup;
 
     RecordAppender(ProducerConfig config, Plugins<K, V> plugins, ProducerLoop loop, TopicLookup lookup) {
@@ -29,9 +31,11 @@ final class RecordAppender<K, V> {
         this.keys = new FieldSerializer<>(plugins.keySerializer(), "key");
         this.values = new FieldSerializer<>(plugins.valueSerializer(), "value");
         this.needsOwnHeaders = !interceptors.isEmpty() || keys.usesHeaders() || values.usesHeaders();
+        this.defersSchemas = config.asyncSchemaLookup && (keys.mayWait() || values.mayWait());
         this.partitions = new PartitionChooser(plugins.partitioner(), loop.available(), config);
         this.sizes = new RecordSizes(config);
         this.loop = loop;
+        this.thread = new ProducerThread(loop.eventLoop(), config.deliveryTimeoutMs);
         this.lookup = lookup;
     }
 
@@ -50,11 +54,12 @@ final class RecordAppender<K, V> {
             if (needsOwnHeaders) {
                 original.freezeHeaders();
             }
-            future.completesOn(loop.eventLoop());
+            future.completesOn(thread);
             return future;
         } catch (BrokerException e) {
             loop.recordFailed(e);
             SendFuture future = new SendFuture(-1, -1, -1, completion);
+            future.completesOn(thread);
             future.fail(namedPartition(record), e);
             return future;
         } catch (RuntimeException e) {
@@ -96,7 +101,7 @@ final class RecordAppender<K, V> {
         }
         byte[] key;
         byte[] value;
-        if (waitNanos == PartitionQueue.NO_WAIT && (keys.mayWait() || values.mayWait())) {
+        if (waitNanos == PartitionQueue.NO_WAIT && defersSchemas) {
             Draft keyDraft = keys.draft(topic, ownHeaders, record.key());
             Draft valueDraft = values.draft(topic, ownHeaders, record.value());
             if (keyDraft.finisher != null || valueDraft.finisher != null) {

@@ -1,7 +1,6 @@
 package io.minikafka.producer;
 
 import io.minikafka.common.TopicPartition;
-import io.netty.channel.EventLoop;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -16,7 +15,7 @@ final class SendFuture extends GuardedFuture<RecordMetadata> {
     private final int keySize;
     private final int valueSize;
     private Callback callback; // null without a callback, and after the call
-    private EventLoop loop; // null in a mock
+    private ProducerThread thread;
     /** The next record of the batch; null for the last one, and when this one is done. */
     SendFuture next;
 
@@ -28,13 +27,18 @@ final class SendFuture extends GuardedFuture<RecordMetadata> {
     }
 
     /** Call it before the application gets the future. */
-    void completesOn(EventLoop producerLoop) {
-        loop = producerLoop;
+    void completesOn(ProducerThread producerThread) {
+        thread = producerThread;
+    }
+
+    /** Null in a mock. */
+    ProducerThread thread() {
+        return thread;
     }
 
     @Override
-    boolean needsCallersThread() {
-        return loop != null && !isDone() && loop.inEventLoop();
+    SendFuture origin() {
+        return this;
     }
 
     /** Ends the list that begins here after {@code count} futures. Returns the rest, or null. */

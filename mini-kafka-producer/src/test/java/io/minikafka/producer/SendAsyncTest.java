@@ -2,10 +2,15 @@ package io.minikafka.producer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
+import static org.assertj.core.api.InstanceOfAssertFactories.THROWABLE;
 import static org.awaitility.Awaitility.await;
 
+import io.minikafka.common.client.DraftingSerializer;
 import io.minikafka.common.error.ErrorCode;
 import io.minikafka.common.serialization.ByteArraySerializer;
+import io.minikafka.common.serialization.Serializer;
+import io.minikafka.common.serialization.StringSerializer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,6 +19,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.UnaryOperator;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -63,6 +69,55 @@ final class SendAsyncTest extends ProducerTestBase {
 
         assertThat(checked).succeedsWithin(Duration.ofSeconds(30));
         assertThat(producer.send(order("2")).join().offset()).isEqualTo(2);
+    }
+
+    @Test
+    void aStageThatWaitsForAnotherRecordBlocksTheProducersThreadOnlyForTheDeliveryTimeout() {
+        broker.createTopic("orders", 1);
+        var producer = producer("request.timeout.ms", 300, "delivery.timeout.ms", 300);
+        var done = producer.send(order("0")).exceptionally(expired -> null);
+        done.join();
+        CompletableFuture<Throwable> thrown = new CompletableFuture<>();
+
+        producer.send(
+                order("1"),
+                (written, failure) ->
+                        thrown.complete(catchThrowable(done.thenCompose(first -> producer.send(order("2")))::join)));
+
+        assertThat(thrown)
+                .succeedsWithin(Duration.ofSeconds(20), THROWABLE)
+                .isInstanceOf(IllegalStateException.class)
+                .hasMessageContainingAll("producer's thread", "300 ms (delivery.timeout.ms)");
+    }
+
+    @Test
+    void recordsThatExpireLeaveNoCallbacksAtTheirSchema() {
+        CompletableFuture<UnaryOperator<byte[]>> schema = new CompletableFuture<>();
+        final class Unanswered implements Serializer<String>, DraftingSerializer<String> {
+            @Override
+            public byte[] serialize(String topic, String data) {
+                throw new AssertionError("sendAsync must not wait for the schema");
+            }
+
+            @Override
+            public Draft draft(String topic, String data) {
+                return new Draft(new byte[1], schema);
+            }
+        }
+        Map<String, Object> settings = Map.of(
+                "bootstrap.servers", broker.address(),
+                "schema.lookup.async", true,
+                "linger.ms", 0,
+                "request.timeout.ms", 50,
+                "delivery.timeout.ms", 50);
+
+        try (var producer = new MiniKafkaProducer<>(settings, new StringSerializer(), new Unanswered())) {
+            for (String value : numbers(5)) {
+                assertFailed(producer.sendAsync(order(value)), ErrorCode.REQUEST_TIMED_OUT, "schema registry");
+            }
+        }
+
+        assertThat(schema.getNumberOfDependents()).isLessThanOrEqualTo(1);
     }
 
     @Test

@@ -49,7 +49,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code sendAsync} does not wait for the schema registry. Each test begins with a server that never answers. */
+/** With {@code schema.lookup.async}, {@code sendAsync} does not wait for the schema registry. Each test begins with a server that never answers. */
 @Timeout(40)
 final class SendAsyncWithSchemasTest {
     private static final org.apache.avro.Schema ORDER =
@@ -215,6 +215,20 @@ final class SendAsyncWithSchemasTest {
         assertThat(written.get("note")).hasToString(note);
     }
 
+    @Test
+    void byDefaultTheCallWaitsForTheRegistryAndThrowsItsRefusal() throws IOException {
+        startBroker();
+        Map<String, Object> settings = settings("auto.register.schemas", false);
+        settings.put("key.serializer", StringSerializer.class);
+        settings.put("value.serializer", AvroSerializer.class);
+
+        try (var producer = new MiniKafkaProducer<Object, Object>(settings)) {
+            assertThatThrownBy(() -> producer.sendAsync(new ProducerRecord<>("orders", "tea")))
+                    .isInstanceOf(SerializationException.class)
+                    .hasMessageContaining("orders-value");
+        }
+    }
+
     private void startBroker() throws IOException {
         silent.close();
         broker = TestBroker.start(folder, "port=" + silent.getLocalPort(), "offsets.topic.num.partitions=1");
@@ -224,6 +238,7 @@ final class SendAsyncWithSchemasTest {
         Map<String, Object> settings = settings(more);
         settings.putIfAbsent("key.serializer", StringSerializer.class);
         settings.put("value.serializer", values);
+        settings.put("schema.lookup.async", true);
         Producer<Object, Object> producer = new MiniKafkaProducer<>(settings);
         producers.add(producer);
         return producer;
