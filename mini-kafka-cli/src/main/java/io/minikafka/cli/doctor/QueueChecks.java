@@ -2,6 +2,7 @@ package io.minikafka.cli.doctor;
 
 import io.minikafka.admin.ConfigEntry;
 import io.minikafka.cli.connection.Session;
+import io.minikafka.cli.queues.JobExpiry;
 import io.minikafka.cli.queues.QueueQuery;
 import io.minikafka.cli.terminal.Amount;
 import io.minikafka.cli.terminal.SafeText;
@@ -19,7 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
-import java.util.function.ToLongFunction;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** Looks for queues that are held up, or that lose records. Finds nothing where there are no share groups. */
@@ -32,15 +33,16 @@ final class QueueChecks {
     private static final int MAX_KEY_BYTES = 100;
 
     private final BiFunction<TopicPartition, Long, Optional<byte[]>> keys;
-    private final ToLongFunction<String> retentionMs;
+    private final Function<String, Map<String, String>> configs;
 
     /**
      * @param keys returns the key of the record at an offset; empty if it has none, or cannot be read
-     * @param retentionMs of a topic; negative if its records never expire
+     * @param configs of a topic; empty if this user may not see them
      */
-    QueueChecks(BiFunction<TopicPartition, Long, Optional<byte[]>> keys, ToLongFunction<String> retentionMs) {
+    QueueChecks(
+            BiFunction<TopicPartition, Long, Optional<byte[]>> keys, Function<String, Map<String, String>> configs) {
         this.keys = keys;
-        this.retentionMs = retentionMs;
+        this.configs = configs;
     }
 
     /** Describes the share groups. */
@@ -57,11 +59,28 @@ final class QueueChecks {
         if (queues.isEmpty()) {
             return List.of();
         }
-        Map<String, Long> retentions = new HashMap<>();
-        return new QueueChecks(
-                        (partition, offset) -> key(session, partition, offset),
-                        topic -> retentions.computeIfAbsent(topic, name -> retentionMs(session, name)))
-                .of(queues);
+        Map<String, Map<String, String>> known = new HashMap<>();
+        QueueChecks checks = new QueueChecks(
+                (partition, offset) -> key(session, partition, offset),
+                topic -> known.computeIfAbsent(topic, name -> configs(session, name)));
+        List<Finding> findings = new ArrayList<>(checks.of(queues));
+        queues.forEach(queue -> findings.addAll(checks.ofExpiry(queue)));
+        return findings;
+    }
+
+    /** A risk, even while nothing is held up. */
+    private List<Finding> ofExpiry(DescribeQueues.Group queue) {
+        return queue.partitions.stream()
+                .map(one -> one.partition.topic())
+                .distinct()
+                .flatMap(topic -> JobExpiry.of(configs.apply(topic))
+                        .map(expiry -> Finding.warn(
+                                CHECK,
+                                queue.groupId + " reads " + topic + ", whose " + expiry.cause()
+                                        + " can delete unfinished records",
+                                expiry.remedyFor(queue.groupId)))
+                        .stream())
+                .toList();
     }
 
     List<Finding> of(List<DescribeQueues.Group> queues) {
@@ -185,7 +204,7 @@ final class QueueChecks {
                         Math::max));
         List<Finding> findings = new ArrayList<>();
         oldestMs.keySet().stream().sorted().forEach(topic -> {
-            long limitMs = retentionMs.applyAsLong(topic);
+            long limitMs = retentionMs(configs.apply(topic));
             if (limitMs >= 0 && oldestMs.get(topic) >= limitMs - limitMs / 4) {
                 findings.add(Finding.warn(
                         CHECK,
@@ -247,12 +266,18 @@ final class QueueChecks {
                 .map(record -> record.key);
     }
 
-    private static long retentionMs(Session session, String topic) {
-        List<ConfigEntry> configs = session.getIfAllowed(
-                        session.admin().describeConfigs(List.of(topic)).value(topic))
-                .orElse(List.of());
-        return BrokerChecks.value(configs, "cleanup.policy").contains("delete")
-                ? Long.parseLong(BrokerChecks.value(configs, "retention.ms"))
+    /** Negative if records never expire. */
+    private static long retentionMs(Map<String, String> configs) {
+        return configs.getOrDefault("cleanup.policy", "").contains("delete")
+                ? Long.parseLong(configs.get("retention.ms"))
                 : -1;
+    }
+
+    private static Map<String, String> configs(Session session, String topic) {
+        return session
+                .getIfAllowed(session.admin().describeConfigs(List.of(topic)).value(topic))
+                .orElse(List.of())
+                .stream()
+                .collect(Collectors.toMap(ConfigEntry::name, ConfigEntry::value));
     }
 }
