@@ -8,7 +8,6 @@ import io.minikafka.common.acl.AclPermission;
 import io.minikafka.common.acl.PatternType;
 import io.minikafka.common.acl.ResourceType;
 import io.netty.util.NetUtil;
-import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
@@ -117,14 +116,19 @@ final class AclEntries {
                 : value.name();
     }
 
-    /** In the form that the broker stores. */
     private static String host(Value value) {
         String text = value.text().orElse(Acl.ANY);
-        InetAddress address = NetUtil.createInetAddressFromIpAddressString(text);
-        if (address == null && !text.equals(Acl.ANY)) {
+        Optional<String> address = address(text);
+        if (address.isEmpty() && !text.equals(Acl.ANY)) {
             value.refuse("is '" + text + "'", "an IP address, or '*'");
         }
-        return address == null ? text : address.getHostAddress().replaceFirst("%.*", "");
+        return address.orElse(text);
+    }
+
+    /** In the form that the broker stores. Empty if the text is no IP address. */
+    static Optional<String> address(String text) {
+        return Optional.ofNullable(NetUtil.createInetAddressFromIpAddressString(text))
+                .map(address -> address.getHostAddress().replaceFirst("%.*", ""));
     }
 
     private static List<AclOperation> operations(Value value) {

@@ -5,15 +5,17 @@ import io.minikafka.cli.connection.Session;
 import io.minikafka.cli.failure.CliException;
 import io.minikafka.common.acl.Acl;
 import io.minikafka.common.acl.AclFilter;
-import io.minikafka.common.acl.AclPermission;
+import io.minikafka.common.config.Nearest;
 import io.minikafka.common.error.ErrorCode;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
-/** Plans the section {@code acls}. */
+/** Plans the section {@code acls}. It runs last, because new ACLs must not take what the other changes need. */
 final class AclPlanner {
     private static final String KIND = "acl";
 
@@ -34,20 +36,47 @@ final class AclPlanner {
         }
         int line = missing.values().stream().findFirst().orElse(Problems.NO_LINE);
         Optional<List<Acl>> existing = plan.cluster.acls();
-        if (existing.isEmpty() && !missing.isEmpty()) {
-            plan.problems.add(line, "this broker has no ACLs; it has them if it starts with --secure");
+        if (existing.isEmpty()) {
+            if (!missing.isEmpty()) {
+                plan.problems.add(line, "this broker has no ACLs; it has them if it starts with --secure");
+            }
+            return;
         }
         List<Acl> surplus = new ArrayList<>();
-        for (Acl acl : existing.orElse(List.of())) {
-            if (missing.remove(acl) == null && plan.prunes(Setup.ACLS)) {
+        for (Acl acl : existing.get()) {
+            if (missing.remove(acl) == null
+                    && plan.prunes(Setup.ACLS)
+                    && plan.setup.scope().has(acl)) {
+                plan.requireComplete(Setup.ACLS);
                 surplus.add(acl);
             }
         }
         if (!missing.isEmpty() || !surplus.isEmpty()) {
             plan.validate(line, this::requireAllowed);
+            change(existing.get(), missing, surplus);
         }
-        missing.forEach(this::create);
-        surplus.forEach(this::delete);
+    }
+
+    private void change(List<Acl> existing, Map<Acl, Integer> missing, List<Acl> surplus) {
+        Set<Acl> remaining = new HashSet<>(existing);
+        remaining.addAll(missing.keySet());
+        surplus.forEach(remaining::remove);
+        Set<String> users = UserPlanner.remaining(plan);
+        Lockout lockout = new Lockout(plan, existing, remaining);
+        AccessEffects effects =
+                new AccessEffects(existing, remaining, plan.cluster.allowsWithoutAcls(), users, this::isExempt);
+        missing.forEach((acl, line) -> {
+            check(acl, line, users);
+            plan.add(lockout.stageToCreate(acl), create(acl, effects.of(acl, Change.Action.CREATE)));
+        });
+        surplus.forEach(acl ->
+                plan.add(lockout.stageToDelete(acl), delete(acl, effects.of(acl, Change.Action.DELETE))));
+        lockout.check(missing.keySet());
+    }
+
+    private boolean isExempt(String principal) {
+        Setup.User listed = plan.setup.users().get(principal.substring(Acl.USER.length()));
+        return (listed != null && listed.admin().orElse(false)) || plan.cluster.isExempt(principal);
     }
 
     private void requireAllowed() {
@@ -60,25 +89,35 @@ final class AclPlanner {
         }
     }
 
-    private void create(Acl acl, int line) {
+    /** Users whom a certificate or an identity provider names are not known either, so an unknown one is no problem. */
+    private void check(Acl acl, int line, Set<String> users) {
         if (plan.options.force() || plan.validate(line, () -> names.check(acl))) {
             AclNames.warn(plan.streams, acl);
         }
-        plan.add(
-                acl.permission == AclPermission.DENY ? Plan.Stage.ADD_DENY_ACLS : Plan.Stage.ADD_ALLOW_ACLS,
-                Change.create(
-                        KIND,
-                        AclEntries.describe(acl),
-                        List.of(),
-                        () -> session.get(session.admin().createAcls(List.of(acl)))));
+        String user = acl.principal.substring(Acl.USER.length());
+        if (!user.equals(Acl.ANY) && !users.isEmpty() && !users.contains(user)) {
+            plan.warn("there is no user " + user + ", whom a new ACL names; "
+                    + Nearest.hint(user, users, "mini-kafka users list shows all users"));
+        }
     }
 
-    private void delete(Acl acl) {
-        plan.add(
-                acl.permission == AclPermission.DENY ? Plan.Stage.DELETE_DENY_ACLS : Plan.Stage.DELETE_ALLOW_ACLS,
-                Change.delete(
+    private Change create(Acl acl, AccessEffects.Effects effects) {
+        Change change = Change.create(
+                KIND,
+                AclEntries.describe(acl),
+                List.of(),
+                () -> session.get(session.admin().createAcls(List.of(acl))));
+        return effects.isLoss()
+                ? change.withRisk(Change.Risk.ACCESS, effects.lines())
+                : change.withEffects(effects.lines());
+    }
+
+    private Change delete(Acl acl, AccessEffects.Effects effects) {
+        return Change.delete(
                         KIND,
                         AclEntries.describe(acl),
-                        () -> session.get(session.admin().deleteAcls(List.of(AclFilter.of(acl))))));
+                        Change.Risk.ACCESS,
+                        () -> session.get(session.admin().deleteAcls(List.of(AclFilter.of(acl)))))
+                .withEffects(effects.lines());
     }
 }

@@ -1,23 +1,50 @@
 package io.minikafka.cli.setup;
 
 import com.fasterxml.jackson.core.JsonGenerator;
+import io.minikafka.cli.terminal.Amount;
 import io.minikafka.cli.terminal.SafeText;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
-import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * One difference between the file and the cluster, and the requests that remove it.
  *
  * @param kind such as "topic"
- * @param loss what cannot be undone; the change then needs confirmation
+ * @param risks why a person should confirm it
+ * @param effects what it means for records, jobs and users
  */
-record Change(Action action, String kind, String name, List<Field> fields, Optional<String> loss, Runnable requests) {
+record Change(
+        Action action,
+        String kind,
+        String name,
+        List<Field> fields,
+        Set<Risk> risks,
+        List<String> effects,
+        Runnable requests) {
+    private static final int MAX_SHOWN_EFFECTS = 20;
+
     enum Action {
         CREATE,
         UPDATE,
         DELETE
+    }
+
+    enum Risk {
+        DATA("can delete data"),
+        ACCESS("can change who has access"),
+        EXPIRY("can let jobs expire"),
+        KEYS("can move keys to other partitions"),
+        QUOTA("can lift a limit");
+
+        final String text;
+
+        Risk(String text) {
+            this.text = text;
+        }
     }
 
     /** @param before empty text if there was no value */
@@ -27,23 +54,32 @@ record Change(Action action, String kind, String name, List<Field> fields, Optio
         List<Field> values = fields.stream()
                 .map(field -> new Field(field.name, "", field.after))
                 .toList();
-        return new Change(Action.CREATE, kind, name, values, Optional.empty(), requests);
+        return new Change(Action.CREATE, kind, name, values, Set.of(), List.of(), requests);
     }
 
     static Change update(String kind, String name, List<Field> fields, Runnable requests) {
-        return new Change(Action.UPDATE, kind, name, fields, Optional.empty(), requests);
+        return new Change(Action.UPDATE, kind, name, fields, Set.of(), List.of(), requests);
     }
 
-    static Change delete(String kind, String name, Runnable requests) {
-        return new Change(Action.DELETE, kind, name, List.of(), Optional.empty(), requests);
+    static Change delete(String kind, String name, Risk risk, Runnable requests) {
+        return new Change(Action.DELETE, kind, name, List.of(), Set.of(risk), List.of(), requests);
     }
 
-    Change withLoss(Optional<String> what) {
-        return new Change(action, kind, name, fields, what, requests);
+    Change withEffects(List<String> more) {
+        List<String> all = Stream.concat(effects.stream(), more.stream()).toList();
+        return new Change(action, kind, name, fields, risks, all, requests);
     }
 
+    /** The change has this risk unless there are no such effects. */
+    Change withRisk(Risk risk, List<String> more) {
+        Set<Risk> all = EnumSet.of(risk);
+        all.addAll(risks);
+        return more.isEmpty() ? this : new Change(action, kind, name, fields, all, effects, requests).withEffects(more);
+    }
+
+    /** Whether a script needs {@code --yes}. */
     boolean needsConfirmation() {
-        return action == Action.DELETE || loss.isPresent();
+        return action == Action.DELETE || risks.contains(Risk.DATA);
     }
 
     String title() {
@@ -54,11 +90,24 @@ record Change(Action action, String kind, String name, List<Field> fields, Optio
         List<String> lines = new ArrayList<>(List.of(title()));
         fields.forEach(field -> lines.add(
                 "  " + field.name + ": " + (field.before.isEmpty() ? "" : field.before + " -> ") + field.after));
-        loss.ifPresent(what -> lines.add("  ! " + what));
+        shownEffects().forEach(what -> lines.add("  ! " + what));
         return lines.stream().map(SafeText::of).toList();
     }
 
-    void write(JsonGenerator out, boolean dryRun) throws IOException {
+    List<String> warnings() {
+        return shownEffects()
+                .map(what -> SafeText.of("warning: " + title() + ": " + what))
+                .toList();
+    }
+
+    private Stream<String> shownEffects() {
+        int more = effects.size() - MAX_SHOWN_EFFECTS;
+        return Stream.concat(
+                effects.stream().limit(MAX_SHOWN_EFFECTS),
+                more > 0 ? Stream.of("--json shows " + Amount.count(more, "further effect")) : Stream.empty());
+    }
+
+    void write(JsonGenerator out, String clusterId, boolean dryRun) throws IOException {
         out.writeStartObject();
         out.writeStringField("action", Setup.word(action));
         out.writeStringField("kind", kind);
@@ -73,6 +122,12 @@ record Change(Action action, String kind, String name, List<Field> fields, Optio
         out.writeEndObject();
         out.writeBooleanField("needsConfirmation", needsConfirmation());
         out.writeBooleanField("dryRun", dryRun);
+        out.writeArrayFieldStart("effects");
+        for (String effect : effects) {
+            out.writeString(effect);
+        }
+        out.writeEndArray();
+        out.writeStringField("clusterId", clusterId);
         out.writeEndObject();
     }
 }

@@ -2,14 +2,21 @@ package io.minikafka.cli.setup;
 
 import io.minikafka.admin.ConfigEntry;
 import io.minikafka.admin.TopicListing;
+import io.minikafka.cli.connection.CommonOptions;
 import io.minikafka.cli.connection.Session;
 import io.minikafka.cli.failure.CliException;
 import io.minikafka.cli.queues.QueueQuery;
 import io.minikafka.common.acl.Acl;
 import io.minikafka.common.acl.AclFilter;
+import io.minikafka.common.acl.AclOperation;
+import io.minikafka.common.acl.ResourceType;
 import io.minikafka.common.api.DescribeQueues;
+import io.minikafka.common.api.DescribeUsers;
+import io.minikafka.common.api.ExplainAccess;
 import io.minikafka.common.api.ListGroups;
+import io.minikafka.common.api.Metadata;
 import io.minikafka.common.error.ErrorCode;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -18,27 +25,58 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Supplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** What the cluster has now. It asks only for what is used, so a file with only topics needs no other permissions. */
 final class ClusterState {
+    private static final Pattern REFUSED_USER = Pattern.compile("User:(.+?) has no permission to ");
+
     private final Session session;
     private final Map<String, List<ConfigEntry>> topicConfigs = new HashMap<>();
-    private Map<String, TopicListing> topics; // null until it is needed
-    private Map<String, DescribeQueues.Group> queues; // null until it is needed
+    private final Map<String, Boolean> exempt = new HashMap<>();
+    private final Supplier<Caller> caller;
+    private final Supplier<DescribeUsers.Result> users;
+    private final Supplier<Boolean> allowsWithoutAcls = once(this::findAllowsWithoutAcls);
+    private final Supplier<Optional<String>> restrictedUser = once(this::findRestrictedUser);
+    private final Supplier<Map<String, String>> retentionDefaults = once(this::findRetentionDefaults);
+    private final Supplier<Map<String, TopicListing>> topics = once(this::findTopics);
+    private final Supplier<Map<String, DescribeQueues.Group>> queues = once(this::findQueues);
 
-    ClusterState(Session session) {
+    ClusterState(Session session, CommonOptions common) {
         this.session = session;
+        this.caller = once(() -> Caller.find(session, common.adminSettings()));
+        this.users = once(() -> session.call(new DescribeUsers.Request()));
+    }
+
+    private static <T> Supplier<T> once(Supplier<T> source) {
+        List<T> found = new ArrayList<>(1);
+        return () -> {
+            if (found.isEmpty()) {
+                found.add(source.get());
+            }
+            return found.get(0);
+        };
+    }
+
+    /** Without topics. */
+    Metadata.Result metadata() {
+        return session.call(new Metadata.Request(Optional.of(List.of()), false));
     }
 
     /** Without the internal ones. */
     Map<String, TopicListing> topics() {
-        if (topics == null) {
-            topics = new TreeMap<>();
-            session.get(session.admin().listTopics()).stream()
-                    .filter(topic -> !topic.isInternal())
-                    .forEach(topic -> topics.put(topic.name(), topic));
-        }
-        return topics;
+        return topics.get();
+    }
+
+    private Map<String, TopicListing> findTopics() {
+        Map<String, TopicListing> found = new TreeMap<>();
+        session.get(session.admin().listTopics()).stream()
+                .filter(topic -> !topic.isInternal())
+                .forEach(topic -> found.put(topic.name(), topic));
+        return found;
     }
 
     /** Gets the configs of many topics with few requests. */
@@ -60,17 +98,34 @@ final class ClusterState {
         return topicConfigs.getOrDefault(name, List.of());
     }
 
+    /** The configs that decide what a new topic deletes. For a user who may not see them, it is assumed to have a time limit. */
+    Map<String, String> retentionDefaults() {
+        return retentionDefaults.get();
+    }
+
+    private Map<String, String> findRetentionDefaults() {
+        Map<String, String> broker = session.getIfAllowed(session.admin().describeBrokerConfigs())
+                .map(ConfigDiff::values)
+                .orElse(Map.of());
+        return Map.of(
+                "cleanup.policy", broker.getOrDefault("log.cleanup.policy", "delete"),
+                "retention.ms", broker.getOrDefault("log.retention.ms", "(the broker's default)"),
+                "retention.bytes", broker.getOrDefault("log.retention.bytes", "-1"));
+    }
+
     /** Fails if a coordinator is unavailable, because its queues would seem not to exist. */
     Map<String, DescribeQueues.Group> queues() {
-        if (queues == null) {
-            List<String> ids = session.retrying(() -> session.call(new ListGroups.Request(true))).groups.stream()
-                    .filter(group -> group.type.equals("share"))
-                    .map(group -> group.groupId)
-                    .toList();
-            queues = new TreeMap<>();
-            QueueQuery.find(session, ids).forEach(queue -> queues.put(queue.groupId, queue));
-        }
-        return queues;
+        return queues.get();
+    }
+
+    private Map<String, DescribeQueues.Group> findQueues() {
+        List<String> ids = session.retrying(() -> session.call(new ListGroups.Request(true))).groups.stream()
+                .filter(group -> group.type.equals("share"))
+                .map(group -> group.groupId)
+                .toList();
+        Map<String, DescribeQueues.Group> found = new TreeMap<>();
+        QueueQuery.find(session, ids).forEach(queue -> found.put(queue.groupId, queue));
+        return found;
     }
 
     /** Empty if there is no such queue. */
@@ -87,11 +142,70 @@ final class ClusterState {
         try {
             return Optional.of(session.get(session.admin().listAcls(AclFilter.ALL)));
         } catch (CliException e) {
-            if (Plan.hasCode(e, ErrorCode.SECURITY_DISABLED)) {
+            if (Plan.hasCode(e, ErrorCode.SECURITY_DISABLED, ErrorCode.METHOD_NOT_FOUND)) {
                 return Optional.empty();
             }
             throw e;
         }
+    }
+
+    DescribeUsers.Result users() {
+        return users.get();
+    }
+
+    Caller caller() {
+        return caller.get();
+    }
+
+    /** Whether the principal is an administrator or a super user, to whom no ACL applies. */
+    boolean isExempt(String principal) {
+        return exempt.computeIfAbsent(principal, key -> {
+            ExplainAccess.Result answer = explain(principal, ResourceType.CLUSTER);
+            return answer.allowed && answer.acl.isEmpty() && !answer.reason.contains("allow.everyone.if.no.acl.found");
+        });
+    }
+
+    /** The setting {@code allow.everyone.if.no.acl.found}, or false while every resource has an ACL. */
+    boolean allowsWithoutAcls() {
+        return allowsWithoutAcls.get();
+    }
+
+    private boolean findAllowsWithoutAcls() {
+        return Stream.of(ResourceType.values())
+                .map(type -> explain(Acl.EVERYBODY, type))
+                .anyMatch(answer -> answer.allowed && answer.acl.isEmpty());
+    }
+
+    private ExplainAccess.Result explain(String principal, ResourceType type) {
+        String name = type == ResourceType.CLUSTER ? ResourceType.CLUSTER_NAME : Acl.ANY;
+        return session.call(new ExplainAccess.Request(principal, Acl.ANY, AclOperation.DESCRIBE, type, name));
+    }
+
+    /** The name of the caller, unless the caller is known to see every possible topic. */
+    Optional<String> restrictedUser() {
+        return restrictedUser.get();
+    }
+
+    private Optional<String> findRestrictedUser() {
+        Optional<List<Acl>> acls;
+        try {
+            acls = acls();
+        } catch (CliException e) {
+            Matcher refusal = REFUSED_USER.matcher(e.getMessage());
+            if (Plan.hasCode(e, ErrorCode.CLUSTER_AUTHORIZATION_FAILED) && refusal.find()) {
+                return Optional.of(refusal.group(1));
+            }
+            throw e;
+        }
+        if (acls.isEmpty() || isExempt(caller().principal())) {
+            return Optional.empty();
+        }
+        AccessRules rules = new AccessRules(acls.get(), allowsWithoutAcls());
+        boolean seesAll = Stream.concat(
+                        Stream.of(Resource.ALL_TOPICS), acls.get().stream().map(Resource::of))
+                .filter(Resource.ALL_TOPICS::covers)
+                .allMatch(topics -> rules.allows(caller(), AclOperation.DESCRIBE, topics));
+        return seesAll ? Optional.empty() : Optional.of(caller().name());
     }
 
     Map<QuotaOwner, Map<String, Double>> quotas() {

@@ -1,8 +1,7 @@
 package io.minikafka.cli.setup;
 
 import io.minikafka.admin.ConfigEntry;
-import io.minikafka.cli.connection.Session;
-import io.minikafka.common.api.Metadata;
+import io.minikafka.admin.TopicListing;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -14,12 +13,12 @@ import java.util.function.Supplier;
 
 /** The state of a cluster as the maps and lists of a file. Everything is sorted, so that equal setups give equal files. */
 final class ExportedSetup {
-    private final Session session;
     private final ClusterState cluster;
+    private final Scope scope;
 
-    ExportedSetup(Session session) {
-        this.session = session;
-        this.cluster = new ClusterState(session);
+    ExportedSetup(ClusterState cluster, Scope scope) {
+        this.cluster = cluster;
+        this.scope = scope;
     }
 
     /** A broker without users or ACLs gives no such section, so that its file prunes none from a secure broker. */
@@ -28,9 +27,18 @@ final class ExportedSetup {
                 Setup.TOPICS, () -> Optional.of(topics()),
                 Setup.QUEUES, () -> Optional.of(queues()),
                 Setup.USERS, () -> Optional.of(users()).filter(users -> !users.isEmpty()),
-                Setup.ACLS, () -> cluster.acls().map(AclEntries::write),
+                Setup.ACLS,
+                        () -> cluster.acls()
+                                .map(acls -> AclEntries.write(
+                                        acls.stream().filter(scope::has).toList())),
                 Setup.QUOTAS, () -> Optional.of(quotas()));
         Map<String, Object> sections = new LinkedHashMap<>();
+        if (names.contains(Setup.TOPICS) || names.contains(Setup.QUEUES)) {
+            cluster.restrictedUser().ifPresent(user -> sections.put(Setup.VISIBLE_TO, user));
+        }
+        if (!scope.fields().isEmpty()) {
+            sections.put(Setup.SCOPE, scope.fields());
+        }
         Setup.SECTIONS.stream()
                 .filter(names::contains)
                 .forEach(name -> sources.get(name).get().ifPresent(section -> sections.put(name, section)));
@@ -39,13 +47,13 @@ final class ExportedSetup {
 
     /** The file of a single broker names no replication factor, or a cluster would get topics with one replica from it. */
     private Map<String, Object> topics() {
-        boolean isCluster = session.call(new Metadata.Request(Optional.of(List.of()), false))
-                        .brokers
-                        .size()
-                > 1;
-        cluster.loadTopicConfigs(cluster.topics().keySet());
+        boolean isCluster = cluster.metadata().brokers.size() > 1;
+        List<String> names =
+                cluster.topics().keySet().stream().filter(scope::hasTopic).toList();
+        cluster.loadTopicConfigs(names);
         Map<String, Object> topics = new TreeMap<>();
-        cluster.topics().forEach((name, topic) -> {
+        names.forEach(name -> {
+            TopicListing topic = cluster.topics().get(name);
             Map<String, Object> entry = new LinkedHashMap<>(Map.of("partitions", topic.partitionCount()));
             if (isCluster || topic.replicationFactor() > 1) {
                 entry.put("replication-factor", topic.replicationFactor());
@@ -58,7 +66,7 @@ final class ExportedSetup {
 
     private Map<String, Object> queues() {
         Map<String, Object> queues = new TreeMap<>();
-        for (String id : cluster.queues().keySet()) {
+        for (String id : cluster.queues().keySet().stream().filter(scope::has).toList()) {
             List<String> topics = cluster.topicsOfQueue(id).stream()
                     .filter(cluster.topics()::containsKey)
                     .toList();
@@ -75,8 +83,9 @@ final class ExportedSetup {
 
     private Map<String, Object> users() {
         Map<String, Object> users = new TreeMap<>();
-        session.get(session.admin().listUsers())
-                .forEach(user -> users.put(user.name(), Map.of("admin", user.isAdmin())));
+        cluster.users().users.stream()
+                .filter(user -> scope.has(user.name))
+                .forEach(user -> users.put(user.name, Map.of("admin", user.admin)));
         return users;
     }
 
@@ -85,7 +94,9 @@ final class ExportedSetup {
         cluster.quotas().forEach((owner, limits) -> {
             Map<String, Object> entry = new LinkedHashMap<>(owner.fields());
             limits.forEach((name, limit) -> entry.put(name, scalar(QuotaPlanner.text(name, limit))));
-            quotas.add(entry);
+            if (scope.has(owner)) {
+                quotas.add(entry);
+            }
         });
         quotas.sort(Comparator.comparing(Object::toString));
         return quotas;

@@ -1,22 +1,29 @@
 package io.minikafka.cli.setup;
 
+import io.minikafka.cli.connection.CommonOptions;
 import io.minikafka.cli.connection.Session;
 import io.minikafka.cli.failure.CliException;
 import io.minikafka.cli.failure.ExitCode;
 import io.minikafka.cli.terminal.SafeText;
 import io.minikafka.cli.terminal.Streams;
+import io.minikafka.common.acl.AclOperation;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 
 /** The changes that the planners have found, and what they share while they look for them. */
 final class Plan {
     /** The order of changes. A run that stops halfway has removed no deny ACL early, and left no queue without its topics. */
     enum Stage {
+        /** With allow.everyone.if.no.acl.found, any other first ACL of the cluster would lock the caller out. */
+        ADD_OWN_ACLS,
         ADD_DENY_ACLS,
         TOPICS,
         QUEUES,
@@ -28,23 +35,32 @@ final class Plan {
         DELETE_USERS,
         DELETE_ALLOW_ACLS,
         DELETE_DENY_ACLS,
+        /** The reverse of {@link #ADD_OWN_ACLS}. */
+        DELETE_OWN_ACLS,
         /** It ends the login of this command. */
         OWN_PASSWORD
     }
 
     record Options(boolean prune, boolean dryRun, boolean force) {}
 
+    /** A permission that the changes of a stage use. */
+    record Need(Stage stage, AclOperation operation, Resource resource) {}
+
     final Session session;
+    final Contents contents;
     final ClusterState cluster;
     final Setup setup;
     final Problems problems;
     final Streams streams;
     final Options options;
     private final Map<Stage, List<Change>> changes = new TreeMap<>();
+    private final List<Need> needs = new ArrayList<>();
+    private final Set<String> warnings = new HashSet<>();
 
-    Plan(Session session, Setup setup, Problems problems, Streams streams, Options options) {
+    Plan(Session session, CommonOptions common, Setup setup, Problems problems, Streams streams, Options options) {
         this.session = session;
-        this.cluster = new ClusterState(session);
+        this.cluster = new ClusterState(session, common);
+        this.contents = new Contents(session, queue -> queue);
         this.setup = setup;
         this.problems = problems;
         this.streams = streams;
@@ -59,12 +75,51 @@ final class Plan {
         return changes.values().stream().flatMap(List::stream).toList();
     }
 
+    void need(Stage stage, Resource resource, AclOperation... operations) {
+        Arrays.stream(operations).forEach(operation -> needs.add(new Need(stage, operation, resource)));
+    }
+
+    List<Need> needs() {
+        return needs;
+    }
+
     boolean prunes(String section) {
-        return options.prune && setup.sections().contains(section);
+        return options.prune && setup.sections().containsKey(section);
+    }
+
+    /** To be called if {@code --prune} deletes something that the section omits, which may not be what its author meant. */
+    void requireComplete(String section) {
+        Setup.Section found = setup.sections().get(section);
+        if (!found.hasValue()) {
+            boolean isList = section.equals(Setup.ACLS) || section.equals(Setup.QUOTAS);
+            refuse(
+                    found.line(),
+                    section + " has no value, so --prune would delete all of them; if that is meant, write " + section
+                            + (isList ? ": []" : ": {}"));
+        }
+        setup.visibleTo()
+                .filter(mark -> section.equals(Setup.TOPICS) || section.equals(Setup.QUEUES))
+                .filter(mark -> !cluster.restrictedUser().equals(Optional.of(mark.user())))
+                .ifPresent(mark -> refuse(
+                        mark.line(),
+                        "the file has only the topics that user " + mark.user()
+                                + " may see, so --prune could delete others; export it as an administrator, or limit it"
+                                + " with a scope and remove this line"));
+    }
+
+    /** For a change that would lose data or access. A dry run loses neither, and goes on to report the drift. */
+    void refuse(int line, String text) {
+        if (options.dryRun) {
+            warn("without --dry-run, this is refused: " + text);
+        } else {
+            problems.add(line, text);
+        }
     }
 
     void warn(String text) {
-        streams.err().println(SafeText.of("warning: " + text));
+        if (warnings.add(text)) {
+            streams.err().println(SafeText.of("warning: " + text));
+        }
     }
 
     boolean validate(int line, Runnable request) {

@@ -11,13 +11,13 @@ import io.minikafka.cli.queues.QueueDefaults;
 import io.minikafka.cli.queues.QueueQuery;
 import io.minikafka.cli.queues.QueuesCreate;
 import io.minikafka.common.TopicName;
+import io.minikafka.common.acl.AclOperation;
 import io.minikafka.common.api.DescribeQueues;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -51,15 +51,23 @@ final class QueuePlanner {
     /** Returns the topics that queues need and the file does not list. */
     Map<String, Setup.Topic> plan() {
         plan.setup.queues().forEach(this::provide);
+        if (plan.prunes(Setup.TOPICS)) {
+            cluster.queues().keySet().stream().filter(id -> !isPruned(id)).forEach(this::keepTopics);
+        }
         if (plan.prunes(Setup.QUEUES)) {
-            cluster.queues().keySet().forEach(this::prune);
-        } else if (plan.prunes(Setup.TOPICS)) {
-            for (String id : cluster.queues().keySet()) {
-                cluster.topicsOfQueue(id).forEach(topics::keep);
-                topics.keep(ConfigDiff.values(cluster.groupConfigs(id)).get(DEAD_LETTERS));
-            }
+            cluster.queues().keySet().stream().filter(this::isPruned).forEach(this::prune);
         }
         return topics.unlisted();
+    }
+
+    /** Whether the file decides which topics the queue has, and whether it exists. */
+    private boolean isPruned(String id) {
+        return plan.prunes(Setup.QUEUES) && plan.setup.scope().has(id);
+    }
+
+    private void keepTopics(String id) {
+        cluster.topicsOfQueue(id).forEach(topics::keep);
+        topics.keep(ConfigDiff.values(cluster.groupConfigs(id)).get(DEAD_LETTERS));
     }
 
     private void provide(String id, Setup.Queue queue) {
@@ -91,11 +99,31 @@ final class QueuePlanner {
             added.forEach(topic -> QueuesCreate.begin(session, id, topic, start(diff)));
         };
         if (!fields.isEmpty()) {
-            plan.add(
-                    Plan.Stage.QUEUES,
-                    isNew
-                            ? Change.create(KIND, id, fields, requests)
-                            : Change.update(KIND, id, fields, requests).withLoss(RecordLoss.ofQueue(diff)));
+            needToProvide(id, diff, added);
+            List<String> expiry = new ArrayList<>();
+            added.forEach(topic -> topics.expiryOfJobs(topic, id).ifPresent(expiry::add));
+            topics.expiryOfDeadLetters(diff.after().get(DEAD_LETTERS)).ifPresent(expiry::add);
+            Change change = isNew
+                    ? Change.create(KIND, id, fields, requests)
+                    : Change.update(KIND, id, fields, requests)
+                            .withRisk(
+                                    Change.Risk.DATA,
+                                    RecordLoss.ofQueue(diff).stream().toList());
+            plan.add(Plan.Stage.QUEUES, change.withRisk(Change.Risk.EXPIRY, expiry));
+        }
+    }
+
+    private void needToProvide(String id, ConfigDiff diff, List<String> added) {
+        if (!diff.fields().isEmpty()) {
+            plan.need(Plan.Stage.QUEUES, Resource.group(id), AclOperation.ALTER_CONFIGS);
+        }
+        if (diff.changes().toSet().containsKey(DEAD_LETTERS)
+                && !diff.after().get(DEAD_LETTERS).isEmpty()) {
+            plan.need(Plan.Stage.QUEUES, Resource.topic(diff.after().get(DEAD_LETTERS)), AclOperation.WRITE);
+        }
+        for (String topic : added) {
+            plan.need(Plan.Stage.QUEUES, Resource.group(id), AclOperation.READ);
+            plan.need(Plan.Stage.QUEUES, Resource.topic(topic), AclOperation.READ);
         }
     }
 
@@ -152,8 +180,12 @@ final class QueuePlanner {
                         && (wanted == null || !wanted.topics().contains(topic)))
                 .toList();
         dropped.forEach(topic -> topics.removeReader(topic, id));
+        if (wanted == null || !dropped.isEmpty()) {
+            plan.requireComplete(Setup.QUEUES);
+            plan.need(Plan.Stage.DELETE_QUEUES, Resource.group(id), AclOperation.DELETE);
+        }
         if (wanted == null) {
-            delete(id);
+            delete(id, dropped);
         } else if (!dropped.isEmpty()) {
             requireNoWorkers(id, wanted.line(), "lose the topic " + dropped.get(0));
             plan.validate(wanted.line(), () -> GroupDeletion.requirePermitted(session, List.of(id)));
@@ -164,13 +196,18 @@ final class QueuePlanner {
                     id,
                     fields,
                     () -> session.get(admin.deleteShareGroupOffsets(id, dropped).all()));
-            plan.add(
-                    Plan.Stage.DELETE_QUEUES,
-                    change.withLoss(Optional.of("this deletes its progress in " + String.join(", ", dropped))));
+            dropped.forEach(topic -> plan.need(Plan.Stage.DELETE_QUEUES, Resource.topic(topic), AclOperation.READ));
+            List<String> effects =
+                    List.of("this deletes its progress in " + String.join(", ", dropped), abandoned(id, dropped));
+            plan.add(Plan.Stage.DELETE_QUEUES, change.withRisk(Change.Risk.DATA, effects));
         }
     }
 
-    private void delete(String id) {
+    private String abandoned(String id, List<String> dropped) {
+        return "this abandons " + plan.contents.jobs(cluster.queues().get(id), dropped);
+    }
+
+    private void delete(String id, List<String> dropped) {
         requireNoWorkers(id, Problems.NO_LINE, "be deleted");
         ConfigChanges unset =
                 ConfigDiff.of(cluster.groupConfigs(id), Map.of(), true).changes();
@@ -178,10 +215,12 @@ final class QueuePlanner {
             GroupDeletion.requirePermitted(session, List.of(id));
             alter(id, unset, Execution.DRY_RUN);
         });
-        plan.add(Plan.Stage.DELETE_QUEUES, Change.delete(KIND, id, () -> {
+        plan.need(Plan.Stage.DELETE_QUEUES, Resource.group(id), AclOperation.ALTER_CONFIGS);
+        Change change = Change.delete(KIND, id, Change.Risk.DATA, () -> {
             session.get(admin.deleteGroup(id));
             alter(id, unset, Execution.APPLY);
-        }));
+        });
+        plan.add(Plan.Stage.DELETE_QUEUES, change.withEffects(List.of(abandoned(id, dropped))));
     }
 
     private void alter(String id, ConfigChanges changes, Execution execution) {

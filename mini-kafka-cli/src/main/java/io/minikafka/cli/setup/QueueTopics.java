@@ -1,7 +1,9 @@
 package io.minikafka.cli.setup;
 
+import io.minikafka.cli.queues.JobExpiry;
 import io.minikafka.cli.queues.QueueDefaults;
 import io.minikafka.cli.queues.QueueQuery;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Optional;
@@ -50,7 +52,7 @@ final class QueueTopics {
         if (!awaited.remove(queue)) {
             return;
         }
-        if (isListed(topic)) {
+        if (isListed(topic) || !plan.setup.scope().hasTopic(topic)) {
             plan.warn("topic " + topic + " keeps its records for queue " + queue + "; remove the queue from its "
                     + QueueQuery.CONSUMED_BY);
         } else if (unlisted.containsKey(topic) || !plan.prunes(Setup.TOPICS)) {
@@ -74,6 +76,38 @@ final class QueueTopics {
                             ? Map.of(QueueDefaults.TAKES_DEAD_LETTERS, "true")
                             : QueueDefaults.ofDeadLetterTopic());
         }
+    }
+
+    /** Why the topic can delete the jobs of a queue after the run. */
+    Optional<String> expiryOfJobs(String topic, String queue) {
+        return JobExpiry.of(finalConfigs(topic))
+                .map(expiry -> "topic " + topic + " has " + expiry.cause() + ", which can delete unfinished jobs; "
+                        + expiry.remedyFor(queue));
+    }
+
+    /** The same for a dead-letter topic that the file creates without choosing a retention. */
+    Optional<String> expiryOfDeadLetters(String topic) {
+        boolean getsDefault = isListed(topic)
+                && !exists(topic)
+                && planned(topic, "retention.ms").isEmpty();
+        return (getsDefault ? JobExpiry.of(finalConfigs(topic)) : Optional.<JobExpiry>empty())
+                .map(expiry -> "topic " + topic + " has " + expiry.cause() + ", which can delete dead letters; "
+                        + expiry.remedy());
+    }
+
+    private Map<String, String> finalConfigs(String topic) {
+        Map<String, String> wanted = plan.setup
+                .topics()
+                .getOrDefault(topic, unlisted.get(topic))
+                .configs()
+                .values();
+        if (exists(topic)) {
+            return ConfigDiff.of(plan.cluster.topicConfigs(topic), wanted, isListed(topic) && plan.options.prune())
+                    .after();
+        }
+        Map<String, String> configs = new HashMap<>(isListed(topic) ? plan.cluster.retentionDefaults() : Map.of());
+        configs.putAll(wanted);
+        return configs;
     }
 
     private Set<String> awaited(String topic) {

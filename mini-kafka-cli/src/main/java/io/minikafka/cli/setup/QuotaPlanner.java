@@ -1,5 +1,6 @@
 package io.minikafka.cli.setup;
 
+import io.minikafka.common.acl.AclOperation;
 import io.minikafka.common.api.AlterQuotas;
 import io.minikafka.common.config.SettingText;
 import java.math.BigDecimal;
@@ -30,7 +31,9 @@ final class QuotaPlanner {
             return;
         }
         Map<QuotaOwner, Map<String, Double>> existing = plan.cluster.quotas();
-        existing.keySet().forEach(owner -> wanted.putIfAbsent(owner, new Setup.Quota(Problems.NO_LINE, Map.of())));
+        existing.keySet().stream()
+                .filter(plan.setup.scope()::has)
+                .forEach(owner -> wanted.putIfAbsent(owner, new Setup.Quota(Problems.NO_LINE, Map.of())));
         wanted.forEach((owner, quota) -> compare(owner, existing.getOrDefault(owner, Map.of()), quota));
     }
 
@@ -48,11 +51,13 @@ final class QuotaPlanner {
         }
         List<AlterQuotas.Change> changes = List.of(new AlterQuotas.Change(owner.user(), owner.clientId(), set, remove));
         plan.validate(wanted.line(), () -> send(new AlterQuotas.Request(changes, true)));
+        plan.need(Plan.Stage.QUOTAS, Resource.CLUSTER, AclOperation.ALTER_CONFIGS);
         Runnable request = () -> send(new AlterQuotas.Request(changes, false));
         if (now.isEmpty()) {
             plan.add(Plan.Stage.QUOTAS, Change.create(KIND, owner.toString(), fields, request));
         } else if (wanted.limits().isEmpty()) {
-            plan.add(Plan.Stage.QUOTAS, Change.delete(KIND, owner.toString(), request));
+            plan.requireComplete(Setup.QUOTAS);
+            plan.add(Plan.Stage.QUOTAS, Change.delete(KIND, owner.toString(), Change.Risk.QUOTA, request));
         } else {
             plan.add(Plan.Stage.QUOTAS, Change.update(KIND, owner.toString(), fields, request));
         }

@@ -6,16 +6,18 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 
 /**
  * What a file declares. Each {@code line} counts from 1.
  *
  * @param sections those that the file has, even if they are empty
+ * @param visibleTo the user who has exported the file, if that user may not see all topics
  * @param acls each with its line
  */
 record Setup(
-        Set<String> sections,
+        Map<String, Section> sections,
+        Scope scope,
+        Optional<Exporter> visibleTo,
         Map<String, Topic> topics,
         Map<String, Queue> queues,
         Map<String, User> users,
@@ -27,6 +29,12 @@ record Setup(
     static final String ACLS = "acls";
     static final String QUOTAS = "quotas";
     static final List<String> SECTIONS = List.of(TOPICS, QUEUES, USERS, ACLS, QUOTAS);
+    static final String SCOPE = "scope";
+    static final String VISIBLE_TO = "visible-to";
+
+    record Section(int line, boolean hasValue) {}
+
+    record Exporter(int line, String user) {}
 
     record Topic(int line, Optional<Count> partitions, Optional<Count> replicas, Configs configs) {}
 
@@ -34,7 +42,8 @@ record Setup(
 
     record Queue(int line, List<String> topics, Configs configs) {}
 
-    record User(int line, Optional<Boolean> admin, Optional<Secret> password) {}
+    /** @param password empty also if a dry run cannot read it, although the file {@code namesPassword} */
+    record User(int line, Optional<Boolean> admin, boolean namesPassword, Optional<Secret> password) {}
 
     record Quota(int line, Map<String, Double> limits) {}
 

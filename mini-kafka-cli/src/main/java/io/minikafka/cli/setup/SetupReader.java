@@ -5,6 +5,7 @@ import io.minikafka.cli.setup.YamlDocument.Value;
 import io.minikafka.common.TopicName;
 import io.minikafka.common.acl.Acl;
 import io.minikafka.common.acl.UserRules;
+import io.minikafka.common.config.ConfigException;
 import io.minikafka.common.config.References;
 import io.minikafka.common.config.Secret;
 import io.minikafka.common.config.SettingText;
@@ -23,18 +24,29 @@ final class SetupReader {
             List.of("producer_byte_rate", "consumer_byte_rate", "request_percentage");
     private static final List<String> QUOTA_KEYS =
             Stream.concat(Stream.of("user", "client-id"), LIMITS.stream()).toList();
+    private static final List<String> FILE_KEYS = Stream.concat(
+                    Setup.SECTIONS.stream(), Stream.of(Setup.SCOPE, Setup.VISIBLE_TO))
+            .toList();
 
     private final Problems problems;
+    private final Plan.Options options;
 
-    SetupReader(Problems problems) {
+    SetupReader(Problems problems, Plan.Options options) {
         this.problems = problems;
+        this.options = options;
     }
 
     Setup read(String text) {
         Fields file = new YamlDocument(problems)
                 .parse(text)
-                .map(root -> root.fields(Setup.SECTIONS))
+                .map(root -> root.fields(FILE_KEYS))
                 .orElse(new Fields(Map.of()));
+        Map<String, Setup.Section> sections = new HashMap<>();
+        Setup.SECTIONS.forEach(name ->
+                file.get(name).ifPresent(value -> sections.put(name, new Setup.Section(value.line, !value.isNull()))));
+        Scope scope = file.get(Setup.SCOPE).map(SetupReader::scope).orElse(Scope.ALL);
+        Optional<Setup.Exporter> visibleTo = file.get(Setup.VISIBLE_TO)
+                .flatMap(value -> value.name().map(user -> new Setup.Exporter(value.line, user)));
         Map<String, Setup.Topic> topics = new TreeMap<>();
         file.entries(Setup.TOPICS).forEach((name, entry) -> topics.put(name, topic(name, entry)));
         Map<String, Setup.Queue> queues = new TreeMap<>();
@@ -46,7 +58,40 @@ final class SetupReader {
                 .forEach(entry -> AclEntries.read(entry).forEach(acl -> acls.putIfAbsent(acl, entry.line)));
         Map<QuotaOwner, Setup.Quota> quotas = new LinkedHashMap<>();
         file.items(Setup.QUOTAS).forEach(entry -> addQuota(entry, quotas));
-        return new Setup(file.all().keySet(), topics, queues, users, acls, quotas);
+
+        topics.forEach((name, topic) -> requireInScope(scope.hasTopic(name), topic.line(), "topic " + name));
+        queues.forEach((name, queue) -> requireInScope(scope.has(name), queue.line(), "queue " + name));
+        users.forEach((name, user) -> requireInScope(scope.has(name), user.line(), "user " + name));
+        acls.forEach((acl, line) -> requireInScope(scope.has(acl), line, "an ACL for " + Resource.of(acl)));
+        quotas.forEach((owner, quota) -> requireInScope(scope.has(owner), quota.line(), "the quota of " + owner));
+        return new Setup(sections, scope, visibleTo, topics, queues, users, acls, quotas);
+    }
+
+    /** A scope that lost its entries must not stand for the whole cluster. */
+    private static Scope scope(Value value) {
+        Fields fields = value.fields(List.of(Scope.PREFIXES, Scope.EXCLUDE_TOPICS));
+        if (fields.all().isEmpty()) {
+            value.refuse("limits nothing", Scope.PREFIXES + ", " + Scope.EXCLUDE_TOPICS + " or both");
+        }
+        return new Scope(
+                names(fields, Scope.PREFIXES, Scope.PREFIX_FORM, Scope.PREFIX_TEXT),
+                names(fields, Scope.EXCLUDE_TOPICS, Scope.PATTERN_FORM, Scope.PATTERN_TEXT));
+    }
+
+    private static List<String> names(Fields scope, String key, String form, String allowed) {
+        List<Value> items = scope.get(key).map(Value::oneOrMore).orElse(List.of());
+        int least = key.equals(Scope.PREFIXES) ? 1 : 0;
+        if (scope.get(key).isPresent() && (items.size() < least || items.size() > Scope.MAX_ENTRIES)) {
+            scope.all().get(key).refuse("has " + items.size() + " entries", least + " to " + Scope.MAX_ENTRIES);
+            return List.of();
+        }
+        return items.stream().flatMap(item -> item.text(form, allowed).stream()).toList();
+    }
+
+    private void requireInScope(boolean isInScope, int line, String what) {
+        if (!isInScope) {
+            problems.add(line, what + " is outside the scope of this file; remove it, or widen the scope");
+        }
     }
 
     private Setup.Topic topic(String name, Value entry) {
@@ -87,8 +132,8 @@ final class SetupReader {
     private Setup.User user(String name, Value entry) {
         problems.check(entry.line, () -> UserRules.checkName(name));
         Fields fields = entry.fields(List.of("admin", "password"));
-        return new Setup.User(
-                entry.line, fields.flag("admin"), fields.get("password").flatMap(this::password));
+        Optional<Value> password = fields.get("password");
+        return new Setup.User(entry.line, fields.flag("admin"), password.isPresent(), password.flatMap(this::password));
     }
 
     private Optional<Secret> password(Value value) {
@@ -98,11 +143,20 @@ final class SetupReader {
             return Optional.empty();
         }
         Map<String, String> setting = new HashMap<>(Map.of("password", reference.get()));
-        problems.check(value.line, () -> {
+        try {
             References.resolve(setting);
-            UserRules.checkPassword(setting.get("password"));
-        });
-        return Optional.of(new Secret(setting.get("password")));
+        } catch (ConfigException e) {
+            if (!options.dryRun()) {
+                problems.add(value.line, e.getMessage());
+            }
+            return Optional.empty();
+        }
+        String password = setting.get("password");
+        if (options.dryRun() && password.isEmpty()) { // a CI system gives this to a job without secrets
+            return Optional.empty();
+        }
+        problems.check(value.line, () -> UserRules.checkPassword(password));
+        return Optional.of(new Secret(password));
     }
 
     private static void addQuota(Value entry, Map<QuotaOwner, Setup.Quota> quotas) {

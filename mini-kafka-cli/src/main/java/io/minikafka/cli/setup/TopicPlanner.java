@@ -8,12 +8,15 @@ import io.minikafka.admin.TopicListing;
 import io.minikafka.cli.connection.Session;
 import io.minikafka.cli.failure.CliException;
 import io.minikafka.cli.failure.ExitCode;
+import io.minikafka.cli.terminal.Amount;
 import io.minikafka.cli.topics.RestoreHint;
 import io.minikafka.cli.topics.StreamsGuard;
 import io.minikafka.cli.topics.TopicsDelete;
+import io.minikafka.common.acl.AclOperation;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -54,7 +57,8 @@ final class TopicPlanner {
         missing.forEach(topic -> create(topic, wanted.get(topic.name()), checks.value(topic.name())));
         if (plan.prunes(Setup.TOPICS)) {
             existing.values().stream()
-                    .filter(topic -> !wanted.containsKey(topic.name()))
+                    .filter(topic -> !wanted.containsKey(topic.name())
+                            && plan.setup.scope().hasTopic(topic.name()))
                     .forEach(this::delete);
         }
     }
@@ -78,6 +82,8 @@ final class TopicPlanner {
 
     private void create(NewTopic topic, Setup.Topic wanted, CompletableFuture<Void> check) {
         plan.validate(wanted.line(), wanted.configs().lines(), () -> session.get(check));
+        requireInScope(topic.name(), wanted);
+        plan.need(Plan.Stage.TOPICS, Resource.topic(topic.name()), AclOperation.CREATE);
         List<Change.Field> fields = new ArrayList<>();
         wanted.partitions().ifPresent(count -> fields.add(new Change.Field("partitions", "", "" + count.value())));
         wanted.replicas()
@@ -88,6 +94,16 @@ final class TopicPlanner {
                 Change.create(KIND, topic.name(), fields, () -> session.get(admin.createTopic(topic))));
     }
 
+    /** {@link SetupReader} has checked the topics that the file lists. */
+    private void requireInScope(String name, Setup.Topic wanted) {
+        if (!plan.setup.scope().hasTopic(name)) {
+            plan.problems.add(
+                    wanted.line(),
+                    "a queue needs to change topic " + name + ", which is outside the scope of this file; create or"
+                            + " configure the topic first, or widen the scope");
+        }
+    }
+
     private void update(TopicListing topic, Setup.Topic wanted) {
         String name = topic.name();
         wanted.replicas()
@@ -96,14 +112,15 @@ final class TopicPlanner {
                         count.line(),
                         "replication-factor is " + count.value() + ", but topic " + name + " has "
                                 + topic.replicationFactor() + "; mini-kafka cluster move changes its replicas"));
-        wanted.partitions()
-                .filter(count -> count.value() != topic.partitionCount())
-                .ifPresent(count -> grow(topic, count));
-
         boolean prune = plan.options.prune() && plan.setup.topics().containsKey(name);
         ConfigDiff diff =
                 ConfigDiff.of(plan.cluster.topicConfigs(name), wanted.configs().values(), prune);
+        wanted.partitions()
+                .filter(count -> count.value() != topic.partitionCount())
+                .ifPresent(count -> grow(topic, count, diff));
         if (!diff.fields().isEmpty()) {
+            requireInScope(name, wanted);
+            plan.need(Plan.Stage.TOPICS, Resource.topic(name), AclOperation.ALTER_CONFIGS);
             boolean isValid = plan.validate(
                     wanted.line(),
                     wanted.configs().lines(),
@@ -113,12 +130,44 @@ final class TopicPlanner {
                     KIND, name, diff.fields(), () -> session.get(admin.alterConfigs(name, diff.changes())));
             plan.add(
                     Plan.Stage.TOPICS,
-                    change.withLoss(
-                            isValid ? RecordLoss.ofTopic(diff) : Optional.of("not checked for deleted records")));
+                    change.withRisk(
+                            Change.Risk.DATA,
+                            isValid ? loss(topic, diff) : List.of("not checked for deleted records")));
         }
     }
 
-    private void grow(TopicListing topic, Setup.Count wanted) {
+    private List<String> loss(TopicListing topic, ConfigDiff diff) {
+        List<String> effects = new ArrayList<>();
+        RecordLoss.ofTopic(diff).ifPresent(cause -> {
+            effects.add(cause);
+            effects.add("the topic has " + records(plan.contents.records(topic)) + expired(topic, diff));
+            effects.addAll(plan.contents.readers(topic.name()));
+        });
+        return effects;
+    }
+
+    private String expired(TopicListing topic, ConfigDiff diff) {
+        String retention = diff.after().get("retention.ms");
+        long retentionMs = Long.parseLong(retention);
+        if (retentionMs < 0 || !hasPolicy(diff, "delete")) {
+            return "";
+        }
+        return plan.contents
+                .recordsBefore(topic, Math.max(0, System.currentTimeMillis() - retentionMs))
+                .map(count -> ", and " + Amount.count(count) + " of them " + (count == 1 ? "is" : "are")
+                        + " older than " + ConfigDiff.withUnits("retention.ms", retention))
+                .orElse("");
+    }
+
+    private static boolean hasPolicy(ConfigDiff diff, String policy) {
+        return diff.after().get("cleanup.policy").toLowerCase(Locale.ROOT).contains(policy);
+    }
+
+    private static String records(Optional<Long> count) {
+        return count.map(known -> Amount.count(known, "record")).orElse("an unknown number of records");
+    }
+
+    private void grow(TopicListing topic, Setup.Count wanted, ConfigDiff diff) {
         String name = topic.name();
         int total = wanted.value();
         if (total < topic.partitionCount()) {
@@ -139,17 +188,33 @@ final class TopicPlanner {
             }
         });
         List<Change.Field> fields = List.of(new Change.Field("partitions", "" + topic.partitionCount(), "" + total));
+        plan.need(Plan.Stage.TOPICS, Resource.topic(name), AclOperation.ALTER);
         plan.add(
                 Plan.Stage.TOPICS,
-                Change.update(KIND, name, fields, () -> session.get(admin.createPartitions(name, total))));
+                Change.update(KIND, name, fields, () -> session.get(admin.createPartitions(name, total)))
+                        .withRisk(Change.Risk.KEYS, hasPolicy(diff, "compact") ? movedKeys(topic) : List.of()));
+    }
+
+    private List<String> movedKeys(TopicListing topic) {
+        Optional<Long> count = plan.contents.records(topic);
+        return count.equals(Optional.of(0L))
+                ? List.of()
+                : List.of(
+                        "the topic is compacted and has " + records(count) + "; keys move to other partitions for good,"
+                                + " and new values and tombstones no longer replace their old values");
     }
 
     private void delete(TopicListing topic) {
-        plan.validate(Problems.NO_LINE, () -> TopicsDelete.validate(session, List.of(topic.name())));
+        String name = topic.name();
+        plan.requireComplete(Setup.TOPICS);
+        plan.validate(Problems.NO_LINE, () -> TopicsDelete.validate(session, List.of(name)));
+        plan.need(Plan.Stage.DELETE_TOPICS, Resource.topic(name), AclOperation.DELETE, AclOperation.DESCRIBE);
+        String count = plan.contents.records(topic).map(Amount::count).orElse("an unknown number");
         plan.add(
                 Plan.Stage.DELETE_TOPICS,
-                Change.delete(KIND, topic.name(), () -> deleteIfSame(topic))
-                        .withLoss(Optional.of("this deletes all its records")));
+                Change.delete(KIND, name, Change.Risk.DATA, () -> deleteIfSame(topic))
+                        .withEffects(List.of("this deletes all its records (" + count + ")"))
+                        .withEffects(plan.contents.readers(name)));
     }
 
     private void deleteIfSame(TopicListing topic) {

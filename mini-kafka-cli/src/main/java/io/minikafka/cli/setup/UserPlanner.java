@@ -2,6 +2,8 @@ package io.minikafka.cli.setup;
 
 import io.minikafka.admin.NewUser;
 import io.minikafka.cli.connection.Session;
+import io.minikafka.cli.terminal.Amount;
+import io.minikafka.common.acl.Acl;
 import io.minikafka.common.api.AlterScramCredentials;
 import io.minikafka.common.api.ConfiguredUser;
 import io.minikafka.common.api.DescribeUsers;
@@ -9,7 +11,9 @@ import io.minikafka.common.config.Secret;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /** Plans the section {@code users}. */
 final class UserPlanner {
@@ -30,41 +34,70 @@ final class UserPlanner {
         session.call(new AlterScramCredentials.Request(List.of()));
     }
 
+    /** The names of all users after the run. */
+    static Set<String> remaining(Plan plan) {
+        Set<String> names = new TreeSet<>(plan.setup.users().keySet());
+        plan.cluster.users().configuredUsers.forEach(user -> names.add(user.name));
+        plan.cluster.users().users.stream()
+                .filter(user -> !isPruned(plan, user))
+                .forEach(user -> names.add(user.name));
+        return names;
+    }
+
+    private static boolean isPruned(Plan plan, DescribeUsers.User user) {
+        return plan.prunes(Setup.USERS)
+                && plan.setup.scope().has(user.name)
+                && !plan.setup.users().containsKey(user.name);
+    }
+
     void plan() {
         Map<String, Setup.User> wanted = plan.setup.users();
         if (wanted.isEmpty() && !plan.prunes(Setup.USERS)) {
             return;
         }
-        DescribeUsers.Result all = session.call(new DescribeUsers.Request());
+        DescribeUsers.Result all = plan.cluster.users();
         Map<String, Setup.User> missing = new TreeMap<>(wanted);
         for (DescribeUsers.User user : all.users) {
             if (missing.remove(user.name) != null) {
                 update(user, wanted.get(user.name), all.configuredUsers);
-            } else if (plan.prunes(Setup.USERS)) {
-                delete(user.name);
+            } else if (isPruned(plan, user)) {
+                delete(user);
             }
         }
         missing.forEach(this::create);
+        if (missing.values().stream().noneMatch(user -> user.admin().orElse(false))) {
+            requireAdministrator(all.users.stream().filter(user -> user.admin).toList());
+        }
+    }
+
+    private void requireAdministrator(List<DescribeUsers.User> admins) {
+        if (!admins.isEmpty() && admins.stream().allMatch(user -> isPruned(plan, user))) {
+            List<String> names = admins.stream().map(user -> user.name).toList();
+            plan.refuse(
+                    Problems.NO_LINE,
+                    "--prune would delete " + String.join(", ", names)
+                            + ", and leave no administrator; add a user with admin: true to the file");
+        }
     }
 
     private void create(String name, Setup.User wanted) {
-        if (wanted.password().isEmpty()) {
+        if (!wanted.namesPassword()) {
             plan.problems.add(
                     wanted.line(),
                     "user " + name + " is new, and has no password; add password: ${env:VARIABLE} or ${file:PATH}");
             return;
         }
-        NewUser user = new NewUser(name).withPassword(wanted.password().get().value());
         boolean isAdmin = wanted.admin().orElse(false);
         List<Change.Field> fields = isAdmin ? List.of(new Change.Field("admin", "", "true")) : List.of();
+        Change change = Change.create(KIND, name, fields, () -> {
+            NewUser user = new NewUser(name)
+                    .withPassword(wanted.password().orElseThrow().value());
+            session.get(session.admin().createUser(isAdmin ? user.asAdmin() : user));
+        });
         add(
                 Plan.Stage.USERS,
                 wanted.line(),
-                Change.create(
-                        KIND,
-                        name,
-                        fields,
-                        () -> session.get(session.admin().createUser(isAdmin ? user.asAdmin() : user))));
+                isAdmin ? change.withEffects(List.of(name + " gains all access")) : change);
     }
 
     private void update(DescribeUsers.User user, Setup.User wanted, List<ConfiguredUser> configured) {
@@ -76,6 +109,10 @@ final class UserPlanner {
                             + user.name);
         }
         if (wanted.password().isEmpty()) {
+            if (wanted.namesPassword()) {
+                plan.warn("the password of " + user.name
+                        + " was not compared, because its variable or file is missing or empty");
+            }
             return;
         }
         Secret password = wanted.password().get();
@@ -87,24 +124,37 @@ final class UserPlanner {
                             + " stays as it is, because no SCRAM login can compare it here; mini-kafka users passwd changes it");
         } else if (!matches.get()) {
             Change change = Change.update(
-                    KIND,
-                    user.name,
-                    List.of(new Change.Field("password", "", "(new)")),
-                    () -> session.get(session.admin().changePassword(user.name, password.value())));
+                            KIND,
+                            user.name,
+                            List.of(new Change.Field("password", "", "(new)")),
+                            () -> session.get(session.admin().changePassword(user.name, password.value())))
+                    .withRisk(Change.Risk.ACCESS, List.of("clients that use the current password lose access"));
             add(passwords.isOwnUser(user.name) ? Plan.Stage.OWN_PASSWORD : Plan.Stage.USERS, wanted.line(), change);
         }
     }
 
-    private void delete(String name) {
+    private void delete(DescribeUsers.User user) {
+        String name = user.name;
+        plan.requireComplete(Setup.USERS);
+        String own = "--prune would delete user " + name + ", who runs this command; add the user to the file";
         if (passwords.isOwnUser(name)) {
-            plan.problems.add(
-                    Problems.NO_LINE,
-                    "--prune would delete user " + name + ", who runs this command; add the user to the file");
+            plan.problems.add(Problems.NO_LINE, own);
+        } else if (user.admin && plan.cluster.caller().principal().equals(Acl.principal(name))) {
+            plan.refuse(Problems.NO_LINE, own); // a certificate or token of that name has the user's permissions
         }
+        boolean isConfigured = plan.cluster.users().configuredUsers.stream().anyMatch(other -> other.name.equals(name));
+        String effect = name
+                + (isConfigured ? " loses the stored password" : " loses all access")
+                + (user.tokens.isEmpty() ? "" : ", and " + Amount.count(user.tokens.size(), "token"));
         add(
                 Plan.Stage.DELETE_USERS,
                 Problems.NO_LINE,
-                Change.delete(KIND, name, () -> session.get(session.admin().deleteUser(name))));
+                Change.delete(
+                                KIND,
+                                name,
+                                Change.Risk.ACCESS,
+                                () -> session.get(session.admin().deleteUser(name)))
+                        .withEffects(List.of(effect)));
     }
 
     private void add(Plan.Stage stage, int line, Change change) {

@@ -139,9 +139,12 @@ final class YamlDocument {
         }
 
         /** A list of values, or a single one. */
+        List<Value> oneOrMore() {
+            return node instanceof SequenceNode ? items() : List.of(this);
+        }
+
         List<String> texts() {
-            List<Value> all = node instanceof SequenceNode ? items() : List.of(this);
-            return all.stream().flatMap(item -> item.text().stream()).toList();
+            return oneOrMore().stream().flatMap(item -> item.text().stream()).toList();
         }
 
         List<Value> items() {
@@ -184,7 +187,7 @@ final class YamlDocument {
             Value merged = entries.get("<<");
             if (merged != null) {
                 entries.remove("<<");
-                for (Value source : merged.node instanceof SequenceNode ? merged.items() : List.of(merged)) {
+                for (Value source : merged.oneOrMore()) {
                     source.entries(merges + 1).forEach(entries::putIfAbsent);
                 }
             }
@@ -210,7 +213,7 @@ final class YamlDocument {
             return entries;
         }
 
-        private boolean isNull() {
+        boolean isNull() {
             return node.getTag().equals(Tag.NULL);
         }
 

@@ -30,7 +30,7 @@ final class SetupReaderTest {
 
     private Setup read(String text) {
         Problems problems = new Problems("f");
-        Setup setup = new SetupReader(problems).read(text);
+        Setup setup = new SetupReader(problems, new Plan.Options(false, false, false)).read(text);
         problems.requireNone(new Streams(
                 InputStream.nullInputStream(),
                 new Output(printed, false),
@@ -59,6 +59,20 @@ final class SetupReaderTest {
             acls:|- {user: a, topic: a, deny: reed} = f:2: deny has 'reed'
             acls:|- {user: a, cluster: false, allow: all} = f:2: cluster is 'false'
             quotas:|- user: a|- user: a = f:3: an entry of quotas repeats
+            scope: = f:1: scope limits nothing
+            scope: {prefixes: []} = f:1: prefixes has 0 entries
+            scope: {prefixes: '*'} = f:1: prefixes is '*'
+            scope: {prefix: a} = did you mean prefixes?
+            scope:| exclude-topics: a, b = f:2: exclude-topics is 'a, b'
+            scope:| exclude-topics: = f:2: exclude-topics has no value
+            scope: {prefixes: a}|topics:| b: = f:3: topic b is outside the scope
+            scope: {exclude-topics: 'a*'}|topics:| ab: = f:3: topic ab is outside the scope
+            scope: {prefixes: a}|queues:| b: {topics: a} = f:3: queue b is outside
+            scope: {prefixes: a}|users:| b: = f:3: user b is outside
+            scope: {prefixes: k}|acls:|- {user: k, cluster: true, allow: all} = f:3: an ACL for the cluster is outside
+            scope: {prefixes: a}|acls:|- {user: a, topic: '*', deny: all} = f:3: an ACL for topic * is outside
+            scope: {prefixes: a}|quotas:|- {user: '*', client-id: a} = is outside the scope
+            visible-to: = f:1: visible-to has no value
             topics: [[[[[[[[[[[[[[[[[[[[[[a]]]]]]]]]]]]]]]]]]]]]] = max 20
             """)
     void namesTheLineButNoSecret(String lines, String problem) {

@@ -46,13 +46,15 @@ final class ApplyTest extends CliTestBase {
         create("shop", 3);
         String file = "topics: {shop: {partitions: 6, configs: {retention.ms: 30d}}}";
 
-        assertThat(apply(file, "--dry-run")).isEqualTo(new Ran(ExitCode.DRIFT, """
+        Ran drift = apply(file, "--dry-run");
+        assertThat(drift).returns(ExitCode.DRIFT, Ran::status).returns("", Ran::err);
+        assertThat(drift.out()).hasLineCount(6).startsWith("cluster ").endsWith("""
                 update topic shop
                   partitions: 3 -> 6
                 update topic shop
                   retention.ms: 7d (default) -> 30d
                 2 differences; nothing was changed
-                """, ""));
+                """);
         assertThat(ok(apply(file, "--json")).out())
                 .hasLineCount(2)
                 .contains("\"partitions\":{\"before\":\"3\",\"after\":\"6\"}");
@@ -105,7 +107,7 @@ final class ApplyTest extends CliTestBase {
 
     @Test
     void aQueueBeginsWhereItsConfigSays() {
-        create("past", 1);
+        createWithoutRetention("past", 1);
         long yesterday = System.currentTimeMillis() - 86_400_000;
         ok(run(
                 "{\"value\":\"old\",\"timestamp\":" + yesterday + "}\n{\"value\":\"new\"}\n",

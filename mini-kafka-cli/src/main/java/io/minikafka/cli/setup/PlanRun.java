@@ -1,0 +1,136 @@
+package io.minikafka.cli.setup;
+
+import io.minikafka.cli.connection.CommonOptions;
+import io.minikafka.cli.failure.CliException;
+import io.minikafka.cli.failure.ExitCode;
+import io.minikafka.cli.terminal.Amount;
+import io.minikafka.cli.terminal.BrokenPipe;
+import io.minikafka.cli.terminal.Confirmation;
+import io.minikafka.cli.terminal.Interrupts;
+import io.minikafka.cli.terminal.Output;
+import io.minikafka.cli.terminal.SafeText;
+import io.minikafka.cli.terminal.Streams;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+
+/** Shows the changes of a plan, asks for consent, and applies them. Each failure says how many were applied. */
+final class PlanRun {
+    private final Streams streams;
+    private final CommonOptions common;
+    private final Confirmation consent;
+    private final String clusterId;
+    private final List<Change> changes;
+    private int applied;
+
+    PlanRun(Streams streams, CommonOptions common, Confirmation consent, String clusterId, List<Change> changes) {
+        this.streams = streams;
+        this.common = common;
+        this.consent = consent;
+        this.clusterId = clusterId;
+        this.changes = changes;
+    }
+
+    /** Returns the exit status. */
+    int run() {
+        if (changes.isEmpty()) {
+            say("no differences");
+            return ExitCode.OK;
+        }
+        say(cluster());
+        changes.forEach(change -> change.lines().forEach(this::say));
+        if (consent.isDryRun()) {
+            changes.forEach(this::printJson);
+            say(Amount.count(changes.size(), "difference") + "; nothing was changed");
+            return ExitCode.DRIFT;
+        }
+        confirm();
+        streams.interrupts().explain("interrupted before all changes were applied", "another run applies the rest");
+        streams.interrupts().defer();
+        changes.forEach(this::apply);
+        say(Amount.count(changes.size(), "change") + " applied");
+        return ExitCode.OK;
+    }
+
+    private String cluster() {
+        String context = common.context().name();
+        return SafeText.of("cluster " + clusterId + " at " + common.bootstrap()
+                + (context.isEmpty() ? "" : " (context " + context + ")"));
+    }
+
+    /** Scripts need {@code --yes} only where they always did. For the other risks, they get a warning. */
+    private void confirm() {
+        List<Change> risky =
+                changes.stream().filter(change -> !change.risks().isEmpty()).toList();
+        boolean hasPerson = streams.terminals().in() && streams.terminals().err();
+        for (Change change : risky) {
+            if (!hasPerson && !change.needsConfirmation()) {
+                change.warnings().forEach(streams.err()::println);
+            } else if (common.json() || (hasPerson && !streams.out().isTerminal())) {
+                change.lines().forEach(streams.err()::println);
+            }
+        }
+        if (risky.stream().anyMatch(Change::needsConfirmation)) {
+            consent.ask(streams, question());
+        } else if (!risky.isEmpty()) {
+            consent.askIfTerminal(streams, question());
+        }
+    }
+
+    private String question() {
+        List<String> risks = new ArrayList<>();
+        for (Change.Risk risk : Change.Risk.values()) {
+            long count = changes.stream()
+                    .filter(change -> change.risks().contains(risk))
+                    .count();
+            if (count > 0) {
+                risks.add(Amount.count(count) + " " + risk.text);
+            }
+        }
+        return "Apply " + Amount.count(changes.size(), "change") + " to " + cluster() + ", of which "
+                + String.join(" and ", risks) + "?";
+    }
+
+    private void apply(Change change) {
+        if (streams.interrupts().happened()) {
+            throw Interrupts.stopped("interrupted", progress());
+        }
+        try {
+            change.requests().run();
+        } catch (CliException e) {
+            throw new CliException(e.exitCode(), "cannot " + change.title() + ": " + e.getMessage(), progress(), e);
+        }
+        applied++;
+        printJson(change);
+    }
+
+    private String progress() {
+        return applied == changes.size()
+                ? "all changes were applied"
+                : applied + " of " + changes.size() + " changes were applied, and another run applies the rest";
+    }
+
+    private void say(String line) {
+        if (!common.json()) {
+            print(out -> out.line(line));
+        }
+    }
+
+    private void printJson(Change change) {
+        if (common.json()) {
+            print(out -> out.json(json -> change.write(json, clusterId, consent.isDryRun())));
+        }
+    }
+
+    /** A closed pipe ends other commands with success, which here would mean that the cluster matches the file. */
+    private void print(Consumer<Output> writer) {
+        try {
+            writer.accept(streams.out());
+            streams.out().flush();
+        } catch (BrokenPipe e) {
+            streams.out().discard();
+        } catch (CliException e) {
+            throw new CliException(e.exitCode(), e.getMessage(), applied == 0 ? "nothing was changed" : progress(), e);
+        }
+    }
+}
