@@ -31,6 +31,7 @@ module mini.kafka.common {
     exports io.minikafka.common.micrometer;
     exports io.minikafka.common.mirror;
     exports io.minikafka.common.opentelemetry;
+    exports io.minikafka.common.queue;
     exports io.minikafka.common.record;
     exports io.minikafka.common.rpc;
     exports io.minikafka.common.sasl;

@@ -132,6 +132,27 @@ public interface Admin extends AutoCloseable {
     }
 
     /**
+     * Creates a queue: a share group, its topic and its dead-letter topic. It keeps what exists, so it can be repeated. Fails with
+     * INVALID_CONFIG, with POLICY_VIOLATION for the id of a consumer group, or with METHOD_NOT_FOUND if the broker is too old.
+     *
+     * @return false if the share group existed
+     */
+    default CompletableFuture<Boolean> createQueue(NewQueue queue) {
+        throw new UnsupportedOperationException("createQueue");
+    }
+
+    /**
+     * Retries or discards pending dead letters of a queue; see docs/reference/queues.md. It first checks the whole selection, and then
+     * works in steps, each of which may take {@code default.api.timeout.ms}. After a failure, another call settles the rest and copies
+     * no dead letter twice. Fails with GROUP_ID_NOT_FOUND, RESOURCE_NOT_FOUND (nothing is pending at a place), POLICY_VIOLATION,
+     * PRODUCER_FENCED (another client has begun), or METHOD_NOT_FOUND if the broker is too old.
+     */
+    default CompletableFuture<SettledDeadLetters> settleDeadLetters(
+            String groupId, DeadLetterAction action, DeadLetterSelection selection, Execution execution) {
+        throw new UnsupportedOperationException("settleDeadLetters");
+    }
+
+    /**
      * Lets a share group without members begin again at these offsets: it forgets which later records are finished. Creates the
      * share group if it does not exist. Fails as {@link #resetOffsets(String, Map, Execution)}, or with GROUP_ID_NOT_FOUND for a
      * group of another type.

@@ -43,6 +43,7 @@ public final class MiniKafkaAdmin implements Admin {
     private final AdminCalls calls;
     private final TopicCalls topics;
     private final GroupCalls groups;
+    private final QueueMethodCalls queues;
     private final TransactionCalls transactions;
     private final ClusterCalls cluster;
     private final UserCalls users;
@@ -79,6 +80,7 @@ public final class MiniKafkaAdmin implements Admin {
         this.calls = new AdminCalls(config);
         this.topics = new TopicCalls(calls);
         this.groups = new GroupCalls(calls);
+        this.queues = new QueueMethodCalls(calls);
         this.transactions = new TransactionCalls(calls);
         this.cluster = new ClusterCalls(calls);
         this.users = new UserCalls(calls);
@@ -212,6 +214,17 @@ public final class MiniKafkaAdmin implements Admin {
     @Override
     public AdminResults<String, ShareGroupDescription> describeShareGroups(Collection<String> groupIds) {
         return groups.describeShare(groupIds);
+    }
+
+    @Override
+    public CompletableFuture<Boolean> createQueue(NewQueue queue) {
+        return queues.create(queue);
+    }
+
+    @Override
+    public CompletableFuture<SettledDeadLetters> settleDeadLetters(
+            String groupId, DeadLetterAction action, DeadLetterSelection selection, Execution execution) {
+        return queues.settle(groupId, action, selection, execution);
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.minikafka.common;
 
+import java.util.Collections;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.OptionalLong;
@@ -16,7 +17,10 @@ public final class OffsetRanges {
     }
 
     /** Adds the offsets from {@code from} up to, but without, {@code end}. */
-    void add(long from, long end) {
+    public void add(long from, long end) {
+        if (from >= end) {
+            return;
+        }
         Map.Entry<Long, Long> before = ends.floorEntry(from);
         long first = before != null && before.getValue() >= from ? before.getKey() : from;
         Map<Long, Long> touched = ends.subMap(first, true, end, true);
@@ -45,7 +49,7 @@ public final class OffsetRanges {
     }
 
     /** The lowest offset of the set that is at least {@code from}. */
-    OptionalLong first(long from) {
+    public OptionalLong first(long from) {
         Long found = contains(from) ? Long.valueOf(from) : ends.ceilingKey(from);
         return found == null ? OptionalLong.empty() : OptionalLong.of(found);
     }
@@ -57,7 +61,7 @@ public final class OffsetRanges {
     }
 
     /** A copy with the offsets from {@code from} up to, but without, {@code end}. */
-    OffsetRanges between(long from, long end) {
+    public OffsetRanges between(long from, long end) {
         OffsetRanges part = new OffsetRanges();
         ends.forEach((first, rangeEnd) -> {
             if (Math.max(first, from) < Math.min(rangeEnd, end)) {
@@ -67,8 +71,8 @@ public final class OffsetRanges {
         return part;
     }
 
-    /** The first offset of each range, and the offset after its last one. The caller must not change the map. */
-    NavigableMap<Long, Long> ranges() {
-        return ends;
+    /** The first offset of each range, and the offset after its last one. The map cannot be changed. */
+    public NavigableMap<Long, Long> ranges() {
+        return Collections.unmodifiableNavigableMap(ends);
     }
 }

@@ -73,6 +73,26 @@ public final class RedrivePosition {
         return letterOffset < offset || listed.contains(letterOffset);
     }
 
+    /** All offsets at which the dead letters of the queue are settled. */
+    public OffsetRanges settled() {
+        OffsetRanges all = listed.between(offset, Long.MAX_VALUE);
+        all.add(0, offset);
+        return all;
+    }
+
+    /** Those of these dead letters that are not settled. */
+    public OffsetRanges waitingAmong(OffsetRanges letters) {
+        OffsetRanges waiting = new OffsetRanges();
+        letters.ranges().forEach((first, end) -> {
+            for (long from = listed.firstAbsent(Math.max(first, offset)); from < end; ) {
+                long to = Math.min(end, listed.first(from).orElse(end));
+                waiting.add(from, to);
+                from = listed.firstAbsent(to);
+            }
+        });
+        return waiting;
+    }
+
     /** The most dead letters that can wait from {@code from} up to, but without, {@code end}. */
     public long mostWaiting(long from, long end) {
         long first = Math.max(from, offset);

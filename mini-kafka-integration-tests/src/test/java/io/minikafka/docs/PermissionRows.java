@@ -49,7 +49,7 @@ final class PermissionRows {
 
         /** Whether its group is a share group. */
         boolean isOfQueues() {
-            return toString().matches("(?i).*(share|queue|receive|acknowledge).*");
+            return toString().matches("(?i).*(share|queue|receive|acknowledge|deadLetters).*");
         }
 
         boolean isOfSchemas() {
@@ -182,6 +182,27 @@ final class PermissionRows {
                     "READ group, DESCRIBE topic",
                     "{groupId:'NAME',memberId:'m',memberEpoch:0,subscribedTopics:['NAME']}"),
             json("describeQueues", "", "DESCRIBE group", "{groups:['NAME']}"),
+            json(
+                    "createQueue",
+                    "of an existing topic, without dead letters",
+                    "DESCRIBE group, READ group, DESCRIBE_CONFIGS group, ALTER_CONFIGS group, DESCRIBE topic, READ topic, DESCRIBE_CONFIGS topic",
+                    "{groupId:'NEW',topic:'NAME',configs:{'errors.deadletterqueue.topic.name':''}}"),
+            json("countDeadLetters", "", "DESCRIBE_CONFIGS group", "{groups:['NAME']}"),
+            json(
+                    "settleDeadLetters",
+                    "lists",
+                    "DESCRIBE group, DESCRIBE_CONFIGS group, DESCRIBE topic, READ topic",
+                    "{groupId:'NAME',action:'list'}"),
+            json(
+                    "settleDeadLetters",
+                    "discards",
+                    "DESCRIBE group, DESCRIBE_CONFIGS group, READ group, DESCRIBE topic, READ topic, DESCRIBE transactional id, WRITE transactional id",
+                    "{groupId:'NAME',action:'discard'}"),
+            json(
+                    "settleDeadLetters",
+                    "retries with force",
+                    "DESCRIBE group, DESCRIBE_CONFIGS group, READ group, DESCRIBE topic, READ topic, WRITE topic, DESCRIBE transactional id, WRITE transactional id",
+                    "{groupId:'NAME',action:'retry',force:true}"),
             json("deleteShareGroupOffsets", "", "DELETE group, READ topic", "{groupId:'NAME',topics:['NAME']}"),
             json(
                     "registerSchema",
@@ -314,6 +335,7 @@ final class PermissionRows {
             json("checkLog", "", "ALTER cluster", "{" + PARTITION + "}"),
             json("describeDamage", "", "DESCRIBE cluster", "{}"),
             json("dismissLosses", "", "ALTER cluster", "{}"),
+            json("countJobs", "", "CLUSTER_ACTION cluster", "{}"),
             json("loadQueue", "", "CLUSTER_ACTION cluster", "{}"),
             json("writeQueue", "", "CLUSTER_ACTION cluster", "{}"),
             json("reserveWorker", "", "CLUSTER_ACTION cluster", "{}"),

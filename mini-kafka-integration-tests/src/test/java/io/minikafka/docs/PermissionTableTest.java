@@ -144,6 +144,16 @@ final class PermissionTableTest {
                 assertThat(client.call(call[0], filled(call[1])).result().toString())
                         .doesNotContain("\"error\"");
             }
+            if (row.entry().endsWith("DeadLetters")) {
+                client.call("createQueue", filled("{groupId:'NAME',topic:'NAME'}"))
+                        .result();
+                client.call(
+                                "produce",
+                                filled("{partitions:[{topic:'dlq.NAME',records:[{value:'1',headers:["
+                                        + "{key:'__dlq.errors.group',value:'NAME'},{key:'__dlq.errors.topic',value:'NAME'},"
+                                        + "{key:'__dlq.errors.partition',value:'0'}]}]}]}"))
+                        .result();
+            }
             if (row.isOfSchemas()) {
                 client.call("registerSchema", filled("{" + PermissionRows.SUBJECT + "," + PermissionRows.SCHEMA + "}"))
                         .result();

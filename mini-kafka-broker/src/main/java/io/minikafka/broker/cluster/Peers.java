@@ -8,6 +8,7 @@ import io.minikafka.common.api.ApiRequest;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import io.minikafka.common.rpc.Connection;
+import io.minikafka.common.rpc.Reply;
 import io.minikafka.common.tls.ClientTls;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
@@ -22,6 +23,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.IntFunction;
 
 /**
@@ -51,9 +53,23 @@ public final class Peers implements AutoCloseable {
     /** @param key is the same for all requests that share a connection */
     private record Target(InetSocketAddress address, String key) {}
 
-    /** @param user whose permissions the other broker checks; empty if it does not */
-    private record Sender(String key, Optional<Access> user) {
+    /**
+     * For whom a request is sent.
+     *
+     * @param user whose permissions the other broker checks; empty if it does not
+     */
+    public record Sender(String key, Optional<Access> user) {
         static final Sender SELF = new Sender("", Optional.empty());
+
+        public static Sender of(Access user) {
+            return new Sender(user.host() + " " + user.principal(), Optional.of(user));
+        }
+
+        /** For a client of a cluster without logins. */
+        public static Sender ofHost(String host) {
+            int key = Math.floorMod(ClientKey.of(host).hashCode(), CONNECTIONS_OF_CLIENTS);
+            return new Sender(Integer.toString(key), Optional.empty());
+        }
     }
 
     private static final class Link {
@@ -124,27 +140,31 @@ public final class Peers implements AutoCloseable {
     /** The same for a user: the other broker serves the request only if he may send it. */
     public <R extends ApiMessage> CompletableFuture<R> askFor(
             Access user, int brokerId, ApiRequest<R> request, Duration timeout) {
-        return ask(
-                brokerId,
-                new Sender(user.host() + " " + user.principal(), Optional.of(user)),
-                request,
-                Unpooled.EMPTY_BUFFER,
-                timeout);
+        return ask(brokerId, Sender.of(user), request, Unpooled.EMPTY_BUFFER, timeout);
     }
 
     /** The same for a client of a cluster without logins. */
     public <R extends ApiMessage> CompletableFuture<R> askForHost(
             String host, int brokerId, ApiRequest<R> request, Duration timeout) {
-        int key = Math.floorMod(ClientKey.of(host).hashCode(), CONNECTIONS_OF_CLIENTS);
-        return ask(
-                brokerId, new Sender(Integer.toString(key), Optional.empty()), request, Unpooled.EMPTY_BUFFER, timeout);
+        return ask(brokerId, Sender.ofHost(host), request, Unpooled.EMPTY_BUFFER, timeout);
     }
 
     private <R extends ApiMessage> CompletableFuture<R> ask(
             int brokerId, Sender sender, ApiRequest<R> request, ByteBuf attachment, Duration timeout) {
+        return exchange(brokerId, sender, request, attachment, timeout, Reply::result);
+    }
+
+    /** As {@code ask}, for a response with an attachment. Takes over {@code attachment}; {@code reader} borrows the reply. */
+    public <R extends ApiMessage, T> CompletableFuture<T> exchange(
+            int brokerId,
+            Sender sender,
+            ApiRequest<R> request,
+            ByteBuf attachment,
+            Duration timeout,
+            Function<Reply<R>, T> reader) {
         return addresses
                 .apply(brokerId)
-                .map(address -> ask(address, sender, request, attachment, timeout))
+                .map(address -> ask(address, sender, request, attachment, timeout, reader))
                 .orElseGet(() -> CompletableFuture.failedFuture(new BrokerException(
                         ErrorCode.NETWORK_EXCEPTION, "broker " + brokerId + " is not in the metadata")));
     }
@@ -152,12 +172,17 @@ public final class Peers implements AutoCloseable {
     /** For a broker of which only the address is known. */
     <R extends ApiMessage> CompletableFuture<R> ask(
             InetSocketAddress address, ApiRequest<R> request, Duration timeout) {
-        return ask(address, Sender.SELF, request, Unpooled.EMPTY_BUFFER, timeout);
+        return ask(address, Sender.SELF, request, Unpooled.EMPTY_BUFFER, timeout, Reply::result);
     }
 
-    private <R extends ApiMessage> CompletableFuture<R> ask(
-            InetSocketAddress address, Sender sender, ApiRequest<R> request, ByteBuf attachment, Duration timeout) {
-        CompletableFuture<R> answer = new CompletableFuture<>();
+    private <R extends ApiMessage, T> CompletableFuture<T> ask(
+            InetSocketAddress address,
+            Sender sender,
+            ApiRequest<R> request,
+            ByteBuf attachment,
+            Duration timeout,
+            Function<Reply<R>, T> reader) {
+        CompletableFuture<T> answer = new CompletableFuture<>();
         try {
             loop.execute(() -> {
                 pending.put(answer, true);
@@ -173,7 +198,7 @@ public final class Peers implements AutoCloseable {
                             pending.remove(answer);
                             if (failure == null) {
                                 try (reply) {
-                                    answer.complete(reply.result());
+                                    answer.complete(reader.apply(reply));
                                 }
                             } else {
                                 answer.completeExceptionally(BrokerException.of(failure));

@@ -188,7 +188,17 @@ public final class Dispatcher {
 
     /** Serves the part of such a request that is for this broker. The quotas of the client have counted the whole. */
     public void dispatchPart(Client client, ApiMethod method, ApiRequest<?> request, Responder<ApiMessage> responder) {
-        serve(client, requests.of(method), Unpooled.EMPTY_BUFFER, responder, exchange -> {
+        dispatchPart(client, method, request, Unpooled.EMPTY_BUFFER, responder);
+    }
+
+    /** Serves a request that this broker makes for a client, to serve another one. Takes over {@code attachment}. */
+    public void dispatchPart(
+            Client client,
+            ApiMethod method,
+            ApiRequest<?> request,
+            ByteBuf attachment,
+            Responder<ApiMessage> responder) {
+        serve(client, requests.of(method), attachment, responder, exchange -> {
             requireLogin(client, method);
             runNow(client.id(), request, exchange, served -> handle(method, request, served));
         });

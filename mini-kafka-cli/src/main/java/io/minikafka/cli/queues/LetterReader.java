@@ -2,9 +2,8 @@ package io.minikafka.cli.queues;
 
 import io.minikafka.cli.connection.CommonOptions;
 import io.minikafka.cli.terminal.Amount;
-import io.minikafka.common.QueueHeaders;
-import io.minikafka.common.RedrivePosition;
 import io.minikafka.common.TopicPartition;
+import io.minikafka.common.api.LetterPlace;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import io.minikafka.common.serialization.ByteArrayDeserializer;
@@ -14,101 +13,70 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.BooleanSupplier;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
-/** Reads the dead letters of one queue that wait, which are those that were neither retried nor discarded. */
+/** Reads the dead letters that the broker has selected, to show them. */
 final class LetterReader implements AutoCloseable {
     /** With one of these settings, a consumer gets only some of the records. */
     static final Set<String> SEARCH_SETTINGS = Set.of("fetch.search", "fetch.where");
 
     private static final Duration POLL = Duration.ofMillis(50);
 
-    private final DeadLetterTopic topic;
-    private final Duration timeout;
-    private final MiniKafkaConsumer<byte[], byte[]> consumer;
-    private long bytesRead;
+    private final CommonOptions common;
+    private final String topic;
+    private MiniKafkaConsumer<byte[], byte[]> consumer; // null until there is something to show
 
-    /** @param search the settings of the consumer that choose records; empty to read all */
-    LetterReader(CommonOptions common, DeadLetterTopic topic, Map<String, String> search) {
-        Map<String, String> settings = common.clientSettings();
-        settings.keySet().removeAll(SEARCH_SETTINGS);
-        settings.putAll(search);
-        settings.putAll(ownSettings(common, topic));
-        settings.putIfAbsent("fetch.max.wait.ms", "10"); // a fetch at the end of one partition delays the next one
-        ByteArrayDeserializer bytes = new ByteArrayDeserializer();
+    LetterReader(CommonOptions common, String topic) {
+        this.common = common;
         this.topic = topic;
-        this.timeout = Duration.ofMillis(common.timeoutMs());
-        this.consumer = new MiniKafkaConsumer<>(settings, bytes, bytes);
     }
 
-    /** The settings that override those of {@code --command-config}. */
-    static Map<String, String> ownSettings(CommonOptions common, DeadLetterTopic topic) {
-        return Map.of(
-                "group.id", topic.redriveId(),
-                "enable.auto.commit", "false",
-                "auto.offset.reset", "earliest",
-                "isolation.level", "read_committed",
-                "default.api.timeout.ms", Long.toString(common.timeoutMs()));
-    }
-
-    Map<TopicPartition, Long> ends() {
-        return consumer.endOffsets(topic.partitions());
-    }
-
-    /** The size of all records so far, including those of other queues. */
-    long bytesRead() {
-        return bytesRead;
-    }
-
-    /**
-     * Gives {@code each} the dead letters that wait before {@code end}, in their order.
-     *
-     * @param continues is asked before each record
-     * @return the offset of the first record that was not read
-     */
-    long read(
-            TopicPartition partition,
-            RedrivePosition position,
-            long end,
-            BooleanSupplier continues,
-            Consumer<ConsumerRecord<byte[], byte[]>> each) {
-        if (position.offset() >= end || !continues.getAsBoolean()) {
-            return position.offset();
+    /** @param places of one partition, in ascending order */
+    void read(List<LetterPlace> places, Consumer<ConsumerRecord<byte[], byte[]>> each) {
+        if (places.isEmpty()) {
+            return;
         }
-        List<TopicPartition> one = List.of(partition);
-        long next = Math.max(position.offset(), consumer.beginningOffsets(one).get(partition));
-        consumer.assign(one);
+        TopicPartition partition = new TopicPartition(topic, places.get(0).partition);
+        Set<Long> offsets = places.stream().map(place -> place.offset).collect(Collectors.toSet());
+        long next = places.get(0).offset;
+        open();
+        consumer.assign(List.of(partition));
         consumer.seek(partition, next);
         long progressNanos = System.nanoTime();
-        while (next < end) {
+        while (next <= places.get(places.size() - 1).offset) {
             for (ConsumerRecord<byte[], byte[]> record : consumer.poll(POLL)) {
-                if (record.offset() >= end || !continues.getAsBoolean()) {
-                    return Math.min(end, record.offset());
-                }
-                bytesRead += DeadLetters.bytes(record);
-                if (!position.isSettled(record.offset())
-                        && DeadLetters.header(record, QueueHeaders.DEAD_GROUP).equals(topic.groupId())) {
+                if (offsets.contains(record.offset())) {
                     each.accept(record);
                 }
             }
-            long reached = consumer.position(partition);
-            if (reached < next) {
-                throw new BrokerException(
-                        ErrorCode.OFFSET_OUT_OF_RANGE, partition + " has lost records while it was read");
-            } else if (reached > next) {
-                next = reached;
+            if (consumer.position(partition) > next) {
+                next = consumer.position(partition);
                 progressNanos = System.nanoTime();
-            } else if (System.nanoTime() - progressNanos > timeout.toNanos()) {
+            } else if (System.nanoTime() - progressNanos > TimeUnit.MILLISECONDS.toNanos(common.timeoutMs())) {
                 throw new BrokerException(
-                        ErrorCode.REQUEST_TIMED_OUT, "no dead letter came for " + Amount.time(timeout.toMillis()));
+                        ErrorCode.REQUEST_TIMED_OUT, "no dead letter came for " + Amount.time(common.timeoutMs()));
             }
         }
-        return end;
+    }
+
+    private void open() {
+        if (consumer == null) {
+            Map<String, String> settings = common.clientSettings(Map.of(
+                    "enable.auto.commit", "false",
+                    "auto.offset.reset", "earliest",
+                    "isolation.level", "read_committed",
+                    "default.api.timeout.ms", Long.toString(common.timeoutMs())));
+            settings.putIfAbsent("fetch.max.wait.ms", "10"); // a fetch at the end of one partition delays the next one
+            consumer = new MiniKafkaConsumer<>(settings, new ByteArrayDeserializer(), new ByteArrayDeserializer());
+        }
     }
 
     @Override
     public void close() {
-        consumer.close();
+        if (consumer != null) {
+            consumer.close();
+        }
     }
 }

@@ -2,14 +2,23 @@ package io.minikafka.cli.queues;
 
 import io.minikafka.cli.failure.CliException;
 import io.minikafka.cli.records.FilterOptions;
-import java.util.LinkedHashSet;
+import io.minikafka.common.api.LetterPlace;
+import io.minikafka.common.api.SettleDeadLetters;
+import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** The options that choose among the waiting dead letters of a queue. A dead letter must pass all of them. */
 final class LetterSelection {
+    private static final Pattern PLACE = Pattern.compile("(?:(.+)-)?([0-9]{1,9}):([0-9]{1,18})");
+
     @Option(
             names = "--at",
             paramLabel = "PLACE",
@@ -38,27 +47,47 @@ final class LetterSelection {
         }
     }
 
-    FilterOptions filter() {
-        return filter;
+    boolean hasPlaces() {
+        return !places.isEmpty();
     }
 
-    long max() {
-        return max == null ? Long.MAX_VALUE : max;
+    boolean hasMax() {
+        return max != null;
     }
 
     /** What to print if nothing is selected. */
-    String noneIn(DeadLetterTopic topic) {
-        return topic.name() + " has no new dead letters of this queue" + (isGiven() ? " that match" : "");
+    String noneIn(String topic) {
+        return topic + " has no new dead letters of this queue" + (isGiven() ? " that match" : "");
     }
 
-    /** Empty if the option is not given. */
-    Set<LetterPlace> places(String topic) {
-        Set<LetterPlace> all = new LinkedHashSet<>();
-        for (String list : places) {
-            for (String place : list.split(",", -1)) {
-                all.add(LetterPlace.parse(place, topic));
-            }
+    /** Empty if no option is given. */
+    Optional<SettleDeadLetters.Selection> toRequest(String topic) {
+        Map<String, String> search = new HashMap<>();
+        filter.addTo(search);
+        List<LetterPlace> named = places.stream()
+                .flatMap(list -> Arrays.stream(list.split(",", -1)))
+                .map(place -> parse(place, topic))
+                .toList();
+        return Optional.of(new SettleDeadLetters.Selection(
+                        Optional.of(named).filter(some -> !some.isEmpty()),
+                        Optional.ofNullable(search.get("fetch.search")),
+                        Optional.ofNullable(search.get("fetch.where")),
+                        search.containsKey("fetch.match.case"),
+                        filter.skipsUntestable(),
+                        filter.exactText(),
+                        max == null ? OptionalLong.empty() : OptionalLong.of(max)))
+                .filter(some -> isGiven());
+    }
+
+    /** Reads {@code 0:7}, and also {@code dlq.jobs-0:7}, which {@code consume --positions} prints. */
+    private static LetterPlace parse(String text, String topic) {
+        Matcher parts = PLACE.matcher(text.strip());
+        if (!parts.matches() || (parts.group(1) != null && !parts.group(1).equals(topic))) {
+            throw CliException.usage(
+                    "--at is '" + text + "'",
+                    "allowed: PARTITION:OFFSET in " + topic
+                            + ", such as 0:7; mini-kafka queues dead-letters shows the places");
         }
-        return all;
+        return new LetterPlace(Integer.parseInt(parts.group(2)), Long.parseLong(parts.group(3)));
     }
 }

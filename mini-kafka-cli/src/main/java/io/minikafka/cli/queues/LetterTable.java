@@ -5,10 +5,14 @@ import io.minikafka.cli.terminal.Amount;
 import io.minikafka.cli.terminal.Output;
 import io.minikafka.cli.terminal.TextTable;
 import io.minikafka.common.QueueHeaders;
+import io.minikafka.common.api.LetterPlace;
 import io.minikafka.common.formats.WireFormat;
+import io.minikafka.common.record.Header;
 import io.minikafka.consumer.ConsumerRecord;
+import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.List;
 
 /** Shows the first dead letters of a selection to a person, and counts the others. */
 final class LetterTable {
@@ -17,21 +21,28 @@ final class LetterTable {
 
     private final TextTable table = new TextTable("PLACE", "TIME", "KEY", "REASON", "VALUE");
     private final ShownRecords records;
+    private final LetterReader reader;
     private long letters;
 
-    LetterTable(ShownRecords records) {
+    LetterTable(ShownRecords records, LetterReader reader) {
         this.records = records;
+        this.reader = reader;
     }
 
-    void add(ConsumerRecord<byte[], byte[]> letter) {
-        if (++letters <= MAX_ROWS) {
-            table.row(
-                    LetterPlace.of(letter),
-                    Instant.ofEpochMilli(letter.timestamp()).truncatedTo(ChronoUnit.SECONDS),
-                    letter.key() == null ? "-" : cut(records.text(letter, WireFormat.KEY)),
-                    cut(DeadLetters.header(letter, QueueHeaders.DEAD_MESSAGE)),
-                    cut(records.text(letter, WireFormat.VALUE)));
-        }
+    /** @param places of one partition, in ascending order */
+    void add(List<LetterPlace> places) {
+        reader.read(places.subList(0, (int) Math.min(places.size(), Math.max(0, MAX_ROWS - letters))), this::addRow);
+        letters += places.size();
+    }
+
+    private void addRow(ConsumerRecord<byte[], byte[]> letter) {
+        Header reason = letter.headers().lastHeader(QueueHeaders.DEAD_MESSAGE);
+        table.row(
+                letter.partition() + ":" + letter.offset(),
+                Instant.ofEpochMilli(letter.timestamp()).truncatedTo(ChronoUnit.SECONDS),
+                letter.key() == null ? "-" : cut(records.text(letter, WireFormat.KEY)),
+                reason == null || reason.value() == null ? "" : cut(new String(reason.value(), StandardCharsets.UTF_8)),
+                cut(records.text(letter, WireFormat.VALUE)));
     }
 
     boolean isEmpty() {
@@ -49,7 +60,7 @@ final class LetterTable {
         }
     }
 
-    static String cut(String text) {
+    private static String cut(String text) {
         return text.codePointCount(0, text.length()) <= MAX_CHARACTERS
                 ? text
                 : text.substring(0, text.offsetByCodePoints(0, MAX_CHARACTERS)) + "...";

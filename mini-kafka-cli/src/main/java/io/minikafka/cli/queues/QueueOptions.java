@@ -1,28 +1,19 @@
 package io.minikafka.cli.queues;
 
 import io.minikafka.admin.ConfigChanges;
-import io.minikafka.admin.NewTopic;
 import io.minikafka.cli.configs.ConfigChange;
-import io.minikafka.cli.connection.Session;
 import io.minikafka.cli.failure.CliException;
-import io.minikafka.common.TopicName;
 import io.minikafka.common.config.DurationText;
-import io.minikafka.common.error.BrokerException;
-import io.minikafka.common.error.ErrorCode;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import picocli.CommandLine.Option;
 
 /** The options of {@code queues create} and {@code queues set}. Each stands for a config of the group. */
 final class QueueOptions {
     private static final String NONE = "none";
-
-    /** A dead letter is larger than its record. Only older brokers hold it to the limit of its topic. */
-    private static final int HEADER_BYTES = 64 << 10;
 
     @Option(
             names = "--backoff",
@@ -93,42 +84,5 @@ final class QueueOptions {
             changes = changes.set(config.getKey(), config.getValue());
         }
         return changes;
-    }
-
-    /** @throws CliException if the name is not allowed, or if the dead letters would come again as records */
-    static void checkDeadLetterTopic(String name, Set<String> sources) {
-        if (sources.contains(TopicName.check(name))) {
-            throw CliException.usage("the queue reads " + name + ", so its dead letters need another topic", "");
-        }
-    }
-
-    /** Makes the topic take the dead records of {@code sources}. Returns whether it is new; then it keeps them for ever. */
-    static boolean provideDeadLetterTopic(Session session, NewTopic topic, Set<String> sources) {
-        Map<String, String> configs = QueueDefaults.ofDeadLetterTopic();
-        sources.stream()
-                .map(source -> session.getOfTopic(source, session.admin().describeConfigs(source)))
-                .mapToLong(entries -> Long.parseLong(QueueQuery.value(entries, QueueQuery.MAX_BYTES)))
-                .max()
-                .ifPresent(
-                        max -> configs.put(QueueQuery.MAX_BYTES, "" + Math.min(Integer.MAX_VALUE, max + HEADER_BYTES)));
-        if (create(session, topic.withConfigs(configs))) {
-            return true;
-        }
-        session.get(session.admin()
-                .alterConfigs(topic.name(), ConfigChanges.NONE.set(QueueDefaults.TAKES_DEAD_LETTERS, "true")));
-        return false;
-    }
-
-    /** Returns false if the topic exists already. */
-    static boolean create(Session session, NewTopic topic) {
-        try {
-            session.get(session.admin().createTopic(topic));
-            return true;
-        } catch (CliException e) {
-            if (e.getCause() instanceof BrokerException refusal && refusal.code() == ErrorCode.TOPIC_ALREADY_EXISTS) {
-                return false;
-            }
-            throw e;
-        }
     }
 }

@@ -21,9 +21,8 @@ import java.util.TreeSet;
 
 /** Finds and describes share groups. */
 public final class QueueQuery {
-    public static final String DEAD_LETTER_TOPIC = "errors.deadletterqueue.topic.name";
-    public static final String CONSUMED_BY = "retention.consumed.by";
-    static final String MAX_BYTES = "max.message.bytes";
+    public static final String DEAD_LETTER_TOPIC = io.minikafka.common.queue.QueueDefaults.DEAD_LETTER_TOPIC;
+    public static final String CONSUMED_BY = io.minikafka.common.queue.QueueDefaults.CONSUMED_BY;
 
     /** Why a partition delivers nothing, if {@link #isRefusedLoad}. */
     public static final String NO_MEMORY = "its leader has no memory left for this queue (queue.memory.max.bytes)";

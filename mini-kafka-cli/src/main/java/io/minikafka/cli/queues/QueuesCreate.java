@@ -1,9 +1,6 @@
 package io.minikafka.cli.queues;
 
-import io.minikafka.admin.ConfigChanges;
-import io.minikafka.admin.ConfigEntry;
 import io.minikafka.admin.Execution;
-import io.minikafka.admin.NewTopic;
 import io.minikafka.admin.OffsetSpec;
 import io.minikafka.cli.connection.CommonOptions;
 import io.minikafka.cli.connection.Session;
@@ -11,22 +8,22 @@ import io.minikafka.cli.failure.CliException;
 import io.minikafka.cli.failure.ExitCode;
 import io.minikafka.cli.terminal.SafeText;
 import io.minikafka.cli.terminal.Streams;
-import io.minikafka.common.TopicName;
 import io.minikafka.common.TopicPartition;
-import io.minikafka.common.api.DescribeQueues;
+import io.minikafka.common.api.CreateQueue;
 import io.minikafka.common.config.SettingText;
+import io.minikafka.common.error.BrokerException;
+import io.minikafka.common.error.ErrorCode;
+import io.minikafka.common.queue.QueueCreation;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code queues create}. Each step accepts what exists, so the command can be repeated after a failure. */
+/** {@code queues create}. */
 @Command(
         name = "create",
         description = {
@@ -73,83 +70,36 @@ public final class QueuesCreate implements Callable<Integer> {
     @Override
     public Integer call() {
         checkName(groupId);
+        Map<String, String> configs = options.configs();
+        options.deadLetterTopic().ifPresent(name -> configs.put(QueueQuery.DEAD_LETTER_TOPIC, name));
+        streams.interrupts().explain("queue " + groupId + " may be incomplete", "the same command completes it");
         try (Session session = new Session(common)) {
-            Optional<DescribeQueues.Group> existing =
-                    QueueQuery.find(session, List.of(groupId)).stream().findFirst();
-            if (existing.isEmpty()) {
-                QueueQuery.requireNoConsumerGroup(session, groupId);
-            }
-            List<ConfigEntry> before = session.get(session.admin().describeGroupConfigs(groupId));
-            Map<String, String> configs = configs(before);
-            String deadLetters = configs.remove(QueueQuery.DEAD_LETTER_TOPIC);
-            if (!deadLetters.isEmpty()) {
-                QueueOptions.checkDeadLetterTopic(deadLetters, Set.of(topic));
-            }
-            session.get(session.admin().alterGroupConfigs(groupId, QueueOptions.setting(configs), Execution.DRY_RUN));
-
-            boolean deletes = provideTopic(session);
-            if (!deadLetters.isEmpty()) {
-                NewTopic wanted = new NewTopic(deadLetters, 1, replicationFactor);
-                QueueOptions.provideDeadLetterTopic(session, wanted, Set.of(topic));
-            }
-            configs.put(QueueQuery.DEAD_LETTER_TOPIC, deadLetters);
-            session.get(session.admin().alterGroupConfigs(groupId, QueueOptions.setting(configs), Execution.APPLY));
-            if (existing.map(this::isIdleWithoutTopic).orElse(true)) {
-                begin(session, groupId, topic, OffsetSpec.earliest());
-            }
-            List<ConfigEntry> changed = before.stream()
-                    .filter(old -> existing.isPresent()
-                            && !configs.getOrDefault(old.name(), old.value()).equals(old.value()))
-                    .toList();
-            report(existing.isEmpty(), deadLetters, deletes, changed, configs);
-            if (!common.json() && existing.filter(this::isBusyWithoutTopic).isPresent()) {
-                streams.out()
-                        .line(SafeText.of("the queue has workers, and they do not read " + topic
-                                + " yet; start one that names it, as in mini-kafka queues work " + groupId + " "
-                                + topic));
-            }
+            report(create(
+                    session, new CreateQueue.Request(groupId, topic, partitions, replicationFactor, configs, false)));
         }
         return ExitCode.OK;
     }
 
     public static void checkName(String groupId) {
-        if (!groupId.matches("[^,\\s]+")) { // it becomes an element of retention.consumed.by
-            throw CliException.usage("the group is '" + groupId + "'", "allowed: a name without commas and spaces");
+        QueueMethods.checkUsage(() -> QueueCreation.checkName(groupId));
+    }
+
+    /** Sets only these configs, changes no topic, and lets the queue start in the topic where its configs say. */
+    public static void startGroup(Session session, String groupId, String topic, Map<String, String> configs) {
+        create(session, new CreateQueue.Request(groupId, topic, -1, -1, configs, true));
+    }
+
+    private static CreateQueue.Result create(Session session, CreateQueue.Request request) {
+        try {
+            return QueueMethods.create(session, request);
+        } catch (CliException e) {
+            if (e.getCause() instanceof BrokerException refusal
+                    && refusal.code() == ErrorCode.POLICY_VIOLATION
+                    && QueueQuery.find(session, List.of(request.groupId)).isEmpty()) {
+                QueueQuery.requireNoConsumerGroup(session, request.groupId); // with advice
+            }
+            throw e;
         }
-    }
-
-    /** The options count most, then what is set for the group already, then the defaults of a queue. */
-    private Map<String, String> configs(List<ConfigEntry> before) {
-        Map<String, String> configs = new HashMap<>(QueueDefaults.GROUP);
-        configs.put(QueueQuery.DEAD_LETTER_TOPIC, QueueDefaults.deadLetterTopic(TopicName.check(topic)));
-        before.stream()
-                .filter(config -> config.source() == ConfigEntry.Source.GROUP)
-                .forEach(config -> configs.replace(config.name(), config.value()));
-        configs.putAll(options.configs());
-        options.deadLetterTopic().ifPresent(name -> configs.put(QueueQuery.DEAD_LETTER_TOPIC, name));
-        return configs;
-    }
-
-    /** Returns whether the topic deletes finished records. One that keeps them may have other readers, and stays as it is. */
-    private boolean provideTopic(Session session) {
-        Map<String, String> configs = QueueDefaults.ofTopic(List.of(groupId));
-        if (QueueOptions.create(session, new NewTopic(topic, partitions, replicationFactor).withConfigs(configs))) {
-            return true;
-        }
-        List<String> groups = QueueQuery.consumedBy(session, topic);
-        if (!groups.isEmpty() && !groups.contains(groupId)) {
-            String all = String.join(",", groups) + "," + groupId;
-            session.get(session.admin().alterConfigs(topic, ConfigChanges.NONE.set(QueueQuery.CONSUMED_BY, all)));
-        }
-        return !groups.isEmpty();
-    }
-
-    private boolean isIdleWithoutTopic(DescribeQueues.Group group) {
-        return group.members.isEmpty() && !QueueQuery.topics(group).contains(topic);
-    }
-
-    private boolean isBusyWithoutTopic(DescribeQueues.Group group) {
-        return !group.members.isEmpty() && !QueueQuery.topics(group).contains(topic);
     }
 
     /** Creates the group, so that it can be seen before its first worker comes. */
@@ -163,42 +113,43 @@ public final class QueuesCreate implements Callable<Integer> {
                 .all());
     }
 
-    /** @param changed with their old values */
-    private void report(
-            boolean isNew, String deadLetters, boolean deletes, List<ConfigEntry> changed, Map<String, String> now) {
+    private void report(CreateQueue.Result result) {
         if (common.json()) {
             streams.out().json(out -> {
                 out.writeStartObject();
                 out.writeStringField("groupId", groupId);
                 out.writeStringField("topic", topic);
-                out.writeStringField("deadLetterTopic", deadLetters.isEmpty() ? null : deadLetters);
-                out.writeBooleanField("created", isNew);
-                out.writeBooleanField("deletesFinished", deletes);
+                out.writeStringField("deadLetterTopic", result.deadLetterTopic.orElse(null));
+                out.writeBooleanField("created", result.created);
+                out.writeBooleanField("deletesFinished", result.deletesFinished);
                 out.writeObjectFieldStart("changed");
-                for (ConfigEntry old : changed) {
-                    out.writeStringField(old.name(), now.get(old.name()));
+                for (CreateQueue.Change change : result.changed) {
+                    out.writeStringField(change.name, change.value);
                 }
                 out.writeEndObject();
                 out.writeEndObject();
             });
             return;
         }
-        streams.out()
-                .line(SafeText.of(
-                        "queue " + groupId + (isNew ? " was created" : " exists already") + ": it reads " + topic
-                                + (deadLetters.isEmpty()
-                                        ? ", and drops dead records"
-                                        : ", and dead letters go to " + deadLetters)));
-        changed.forEach(old -> streams.out()
-                .line(SafeText.of(old.name() + " was changed from " + shown(old.name(), old.value()) + " to "
-                        + shown(old.name(), now.get(old.name())))));
-        if (!deletes) {
-            streams.out()
-                    .line(SafeText.of("topic " + topic
-                            + " keeps its retention settings, so finishing a record does not delete it;"
-                            + " if only this queue reads the topic, you can change that with mini-kafka configs set "
-                            + topic + " " + QueueQuery.CONSUMED_BY + "=" + groupId));
+        say("queue " + groupId + (result.created ? " was created" : " exists already") + ": it reads " + topic
+                + result.deadLetterTopic
+                        .map(name -> ", and dead letters go to " + name)
+                        .orElse(", and drops dead records"));
+        result.changed.forEach(change -> say(change.name + " was changed from " + shown(change.name, change.oldValue)
+                + " to " + shown(change.name, change.value)));
+        if (!result.deletesFinished) {
+            say("topic " + topic + " keeps its retention settings, so finishing a record does not delete it;"
+                    + " if only this queue reads the topic, you can change that with mini-kafka configs set "
+                    + topic + " " + QueueQuery.CONSUMED_BY + "=" + groupId);
         }
+        if (result.hasOtherWorkers) {
+            say("the queue has workers, and they do not read " + topic
+                    + " yet; start one that names it, as in mini-kafka queues work " + groupId + " " + topic);
+        }
+    }
+
+    private void say(String line) {
+        streams.out().line(SafeText.of(line));
     }
 
     private static String shown(String name, String value) {

@@ -5,6 +5,8 @@ import io.minikafka.cli.connection.Session;
 import io.minikafka.cli.failure.ExitCode;
 import io.minikafka.cli.records.ShownRecords;
 import io.minikafka.cli.terminal.Streams;
+import io.minikafka.common.api.SettleDeadLetters;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -40,23 +42,17 @@ public final class QueuesDeadLetters implements Callable<Integer> {
     public Integer call() {
         selection.check();
         try (Session session = new Session(common);
-                ShownRecords records = new ShownRecords(common, streams, "queues dead-letters")) {
-            QueueQuery.describe(session, groupId);
-            DeadLetterTopic topic = DeadLetterTopic.of(session, groupId);
-            LetterTable table = new LetterTable(records);
-            try (WaitingLetters letters = new WaitingLetters(common, topic, selection, records)) {
-                letters.plan(session, letter -> {
-                    if (common.json()) {
-                        records.printJson(letter);
-                    } else {
-                        table.add(letter);
-                    }
-                    return false;
-                });
-            }
+                ShownRecords records = new ShownRecords(common, streams, "queues dead-letters");
+                LetterSteps steps = new LetterSteps(session, common, streams, groupId, selection)) {
+            LetterTable table = new LetterTable(records, steps.reader);
+            steps.plan(
+                    SettleDeadLetters.LIST,
+                    false,
+                    Optional.empty(),
+                    common.json() ? places -> steps.reader.read(places, records::printJson) : table::add);
             table.printTo(streams.out());
             if (table.isEmpty() && !common.json()) {
-                streams.out().line(selection.noneIn(topic));
+                streams.out().line(selection.noneIn(steps.topic));
             }
         }
         return ExitCode.OK;

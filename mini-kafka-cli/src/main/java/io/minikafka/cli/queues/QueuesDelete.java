@@ -10,6 +10,7 @@ import io.minikafka.cli.connection.Session;
 import io.minikafka.cli.failure.ExitCode;
 import io.minikafka.cli.terminal.Amount;
 import io.minikafka.cli.terminal.Confirmation;
+import io.minikafka.cli.terminal.Interrupts;
 import io.minikafka.cli.terminal.SafeText;
 import io.minikafka.cli.terminal.Streams;
 import io.minikafka.cli.terminal.TextTable;
@@ -57,7 +58,15 @@ public final class QueuesDelete implements Callable<Integer> {
             if (!consent.isDryRun()) {
                 consent.ask(streams, "Delete " + Amount.count(groups.size(), "queue") + "?");
             }
-            groups.forEach(group -> delete(session, group));
+            streams.interrupts().defer(); // a deleted queue cannot be named again to remove its configs
+            for (int done = 0; done < groups.size(); done++) {
+                if (streams.interrupts().happened()) {
+                    throw Interrupts.stopped(
+                            "stopped after " + done + " of " + Amount.count(groups.size(), "queue"),
+                            "run the command again for the others, from " + groups.get(done).groupId + " on");
+                }
+                delete(session, groups.get(done));
+            }
         }
         return ExitCode.OK;
     }

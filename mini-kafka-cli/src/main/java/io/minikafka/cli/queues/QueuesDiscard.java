@@ -7,9 +7,9 @@ import io.minikafka.cli.records.ShownRecords;
 import io.minikafka.cli.terminal.Amount;
 import io.minikafka.cli.terminal.Confirmation;
 import io.minikafka.cli.terminal.Streams;
-import java.util.HashMap;
-import java.util.List;
-import java.util.Map;
+import io.minikafka.common.api.SettleDeadLetters;
+import io.minikafka.common.queue.Settlement;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -51,60 +51,42 @@ public final class QueuesDiscard implements Callable<Integer> {
     public Integer call() {
         selection.check();
         try (Session session = new Session(common);
-                ShownRecords records = new ShownRecords(common, streams, "queues discard")) {
-            QueueQuery.describe(session, groupId);
-            DeadLetterTopic topic = DeadLetterTopic.of(session, groupId);
-            LetterTransactions.requireNotMirrored(session, List.of(topic.name()));
-            try (WaitingLetters letters = new WaitingLetters(common, topic, selection, records)) {
-                LetterPlan plan = show(session, letters, new LetterTable(records));
-                if (plan.size() > 0 && consent.isDryRun()) {
-                    LetterTransactions.requireListsFit(session, plan);
-                }
-                report(topic, plan.size() == 0 || consent.isDryRun() ? plan : discard(session, topic, letters, plan));
+                ShownRecords records = new ShownRecords(common, streams, "queues discard");
+                LetterSteps steps = new LetterSteps(session, common, streams, groupId, selection)) {
+            LetterTable table = new LetterTable(records, steps.reader);
+            Settlement plan = steps.plan(
+                    SettleDeadLetters.DISCARD, false, Optional.empty(), common.json() ? places -> {} : table::add);
+            table.printTo(streams.out());
+            if (plan.records() == 0 || consent.isDryRun()) {
+                report(steps, plan.records());
+            } else {
+                consent.ask(
+                        streams,
+                        "Discard " + Amount.count(plan.records(), "dead letter") + " of queue " + groupId + "?");
+                report(steps, steps.apply(plan, "discarded").records());
             }
         }
         return ExitCode.OK;
     }
 
-    private LetterPlan show(Session session, WaitingLetters letters, LetterTable table) {
-        LetterPlan plan = letters.plan(session, letter -> {
-            if (!common.json()) {
-                table.add(letter);
-            }
-            return true;
-        });
-        table.printTo(streams.out());
-        return plan;
-    }
-
-    private LetterPlan discard(Session session, DeadLetterTopic topic, WaitingLetters letters, LetterPlan plan) {
-        consent.ask(streams, "Discard " + Amount.count(plan.size(), "dead letter") + " of queue " + groupId + "?");
-        Map<String, String> own = new HashMap<>(common.producerTimeouts());
-        own.put("transactional.id", topic.redriveId());
-        try (LetterTransactions transactions =
-                new LetterTransactions(session, topic, letters, common.clientSettings(own))) {
-            return transactions.discard(plan);
-        }
-    }
-
-    private void report(DeadLetterTopic topic, LetterPlan plan) {
+    private void report(LetterSteps steps, long records) {
         if (common.json()) {
             streams.out().json(out -> {
                 out.writeStartObject();
                 out.writeStringField("groupId", groupId);
-                out.writeStringField("deadLetterTopic", topic.name());
-                out.writeNumberField("records", plan.size());
+                out.writeStringField("deadLetterTopic", steps.topic);
+                out.writeNumberField("records", records);
                 out.writeBooleanField("dryRun", consent.isDryRun());
-                plan.writePlaces(out);
+                steps.writePlaces(out);
                 out.writeEndObject();
             });
-        } else if (plan.size() == 0) {
-            streams.out().line(selection.noneIn(topic));
+        } else if (records == 0) {
+            streams.out().line(selection.noneIn(steps.topic));
         } else {
             String what = consent.isDryRun()
                     ? " would be discarded; nothing was changed"
-                    : " discarded; " + topic.name() + " keeps the records";
-            streams.out().line(Amount.count(plan.size(), "dead letter") + what);
+                    : " discarded; " + steps.topic + " keeps the records";
+            streams.out().line(Amount.count(records, "dead letter") + what);
         }
     }
 }

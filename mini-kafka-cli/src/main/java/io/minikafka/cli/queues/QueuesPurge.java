@@ -55,6 +55,11 @@ public final class QueuesPurge implements Callable<Integer> {
             if (!consent.isDryRun()) {
                 consent.ask(
                         streams, "Drop all unfinished jobs of queue " + groupId + ", including those added meanwhile?");
+                streams.interrupts()
+                        .explain(
+                                "queue " + groupId + " may have been purged",
+                                "mini-kafka queues describe shows its jobs");
+                streams.interrupts().defer();
                 purge(session, queue, Execution.APPLY);
             }
         }

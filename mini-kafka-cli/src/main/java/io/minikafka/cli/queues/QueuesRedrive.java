@@ -8,25 +8,16 @@ import io.minikafka.cli.failure.ExitCode;
 import io.minikafka.cli.records.ShownRecords;
 import io.minikafka.cli.terminal.Amount;
 import io.minikafka.cli.terminal.Streams;
-import io.minikafka.common.QueueHeaders;
-import io.minikafka.common.TopicPartition;
-import io.minikafka.common.api.ListGroups;
-import io.minikafka.common.error.BrokerException;
-import io.minikafka.common.error.ErrorCode;
-import io.minikafka.common.record.RecordBatchBuilder;
-import io.minikafka.consumer.ConsumerRecord;
+import io.minikafka.common.Redrive;
+import io.minikafka.common.api.SettleDeadLetters;
+import io.minikafka.common.queue.OtherReaders;
+import io.minikafka.common.queue.Settlement;
 import io.minikafka.producer.ProducerConfig;
-import io.minikafka.producer.ProducerRecord;
-import java.util.Collections;
-import java.util.HashMap;
-import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.concurrent.Callable;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -49,15 +40,9 @@ import picocli.CommandLine.Parameters;
             "  mini-kafka queues redrive mailers --search 'disk quota' --dry-run"
         })
 public final class QueuesRedrive implements Callable<Integer> {
-    /** Of a producer's request, and about that of a topic's batch. */
-    private static final long DEFAULT_LIMIT_BYTES = 1 << 20;
+    private static final String COMPRESSION = "compression.type";
 
     private final Streams streams;
-    private final Set<String> targets = new TreeSet<>();
-    private final Map<String, Integer> largestBytes = new HashMap<>(); // of one record, by topic
-    private final Set<String> sources = new TreeSet<>(); // the topics that the dead letters name
-    private long records;
-    private long skipped;
 
     @Mixin
     private CommonOptions common;
@@ -93,176 +78,73 @@ public final class QueuesRedrive implements Callable<Integer> {
     public Integer call() {
         selection.check();
         try (Session session = new Session(common);
-                ShownRecords shown = new ShownRecords(common, streams, "queues redrive")) {
-            Set<TopicPartition> read = QueueQuery.describe(session, groupId).partitions.stream()
-                    .map(one -> one.partition)
-                    .collect(Collectors.toSet());
-            DeadLetterTopic topic = DeadLetterTopic.of(session, groupId);
-            try (WaitingLetters letters = new WaitingLetters(common, topic, selection, shown)) {
-                LetterTable table = new LetterTable(shown);
-                LetterPlan plan = letters.plan(session, letter -> choose(letter, read, table));
-                sources.forEach(source -> requireVisible(session, source));
-                if (records > 0) {
-                    LetterTransactions.requireNotMirrored(
-                            session,
-                            Stream.concat(targets.stream(), Stream.of(topic.name()))
-                                    .distinct()
-                                    .toList());
-                }
-                if (records > 0 && !force) {
-                    requireNoOtherReaders(session);
-                }
-                table.printTo(streams.out());
-                if (records > 0 && dryRun) {
-                    LetterTransactions.requireListsFit(session, plan);
-                }
-                report(topic, records == 0 || dryRun ? plan : copy(session, topic, letters, plan, read));
-            }
+                ShownRecords shown = new ShownRecords(common, streams, "queues redrive");
+                LetterSteps steps = new LetterSteps(session, common, streams, groupId, selection)) {
+            LetterTable table = new LetterTable(shown, steps.reader);
+            boolean isShown = dryRun
+                    && !common.json()
+                    && (selection.isGiven() || streams.out().isTerminal());
+            Settlement plan =
+                    steps.plan(SettleDeadLetters.RETRY, force, compression(), isShown ? table::add : places -> {});
+            requireNoOtherReaders(session, plan);
+            table.printTo(streams.out());
+            Settlement done = plan.records() == 0 || dryRun ? plan : steps.apply(plan, "copied");
+            report(steps, done.records(), plan.skipped(), plan.targets);
         }
         return ExitCode.OK;
     }
 
-    /** A dead letter that cannot be copied is passed by a redrive of all, but a selection lets it wait. */
-    private boolean choose(ConsumerRecord<byte[], byte[]> letter, Set<TopicPartition> read, LetterTable table) {
-        sources.add(DeadLetters.header(letter, QueueHeaders.DEAD_TOPIC));
-        Optional<ProducerRecord<byte[], byte[]>> original = DeadLetters.original(letter, read);
-        if (original.isEmpty()) {
-            skipped++;
-            return !selection.isGiven();
+    /** The broker writes the copies, so this is the only setting of a producer that still matters. */
+    private Optional<String> compression() {
+        Map<String, String> own = Map.of("transactional.id", groupId + Redrive.SUFFIX);
+        Map<String, String> usual = common.clientSettings(own);
+        Map<String, String> given = settings.over(common, own, ProducerConfig.KEYS);
+        if (!given.entrySet().containsAll(own.entrySet())) {
+            throw CliException.usage(
+                    "--set cannot change transactional.id",
+                    "it must be " + groupId + Redrive.SUFFIX + ", which keeps two commands apart");
         }
-        note(original.get());
-        if (dryRun && !common.json() && (selection.isGiven() || streams.out().isTerminal())) {
-            table.add(letter);
-        }
-        return true;
-    }
-
-    private void note(ProducerRecord<byte[], byte[]> original) {
-        records++;
-        targets.add(original.topic());
-        largestBytes.merge(
-                original.topic(),
-                RecordBatchBuilder.sizeUpperBound(
-                        original.key(),
-                        original.value(),
-                        original.headers().stream().toList()),
-                Math::max);
-    }
-
-    /** The description of a queue leaves out the topics that the user may not see, so their letters would be skipped for good. */
-    private static void requireVisible(Session session, String topic) {
-        try {
-            session.get(session.admin().describeTopic(topic));
-        } catch (CliException | BrokerException e) {
-            if (e.getCause() instanceof BrokerException refusal
-                    && refusal.code() == ErrorCode.TOPIC_AUTHORIZATION_FAILED) {
-                throw e;
-            }
-        }
-    }
-
-    private void requireNoOtherReaders(Session session) {
-        List<String> ids = allGroupIds(session);
-        Set<String> others = new TreeSet<>();
-        targets.forEach(topic -> others.addAll(QueueQuery.consumedBy(session, topic)));
-        QueueQuery.find(session, ids).stream()
-                .filter(group -> !Collections.disjoint(QueueQuery.topics(group), targets))
-                .forEach(group -> others.add(group.groupId));
-        session.admin().describeGroups(ids).values().forEach((id, description) -> {
-            boolean reads = session.get(description
-                    .thenApply(group -> group.partitions().stream()
-                            .anyMatch(one -> targets.contains(one.partition().topic())))
-                    .exceptionally(QueuesRedrive::isNotGone));
-            if (reads) {
-                others.add(id);
+        given.forEach((name, value) -> {
+            if (!name.equals(COMPRESSION) && !value.equals(usual.get(name))) {
+                streams.err()
+                        .println("mini-kafka queues redrive: warning: --set " + name + " has no effect; only "
+                                + COMPRESSION + " applies to the copies");
             }
         });
-        others.remove(groupId);
-        if (!others.isEmpty()) {
+        return Optional.ofNullable(given.get(COMPRESSION))
+                .map(codec -> codec.strip().toLowerCase(Locale.ROOT))
+                .filter(codec -> !codec.equals("none"));
+    }
+
+    private static void requireNoOtherReaders(Session session, Settlement plan) {
+        plan.uncheckedTopics.forEach(topic -> QueueQuery.consumedBy(session, topic)); // names the missing permission
+        if (!plan.otherReaders.isEmpty()) {
             throw new CliException(
                     ExitCode.FAILED,
-                    "other groups read " + String.join(", ", targets) + ", and would get the records again: "
-                            + String.join(", ", others) + "; nothing was changed",
+                    OtherReaders.message(plan.targets, plan.otherReaders) + "; nothing was changed",
                     "--force copies them anyway; mini-kafka queues delete or groups delete removes a group that nobody needs");
         }
     }
 
-    /** Fails while a group has no working coordinator, because that group may be a reader. */
-    private List<String> allGroupIds(Session session) {
-        try {
-            return session.retrying(() -> session.call(new ListGroups.Request(true))).groups.stream()
-                    .map(group -> group.groupId)
-                    .toList();
-        } catch (CliException e) {
-            throw new CliException(
-                    e.exitCode(),
-                    "cannot tell whether other groups read " + String.join(", ", targets) + ": " + e.getMessage()
-                            + "; nothing was changed",
-                    (e.next().isEmpty() ? "try again" : e.next()) + "; --force skips this check",
-                    e);
-        }
-    }
-
-    /** A group that cannot be described may be a reader. */
-    private static boolean isNotGone(Throwable failure) {
-        return BrokerException.of(failure).code() != ErrorCode.GROUP_ID_NOT_FOUND;
-    }
-
-    /** Counts the copies again, because another command may have settled some dead letters since the plan was made. */
-    private LetterPlan copy(
-            Session session, DeadLetterTopic topic, WaitingLetters letters, LetterPlan plan, Set<TopicPartition> read) {
-        Map<String, String> own = new HashMap<>(common.producerTimeouts());
-        own.put("transactional.id", topic.redriveId());
-        own.putAll(settingsForLargeRecords(session));
-        try (LetterTransactions transactions =
-                new LetterTransactions(session, topic, letters, settings.over(common, own, ProducerConfig.KEYS))) {
-            records = 0;
-            return transactions.retry(plan, letter -> {
-                Optional<ProducerRecord<byte[], byte[]>> original = DeadLetters.original(letter, read);
-                original.ifPresent(this::note);
-                return original;
-            });
-        }
-    }
-
-    /** A record that is larger than the limit of its topic got in there because its producer had compressed it. */
-    private Map<String, String> settingsForLargeRecords(Session session) {
-        Map<String, String> own = new HashMap<>();
-        int largest = Collections.max(largestBytes.values());
-        if (largest > DEFAULT_LIMIT_BYTES) {
-            own.put("max.request.size", Integer.toString(largest));
-            own.put("buffer.memory", Long.toString(largest + (32L << 20)));
-        }
-        largestBytes.forEach((topic, bytes) -> {
-            long limit = session.getIfAllowed(session.admin().describeConfigs(topic))
-                    .map(configs -> Long.parseLong(QueueQuery.value(configs, QueueQuery.MAX_BYTES)))
-                    .orElse(DEFAULT_LIMIT_BYTES);
-            if (bytes > limit) {
-                own.put("compression.type", "gzip"); // the only codec that all clients have
-            }
-        });
-        return own;
-    }
-
-    private void report(DeadLetterTopic topic, LetterPlan plan) {
+    private void report(LetterSteps steps, long records, long skipped, Set<String> targets) {
         if (common.json()) {
             streams.out().json(out -> {
                 out.writeStartObject();
                 out.writeStringField("groupId", groupId);
-                out.writeStringField("deadLetterTopic", topic.name());
+                out.writeStringField("deadLetterTopic", steps.topic);
                 out.writeNumberField("records", records);
                 out.writeNumberField("skipped", skipped);
                 out.writeBooleanField("dryRun", dryRun);
                 if (selection.isGiven()) {
-                    plan.writePlaces(out);
+                    steps.writePlaces(out);
                 }
                 out.writeEndObject();
             });
             return;
         }
         String what =
-                Amount.count(records, "dead letter") + (dryRun ? " would be" : "") + " copied from " + topic.name();
-        streams.out().line(records == 0 ? selection.noneIn(topic) : what + " to " + String.join(", ", targets));
+                Amount.count(records, "dead letter") + (dryRun ? " would be" : "") + " copied from " + steps.topic;
+        streams.out().line(records == 0 ? selection.noneIn(steps.topic) : what + " to " + String.join(", ", targets));
         if (skipped > 0) {
             streams.out()
                     .line(Amount.count(skipped, "dead letter")

@@ -1,12 +1,12 @@
 package io.minikafka.cli.queues;
 
 import io.minikafka.admin.Execution;
-import io.minikafka.admin.NewTopic;
 import io.minikafka.cli.configs.ConfigChange;
 import io.minikafka.cli.connection.CommonOptions;
 import io.minikafka.cli.connection.Session;
 import io.minikafka.cli.failure.CliException;
 import io.minikafka.cli.terminal.Streams;
+import io.minikafka.common.queue.QueueCreation;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -49,13 +49,15 @@ public final class QueuesSet implements Callable<Integer> {
         if (configs.isEmpty() && options.deadLetterTopic().isEmpty()) {
             throw CliException.usage("no config to set", "add an option such as --backoff 1s,10s, or KEY=VALUE");
         }
+        streams.interrupts()
+                .explain("the configs of queue " + groupId + " may not be set yet", "the same command sets them");
         try (Session session = new Session(common)) {
             Set<String> topics = QueueQuery.topics(QueueQuery.describe(session, groupId));
             options.deadLetterTopic().filter(name -> !name.isEmpty()).ifPresent(name -> {
-                QueueOptions.checkDeadLetterTopic(name, topics);
+                QueueMethods.checkUsage(() -> QueueCreation.checkDeadLetterTopic(name, topics));
                 session.get(
                         session.admin().alterGroupConfigs(groupId, QueueOptions.setting(configs), Execution.DRY_RUN));
-                QueueOptions.provideDeadLetterTopic(session, new NewTopic(name, 1), topics);
+                new QueueCreation(new ClientCalls(session, Map.of())).provideDeadLetterTopic(name, -1, topics);
             });
         }
         options.deadLetterTopic().ifPresent(name -> configs.put(QueueQuery.DEAD_LETTER_TOPIC, name));

@@ -3,8 +3,8 @@ package io.minikafka.cli.queues;
 import io.minikafka.cli.connection.CommonOptions;
 import io.minikafka.cli.connection.Session;
 import io.minikafka.cli.failure.CliException;
-import io.minikafka.common.QueueCount;
 import io.minikafka.common.TopicPartition;
+import io.minikafka.common.api.CountJobs;
 import io.minikafka.common.api.DescribeProducers;
 import io.minikafka.common.api.DescribeQueues;
 import io.minikafka.common.config.ConfigException;
@@ -13,18 +13,16 @@ import io.minikafka.common.serialization.ByteArrayDeserializer;
 import io.minikafka.consumer.ConsumerRecord;
 import io.minikafka.consumer.MiniKafkaConsumer;
 import java.time.Duration;
-import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Corrects the counts of a queue. The broker counts each offset that no worker has reached as a ready job, so this reads those offsets
- * in partitions with transactions, and subtracts the markers and the records that the queue will skip.
+ * Corrects the counts of a queue whose brokers are too old to do it. They count each offset that no worker has reached as a ready job, so
+ * this reads those offsets in partitions with transactions, and subtracts the markers and the records that the queue will skip.
  */
-final class ReadyJobs {
+public final class ReadyJobs {
     private static final long MAX_READ_OFFSETS = 10_000;
     private static final long MAX_READ_BYTES = 16 << 20;
     private static final Duration MAX_WAIT = Duration.ofSeconds(5);
@@ -40,7 +38,7 @@ final class ReadyJobs {
     }
 
     /** What cannot be read within the limits, or by this user, stays counted. */
-    static DescribeQueues.Group counted(Session session, CommonOptions common, DescribeQueues.Group queue) {
+    public static DescribeQueues.Group counted(Session session, CommonOptions common, DescribeQueues.Group queue) {
         try {
             Set<TopicPartition> doubtful = withTransactions(session, queue);
             if (doubtful.isEmpty()) {
@@ -49,7 +47,7 @@ final class ReadyJobs {
             try (MiniKafkaConsumer<byte[], byte[]> consumer = open(session, common, queue.groupId)) {
                 ReadyJobs jobs = new ReadyJobs(consumer);
                 List<DescribeQueues.Partition> partitions = queue.partitions.stream()
-                        .map(one -> doubtful.contains(one.partition) ? without(one, jobs.offsetsWithoutJob(one)) : one)
+                        .map(one -> doubtful.contains(one.partition) ? one.without(jobs.count(one)) : one)
                         .toList();
                 return new DescribeQueues.Group(queue.groupId, queue.state, queue.members, partitions, queue.error);
             }
@@ -60,6 +58,7 @@ final class ReadyJobs {
 
     private static Set<TopicPartition> withTransactions(Session session, DescribeQueues.Group queue) {
         List<TopicPartition> unread = queue.partitions.stream()
+                .filter(one -> !one.progress.recounted)
                 .filter(one -> one.progress.nextOffset >= 0 && one.progress.nextOffset < one.progress.endOffset)
                 .map(one -> one.partition)
                 .toList();
@@ -84,9 +83,9 @@ final class ReadyJobs {
         return new MiniKafkaConsumer<>(settings, new ByteArrayDeserializer(), new ByteArrayDeserializer());
     }
 
-    private long offsetsWithoutJob(DescribeQueues.Partition one) {
+    private CountJobs.Count count(DescribeQueues.Partition one) {
         if (offsetsLeft <= 0 || !mayRead()) {
-            return 0;
+            return new CountJobs.Count(0, one.progress.nextOffset);
         }
         List<TopicPartition> only = List.of(one.partition);
         long from = Math.max(
@@ -100,34 +99,16 @@ final class ReadyJobs {
         long jobs = 0;
         while (reached < end && mayRead()) {
             for (ConsumerRecord<byte[], byte[]> record : consumer.poll(POLL)) {
-                bytesLeft -= DeadLetters.bytes(record);
+                bytesLeft -= (long) Math.max(0, record.serializedKeySize()) + Math.max(0, record.serializedValueSize());
                 jobs += record.offset() < end ? 1 : 0;
             }
             reached = Math.min(end, consumer.position(one.partition));
         }
         offsetsLeft -= reached - from;
-        return reached - from - jobs;
+        return new CountJobs.Count(reached - from - jobs, reached);
     }
 
     private boolean mayRead() {
         return bytesLeft > 0 && System.nanoTime() - deadlineNanos < 0;
-    }
-
-    private static DescribeQueues.Partition without(DescribeQueues.Partition one, long offsets) {
-        long fewer = Math.min(offsets, one.count(QueueCount.READY));
-        Map<QueueCount, Long> counts = new EnumMap<>(QueueCount.class);
-        for (QueueCount count : QueueCount.values()) {
-            counts.put(count, one.count(count) - (count == QueueCount.READY ? fewer : 0));
-        }
-        DescribeQueues.Progress old = one.progress;
-        long lag = old.lag - fewer;
-        DescribeQueues.Progress progress = new DescribeQueues.Progress(
-                old.startOffset,
-                old.nextOffset,
-                old.endOffset,
-                lag,
-                lag > 0 ? old.oldestMs : OptionalLong.empty(),
-                old.lagUnknown);
-        return new DescribeQueues.Partition(one.partition, progress, counts, one.limits, one.deadLetterError);
     }
 }

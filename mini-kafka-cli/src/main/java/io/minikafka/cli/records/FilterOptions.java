@@ -1,11 +1,9 @@
 package io.minikafka.cli.records;
 
 import io.minikafka.cli.failure.CliException;
-import io.minikafka.common.formats.WireFormat;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
-import java.util.regex.Pattern;
+import java.util.Optional;
 import picocli.CommandLine.Option;
 
 /** The options that say which records a command selects. A record must pass all of them. */
@@ -53,12 +51,9 @@ public final class FilterOptions {
         return skipsUntestable;
     }
 
-    /** Whether the condition names the key or value, or has a text with that word. */
-    public boolean mayRead(WireFormat part) {
-        return where != null
-                && Pattern.compile("(?<![\\w.])" + part.name().toLowerCase(Locale.ROOT) + "\\b")
-                        .matcher(where)
-                        .find();
+    /** The text of {@code --filter}. */
+    public Optional<String> exactText() {
+        return Optional.ofNullable(filter);
     }
 
     /** For a command that must not take an empty text as no filter. */

@@ -28,14 +28,6 @@ public final class ShownRecords implements AutoCloseable {
         return shown == null ? "null" : SafeText.of(shown);
     }
 
-    /** Whether the key or value names a schema that is unknown, is hidden from the user, or does not fit. */
-    public boolean isUndecodable(ConsumerRecord<byte[], byte[]> record, WireFormat part) {
-        Decoder.Data data = decoder.decode(record, part, ValueType.AUTO);
-        return data.json() == null
-                && data.bytes() != null
-                && part.read(data.bytes(), record.headers()).isPresent();
-    }
-
     @Override
     public void close() {
         decoder.close();

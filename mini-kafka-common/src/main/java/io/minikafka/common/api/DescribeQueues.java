@@ -59,6 +59,8 @@ public final class DescribeQueues {
         public final OptionalLong oldestMs;
         /** Whether no leader has reported the end of the partition. The end, the lag and the ready records may then be too low. */
         public final boolean lagUnknown;
+        /** Whether the leader has looked for offsets without a job, and has subtracted them from the lag and the ready records. */
+        public final boolean recounted;
 
         public Progress(long startOffset, long endOffset, long lag, OptionalLong oldestMs) {
             this(startOffset, endOffset, lag, oldestMs, false);
@@ -75,6 +77,18 @@ public final class DescribeQueues {
                 long lag,
                 OptionalLong oldestMs,
                 boolean lagUnknown) {
+            this(startOffset, nextOffset, endOffset, lag, oldestMs, lagUnknown, false);
+        }
+
+        private Progress(
+                long startOffset,
+                long nextOffset,
+                long endOffset,
+                long lag,
+                OptionalLong oldestMs,
+                boolean lagUnknown,
+                boolean recounted) {
+            this.recounted = recounted;
             this.startOffset = startOffset;
             this.nextOffset = nextOffset;
             this.endOffset = endOffset;
@@ -112,6 +126,28 @@ public final class DescribeQueues {
             return counts.getOrDefault(count, 0L);
         }
 
+        /**
+         * Returns a copy that does not count the offsets without a job. Its next offset lies after them, because older command lines
+         * subtract those that they find from there on.
+         */
+        public Partition without(CountJobs.Count found) {
+            long fewer = Math.min(found.withoutJob, count(QueueCount.READY));
+            Map<QueueCount, Long> corrected = new EnumMap<>(QueueCount.class);
+            corrected.putAll(counts);
+            corrected.put(QueueCount.READY, count(QueueCount.READY) - fewer);
+            long next = fewer > 0 ? found.countedTo : progress.nextOffset;
+            long lag = progress.lag - fewer;
+            Progress recounted = new Progress(
+                    progress.startOffset,
+                    next < progress.endOffset ? next : -1,
+                    progress.endOffset,
+                    lag,
+                    lag > 0 ? progress.oldestMs : OptionalLong.empty(),
+                    progress.lagUnknown,
+                    true);
+            return new Partition(partition, recounted, corrected, limits, deadLetterError);
+        }
+
         static Partition read(JsonObject in) {
             Map<QueueCount, Long> counts = new EnumMap<>(QueueCount.class);
             for (QueueCount count : QueueCount.values()) {
@@ -125,7 +161,8 @@ public final class DescribeQueues {
                             in.int64("endOffset"),
                             in.int64("lag"),
                             readNumber(in, "oldestMs"),
-                            in.bool("lagUnknown", false)),
+                            in.bool("lagUnknown", false),
+                            in.bool("recounted", false)),
                     counts,
                     in.list("limits", limit -> new QueueLimit(limit.string("setting"), readNumber(limit, "offset"))),
                     Optional.ofNullable(in.string("deadLetterError", null)));
@@ -137,6 +174,9 @@ public final class DescribeQueues {
             out.writeNumberField("startOffset", progress.startOffset);
             if (progress.nextOffset >= 0) {
                 out.writeNumberField("nextOffset", progress.nextOffset);
+            }
+            if (progress.recounted) {
+                out.writeBooleanField("recounted", true);
             }
             out.writeNumberField("endOffset", progress.endOffset);
             out.writeNumberField("lag", progress.lag);

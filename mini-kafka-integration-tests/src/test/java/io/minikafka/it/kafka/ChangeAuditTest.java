@@ -71,7 +71,7 @@ final class ChangeAuditTest extends KafkaTestBase {
 
     /** What only reads, by its name. */
     private static final String READS =
-            "(?i)(.*describe|list|explain|find|fetch|follow|get|check|verify|..code|metadata|apiVersions|rpc.discover).*";
+            "(?i)(.*describe|count|list|explain|find|fetch|follow|get|check|verify|..code|metadata|apiVersions|rpc.discover).*";
 
     /** What producers, consumers and brokers do all the time, and logins, which have lines of their own. */
     private static final Set<String> NO_ADMINISTRATION = Set.of(
@@ -119,6 +119,8 @@ final class ChangeAuditTest extends KafkaTestBase {
 
     /** Audited methods for which Kafka's protocol has no API. */
     private static final Set<ApiMethod> ONLY_IN_JSON_RPC = Set.of(
+            ApiMethod.CREATE_QUEUE,
+            ApiMethod.SETTLE_DEAD_LETTERS,
             ApiMethod.DISMISS_LOSSES,
             ApiMethod.CREATE_USER,
             ApiMethod.CHANGE_PASSWORD,
@@ -234,6 +236,8 @@ final class ChangeAuditTest extends KafkaTestBase {
                         "INVALID_CONFIG",
                         "{name:'move',source:'ann:" + PASSWORD + "@',schemasFrom:'http://ann:" + PASSWORD + "@',"
                                 + secret),
+                json("createQueue", "a,b", "INVALID_PARAMS", "{groupId:'a,b',topic:'jobs'}"),
+                json("settleDeadLetters", "gone", "GROUP_ID_NOT_FOUND", "{groupId:'gone',action:'discard'}"),
                 json("dismissLosses", "gone", "UNKNOWN_TOPIC_OR_PARTITION", "{topics:['gone']}"),
                 json("restoreTopic", "gone", "POLICY_VIOLATION", "{topic:'gone',atMs:1}"),
                 json("saveBucket", "timeoutMs", "POLICY_VIOLATION", "{timeoutMs:5}"),

@@ -150,7 +150,7 @@ final class DeadLetterCommandsTest extends CliTestBase {
     }
 
     @Test
-    void aListThatIsTooLongChangesNothingAndALongBacklogHasAnUpperLimit() {
+    void aListThatIsTooLongChangesNothing() {
         queues("create many many");
         die(
                 "many",
@@ -158,9 +158,8 @@ final class DeadLetterCommandsTest extends CliTestBase {
                         .mapToObj(i -> i % 2 == 0 ? "even" : "odd")
                         .collect(Collectors.joining("\n")));
 
-        assertThat(run("", PERSON, "queues", "list").out()).containsPattern("many +many +0 +0 +0 +0 +<=10,100 ");
         assertThat(queues("list")).containsPattern("many +many +0 +0 +0 +0 +10,100 ");
-        assertThat(queues("describe many")).contains("at most 10,100 dead letters");
+        assertThat(queues("describe many")).contains("\n10,100 dead letters");
         assertThat(queues("dead-letters many")).contains("and 10,000 more");
         for (Ran ran : List.of(
                 run("queues", "redrive", "many", "--filter", "odd", "--dry-run"),
@@ -172,6 +171,16 @@ final class DeadLetterCommandsTest extends CliTestBase {
         }
         assertThat(run("consume", "many").out()).isEmpty();
         assertThat(position("many")).isEqualTo("-1 ");
+    }
+
+    @Test
+    void aCountIsAnUpperLimitUntilTheBrokerHasReadAllOfALargeBacklog() {
+        queues("create videos videos");
+        die("videos", ("v".repeat(900_000) + "\n").repeat(40));
+
+        assertThat(run("", PERSON, "queues", "list").out()).containsPattern("videos +videos +0 +0 +0 +0 +<=40 ");
+        assertThat(queues("describe videos")).contains("at most 40 dead letters");
+        assertThat(queues("describe videos")).contains("\n40 dead letters");
     }
 
     @Test
@@ -246,7 +255,7 @@ final class DeadLetterCommandsTest extends CliTestBase {
         Ran described = run("queues", "describe", "counted", "--command-config", config.toString());
 
         assertThat(described.status()).isZero();
-        assertThat(described.out()).contains("at most 1 dead letter in dlq.counted");
+        assertThat(described.out()).contains("\n1 dead letter in dlq.counted");
     }
 
     private static String queues(String words) {

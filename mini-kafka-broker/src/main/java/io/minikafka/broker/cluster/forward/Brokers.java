@@ -12,11 +12,15 @@ import io.minikafka.broker.request.Responder;
 import io.minikafka.broker.rpc.RpcService;
 import io.minikafka.common.api.ApiMessage;
 import io.minikafka.common.api.ApiMethod;
+import io.minikafka.common.api.ApiRequest;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import io.minikafka.common.rpc.Json;
 import io.minikafka.common.rpc.JsonObject;
+import io.netty.buffer.ByteBufUtil;
+import io.netty.buffer.Unpooled;
 import java.io.ByteArrayInputStream;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.HashMap;
@@ -27,6 +31,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiFunction;
 import java.util.function.IntPredicate;
 import java.util.function.Supplier;
 
@@ -107,6 +112,23 @@ public record Brokers(
             Client client, int broker, ApiMethod method, JsonObject params, int waitMs) {
         return send(client, broker, method, params, waitMs)
                 .thenApply(result -> new ClientAddresses(addresses(), client).in(method, result));
+    }
+
+    /** Sends another broker a request with record batches, or for them. {@code response} gets the result and a copy of its batches. */
+    public <R extends ApiMessage, T> CompletableFuture<T> exchange(
+            Client client,
+            int broker,
+            ApiRequest<R> request,
+            ByteBuffer batches,
+            BiFunction<R, ByteBuffer, T> response) {
+        Peers.Sender sender = hasLogins ? Peers.Sender.of(client.access()) : Peers.Sender.ofHost(client.host());
+        return peers.exchange(
+                broker,
+                sender,
+                request,
+                Unpooled.wrappedBuffer(batches),
+                TIMEOUT,
+                reply -> response.apply(reply.result(), ByteBuffer.wrap(ByteBufUtil.getBytes(reply.attachment()))));
     }
 
     BrokerAddresses addresses() {

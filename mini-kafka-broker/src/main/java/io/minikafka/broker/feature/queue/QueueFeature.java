@@ -10,6 +10,7 @@ import io.minikafka.broker.feature.queue.api.QueueMemoryMetrics;
 import io.minikafka.broker.feature.queue.api.QueueOverHttp;
 import io.minikafka.broker.feature.queue.api.QueuePeerHandlers;
 import io.minikafka.broker.feature.queue.api.QueueRouting;
+import io.minikafka.broker.feature.queue.api.QueueRuleHandlers;
 import io.minikafka.broker.feature.queue.api.QueueSamples;
 import io.minikafka.broker.feature.queue.api.ShareApis;
 import io.minikafka.broker.feature.queue.api.ShareGroupHandlers;
@@ -51,6 +52,8 @@ public final class QueueFeature implements Feature, Supplier<Queues> {
     private final OnDemand<Leader> leader = new OnDemand<>(Leader::new);
     private final OnDemand<Deletion> deletion = new OnDemand<>(Deletion::new);
     private final OnDemand<Lookup> lookup = new OnDemand<>(Lookup::new);
+    private final OnDemand<Counting> counting = new OnDemand<>(Counting::new);
+    private volatile Forwarder cluster; // null on a single broker; set before the first request
     private FeatureContext broker; // set by start, before any other thread calls
     private EventExecutor owner; // the same
 
@@ -60,9 +63,14 @@ public final class QueueFeature implements Feature, Supplier<Queues> {
         owner = broker.thread("mini-kafka-queues");
         broker.beforeDrain("queues", () -> leader.ifBuilt().ifPresent(built -> built.queues.stop()));
         broker.beforeServing(this::serveWorkers);
+        EventExecutor changes = broker.thread("mini-kafka-queue-changes");
+        EventExecutor counts = broker.thread("mini-kafka-queue-counts");
+        broker.beforeServing(() -> serveRules(changes, counts));
         broker.dispatcher()
                 .withOnDemand(
-                        () -> new ShareGroupHandlers(new ShareGroups(broker.groups()), broker.groupLag()),
+                        () -> new ShareGroupHandlers(
+                                new ShareGroups(broker.groups()), broker.groupLag(), counting.get().jobs),
+                        ApiMethod.COUNT_JOBS,
                         ApiMethod.SHARE_GROUP_HEARTBEAT,
                         ApiMethod.DESCRIBE_QUEUES,
                         ApiMethod.DELETE_SHARE_GROUP_OFFSETS,
@@ -95,6 +103,7 @@ public final class QueueFeature implements Feature, Supplier<Queues> {
 
     @Override
     public void addRouting(Forwarder forwarder) {
+        cluster = forwarder;
         forwarder.withRouter(
                 (method, params, named) -> new QueueRouting(forwarder).route(method, params, named),
                 ApiMethod.RECEIVE,
@@ -143,6 +152,17 @@ public final class QueueFeature implements Feature, Supplier<Queues> {
                 .withOnDemand(() -> new Links().peerHandlers(), ApiMethod.RESERVE_WORKER, ApiMethod.WRITE_DEAD_LETTER);
     }
 
+    private void serveRules(EventExecutor changes, EventExecutor counts) {
+        OnDemand<HandlerSet> rules = new OnDemand<>(
+                () -> new QueueRuleHandlers(broker, () -> Optional.ofNullable(cluster), changes, counts));
+        broker.dispatcher()
+                .withOnDemand(
+                        rules::get,
+                        ApiMethod.CREATE_QUEUE,
+                        ApiMethod.SETTLE_DEAD_LETTERS,
+                        ApiMethod.COUNT_DEAD_LETTERS);
+    }
+
     private CompletableFuture<List<DescribeQueues.Group>> describeAll() {
         return broker.groups()
                 .idsOf(GroupType.SHARE)
@@ -150,6 +170,7 @@ public final class QueueFeature implements Feature, Supplier<Queues> {
                         ? CompletableFuture.completedFuture(List.of())
                         : new ShareGroups(broker.groups())
                                 .describe(Access.BROKER, ids, broker.groupLag())
+                                .thenCompose(result -> counting.get().jobs.corrected(result))
                                 .thenApply(result -> result.groups));
     }
 
@@ -201,6 +222,17 @@ public final class QueueFeature implements Feature, Supplier<Queues> {
                     broker.metadata(), broker.registry(), new Links().store(), broker.cleanerThread());
             records.start(broker.periodic().on(broker.clock().clients()));
         }
+    }
+
+    /** Lets all descriptions of queues share what the leaders have read for them. */
+    private final class Counting {
+
+        final JobCounts jobs = new JobCounts(
+                new PartitionLeaders(broker.config().brokerId(), broker.metadata()),
+                broker.newPeers(),
+                new GroupSettings(broker.metadata(), broker.config().settings()),
+                new BacklogScans(broker.registry()),
+                broker.workerThread());
     }
 
     /** Lets all calls of {@link #topicsOf} share their connections. */

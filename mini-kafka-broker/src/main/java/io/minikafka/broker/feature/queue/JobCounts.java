@@ -1,0 +1,115 @@
+package io.minikafka.broker.feature.queue;
+
+import io.minikafka.broker.cluster.Peers;
+import io.minikafka.broker.metadata.PartitionLeaders;
+import io.minikafka.broker.topic.config.GroupSettings;
+import io.minikafka.common.TopicPartition;
+import io.minikafka.common.api.CountJobs;
+import io.minikafka.common.api.DescribeQueues;
+import io.minikafka.common.error.BrokerException;
+import io.minikafka.common.error.ErrorCode;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+
+/**
+ * Corrects the description of queues. A coordinator counts each offset that no worker has reached as a ready job, so the partition
+ * leaders tell it which of them are none. The counts of a leader that does not answer soon, or is too old, stay as they are.
+ *
+ * <p>Threads: any; only {@code reader} reads files.
+ */
+public final class JobCounts {
+    private static final Duration TIMEOUT = Duration.ofSeconds(1);
+
+    private final PartitionLeaders leaders;
+    private final Optional<Peers> peers;
+    private final GroupSettings settings;
+    private final BacklogScans scans;
+    private final Executor reader;
+
+    /** @param peers empty on a single broker */
+    JobCounts(
+            PartitionLeaders leaders,
+            Optional<Peers> peers,
+            GroupSettings settings,
+            BacklogScans scans,
+            Executor reader) {
+        this.leaders = leaders;
+        this.peers = peers;
+        this.settings = settings;
+        this.scans = scans;
+        this.reader = reader;
+    }
+
+    /** {@code countJobs}, for partitions that this broker leads. */
+    public CompletableFuture<CountJobs.Result> count(CountJobs.Request request) {
+        try {
+            return CompletableFuture.supplyAsync(() -> scans.count(request), reader);
+        } catch (RejectedExecutionException e) {
+            return CompletableFuture.failedFuture(new BrokerException(
+                    ErrorCode.COORDINATOR_NOT_AVAILABLE,
+                    "too many requests for queues at once, or the broker stops",
+                    e));
+        }
+    }
+
+    /** Never fails. */
+    public CompletableFuture<DescribeQueues.Result> corrected(DescribeQueues.Result result) {
+        Map<Integer, List<CountJobs.Backlog>> byLeader = new TreeMap<>();
+        for (DescribeQueues.Group queue : result.groups) {
+            for (DescribeQueues.Partition one : queue.partitions) {
+                OptionalInt leader = peers.isPresent() ? leaders.of(one.partition) : OptionalInt.of(leaders.brokerId());
+                if (one.progress.nextOffset >= 0 && !one.progress.lagUnknown && leader.isPresent()) {
+                    byLeader.computeIfAbsent(leader.getAsInt(), id -> new ArrayList<>())
+                            .add(new CountJobs.Backlog(
+                                    queue.groupId,
+                                    one.partition,
+                                    one.progress.nextOffset,
+                                    one.progress.endOffset,
+                                    settings.share(queue.groupId).readCommitted()));
+                }
+            }
+        }
+        CompletableFuture<Map<Key, CountJobs.Count>> all = CompletableFuture.completedFuture(new HashMap<>());
+        for (Map.Entry<Integer, List<CountJobs.Backlog>> led : byLeader.entrySet()) {
+            all = all.thenCombine(ask(led.getKey(), new CountJobs.Request(led.getValue())), (found, counts) -> {
+                for (int i = 0; i < counts.size(); i++) {
+                    found.put(
+                            new Key(
+                                    led.getValue().get(i).groupId,
+                                    led.getValue().get(i).partition),
+                            counts.get(i));
+                }
+                return found;
+            });
+        }
+        return all.thenApply(found -> new DescribeQueues.Result(
+                result.groups.stream().map(queue -> corrected(queue, found)).toList()));
+    }
+
+    private record Key(String groupId, TopicPartition partition) {}
+
+    private CompletableFuture<List<CountJobs.Count>> ask(int leader, CountJobs.Request request) {
+        return (leader == leaders.brokerId()
+                        ? count(request)
+                        : peers.orElseThrow().ask(leader, request, TIMEOUT))
+                .handle((result, failure) -> failure == null ? result.counts : List.of());
+    }
+
+    private static DescribeQueues.Group corrected(DescribeQueues.Group queue, Map<Key, CountJobs.Count> found) {
+        List<DescribeQueues.Partition> partitions = queue.partitions.stream()
+                .map(one -> Optional.ofNullable(found.get(new Key(queue.groupId, one.partition)))
+                        .map(one::without)
+                        .orElse(one))
+                .toList();
+        return new DescribeQueues.Group(queue.groupId, queue.state, queue.members, partitions, queue.error);
+    }
+}

@@ -1,0 +1,37 @@
+package io.minikafka.common.queue;
+
+import io.minikafka.common.TopicPartition;
+import io.minikafka.common.acl.AclOperation;
+import io.minikafka.common.acl.ResourceType;
+import io.minikafka.common.api.ApiMessage;
+import io.minikafka.common.api.ApiRequest;
+import java.nio.ByteBuffer;
+
+/** Sends requests with the permissions of one user, and waits for their results. Failures are {@link BrokerException}s. */
+public interface QueueCalls {
+    /** A result with its attachment. */
+    final class Response<R> {
+        public final R result;
+        public final ByteBuffer batches;
+
+        public Response(R result, ByteBuffer batches) {
+            this.result = result;
+            this.batches = batches;
+        }
+    }
+
+    /** Sends a request once, to the brokers that have to serve it. */
+    <R extends ApiMessage> R call(ApiRequest<R> request);
+
+    /** Sends a request with record batches, or for them, once to the leader of the partition. */
+    <R extends ApiMessage> Response<R> callLeader(TopicPartition partition, ApiRequest<R> request, ByteBuffer batches);
+
+    /** Returns false if the user is known to lack a permission. The audit log does not show this question. */
+    boolean allows(AclOperation operation, ResourceType type, String name);
+
+    /** Fails if the user is known to lack a permission. That lets a change be refused before its first request. */
+    void require(AclOperation operation, ResourceType type, String name);
+
+    /** The brokers' {@code offset.metadata.max.bytes}, or {@link Integer#MAX_VALUE} if it is unknown. */
+    int maxMetadataBytes();
+}

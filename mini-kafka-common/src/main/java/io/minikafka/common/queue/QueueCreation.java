@@ -1,0 +1,226 @@
+package io.minikafka.common.queue;
+
+import io.minikafka.common.TopicName;
+import io.minikafka.common.acl.AclOperation;
+import io.minikafka.common.acl.ResourceType;
+import io.minikafka.common.api.AlterConfigs;
+import io.minikafka.common.api.AlterOffsets;
+import io.minikafka.common.api.CreateQueue;
+import io.minikafka.common.api.CreateTopics;
+import io.minikafka.common.api.DescribeConfigs;
+import io.minikafka.common.api.DescribeQueues;
+import io.minikafka.common.api.ListGroups;
+import io.minikafka.common.api.OffsetTarget;
+import io.minikafka.common.error.BrokerException;
+import io.minikafka.common.error.ErrorCode;
+import io.minikafka.common.rpc.RpcError;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+
+/** {@code createQueue}. Each step accepts what exists, so all of them can be repeated after a failure. */
+public final class QueueCreation {
+    private static final String MAX_BYTES = "max.message.bytes";
+    private static final String BY_DURATION = "by_duration:";
+
+    /** A dead letter is larger than its record. Only older brokers hold it to the limit of its topic. */
+    private static final int HEADER_BYTES = 64 << 10;
+
+    private final QueueCalls calls;
+    private final Lookups lookups;
+
+    public QueueCreation(QueueCalls calls) {
+        this.calls = calls;
+        this.lookups = new Lookups(calls);
+    }
+
+    /** Fails for a name that cannot be an element of {@code retention.consumed.by}. */
+    public static void checkName(String groupId) {
+        if (!groupId.matches("[^,\\s]+")) {
+            throw new BrokerException(
+                    ErrorCode.INVALID_PARAMS,
+                    "the group is '" + groupId + "'; allowed: a name without commas and spaces");
+        }
+    }
+
+    /** Fails if the name is not allowed, or if the dead letters would come again as records. */
+    public static void checkDeadLetterTopic(String name, Set<String> sources) {
+        if (sources.contains(TopicName.check(name))) {
+            throw new BrokerException(
+                    ErrorCode.INVALID_PARAMS, "the queue reads " + name + ", so its dead letters need another topic");
+        }
+    }
+
+    public CreateQueue.Result create(CreateQueue.Request request, long nowMs) {
+        String groupId = request.groupId;
+        Optional<DescribeQueues.Group> existing = patiently(() -> findQueue(request));
+        List<DescribeConfigs.Entry> before = lookups.groupConfigs(groupId);
+        Map<String, String> configs = configs(request, before);
+        Function<String, String> after = name -> configs.getOrDefault(name, Lookups.value(before, name));
+        String deadLetters = after.apply(QueueDefaults.DEAD_LETTER_TOPIC);
+        if (!deadLetters.isEmpty()) {
+            checkDeadLetterTopic(deadLetters, Set.of(request.topic));
+        }
+        boolean isUnread =
+                !existing.filter(queue -> Lookups.reads(queue, request.topic)).isPresent();
+        boolean hasWorkers = existing.filter(queue -> !queue.members.isEmpty()).isPresent();
+        boolean starts = isUnread && !hasWorkers;
+        validate(request, configs, starts);
+
+        boolean deletes = !request.groupOnly && provideTopic(request);
+        if (!request.groupOnly && !deadLetters.isEmpty()) {
+            provideDeadLetterTopic(deadLetters, request.replicationFactor, Set.of(request.topic));
+        }
+        // This broker may not know the new dead-letter topic yet.
+        patiently(() -> deadLetters.isEmpty() || request.groupOnly ? null : lookups.topic(deadLetters));
+        alterGroup(groupId, configs, false);
+        if (starts) {
+            start(
+                    groupId,
+                    request.topic,
+                    target(request.groupOnly ? after.apply("share.auto.offset.reset") : "earliest", nowMs));
+        }
+        List<CreateQueue.Change> changed = before.stream()
+                .filter(old -> existing.isPresent() && !after.apply(old.name).equals(old.value))
+                .map(old -> new CreateQueue.Change(old.name, old.value, after.apply(old.name)))
+                .collect(Collectors.toList());
+        return new CreateQueue.Result(
+                existing.isEmpty(),
+                Optional.of(deadLetters).filter(name -> !name.isEmpty()),
+                deletes,
+                isUnread && hasWorkers,
+                changed);
+    }
+
+    /** Makes a topic take the dead records of {@code sources}. A new topic keeps them for ever. */
+    public void provideDeadLetterTopic(String name, int replicationFactor, Set<String> sources) {
+        Map<String, String> configs = QueueDefaults.ofDeadLetterTopic();
+        sources.stream()
+                .mapToLong(source -> Long.parseLong(patiently(() -> lookups.topicConfig(source, MAX_BYTES))))
+                .max()
+                .ifPresent(
+                        max -> configs.put(MAX_BYTES, Long.toString(Math.min(Integer.MAX_VALUE, max + HEADER_BYTES))));
+        if (!createIfMissing(new CreateTopics.Topic(name, 1, replicationFactor, configs))) {
+            alterTopic(name, QueueDefaults.TAKES_DEAD_LETTERS, "true");
+        }
+    }
+
+    private Optional<DescribeQueues.Group> findQueue(CreateQueue.Request request) {
+        checkName(request.groupId);
+        TopicName.check(request.topic);
+        Optional<DescribeQueues.Group> queue = lookups.findQueue(request.groupId);
+        if (queue.isEmpty()
+                && calls.call(new ListGroups.Request(false)).groups.stream()
+                        .anyMatch(group -> group.groupId.equals(request.groupId) && !group.type.equals("share"))) {
+            throw new BrokerException(
+                    ErrorCode.POLICY_VIOLATION, request.groupId + " is a consumer group, not a queue");
+        }
+        return queue;
+    }
+
+    /** The request overrides what is set for the group already, and that overrides the defaults of a queue. */
+    private static Map<String, String> configs(CreateQueue.Request request, List<DescribeConfigs.Entry> before) {
+        Map<String, String> configs = new HashMap<>();
+        if (!request.groupOnly) {
+            configs.putAll(QueueDefaults.GROUP);
+            configs.put(QueueDefaults.DEAD_LETTER_TOPIC, QueueDefaults.deadLetterTopic(request.topic));
+            before.stream()
+                    .filter(config -> config.source.equals("group"))
+                    .forEach(config -> configs.replace(config.name, config.value));
+        }
+        configs.putAll(request.configs);
+        return configs;
+    }
+
+    /** Refuses before the first change what would fail after it. */
+    private void validate(CreateQueue.Request request, Map<String, String> configs, boolean starts) {
+        Map<String, String> others = new HashMap<>(configs);
+        others.remove(QueueDefaults.DEAD_LETTER_TOPIC); // it may not exist yet
+        alterGroup(request.groupId, others, true);
+        if (starts) {
+            calls.require(AclOperation.READ, ResourceType.GROUP, request.groupId);
+            calls.require(AclOperation.READ, ResourceType.TOPIC, request.topic);
+        }
+        if (request.groupOnly) {
+            patiently(() -> lookups.topic(request.topic));
+        }
+    }
+
+    /** Returns whether the topic deletes finished records. One that keeps them may have other readers, and stays as it is. */
+    private boolean provideTopic(CreateQueue.Request request) {
+        Map<String, String> configs = QueueDefaults.ofTopic(List.of(request.groupId));
+        if (createIfMissing(
+                new CreateTopics.Topic(request.topic, request.partitions, request.replicationFactor, configs))) {
+            return true;
+        }
+        List<String> groups = patiently(() -> lookups.consumedBy(request.topic));
+        if (!groups.isEmpty() && !groups.contains(request.groupId)) {
+            alterTopic(request.topic, QueueDefaults.CONSUMED_BY, String.join(",", groups) + "," + request.groupId);
+        }
+        return !groups.isEmpty();
+    }
+
+    /** Returns false if the topic exists already. */
+    private boolean createIfMissing(CreateTopics.Topic topic) {
+        if (lookups.findTopic(topic.name).isPresent()) {
+            return false;
+        }
+        Optional<RpcError> error = calls.call(new CreateTopics.Request(List.of(topic), false))
+                .topics
+                .get(0)
+                .error;
+        if (Lookups.is(error, ErrorCode.TOPIC_ALREADY_EXISTS)) {
+            return false;
+        }
+        Lookups.check(error);
+        return true;
+    }
+
+    private void alterTopic(String topic, String name, String value) {
+        List<AlterConfigs.Topic> change = List.of(new AlterConfigs.Topic(topic, Map.of(name, value), List.of()));
+        Lookups.check(calls.call(new AlterConfigs.Request(change, false)).topics.get(0).error);
+    }
+
+    private void alterGroup(String groupId, Map<String, String> configs, boolean validateOnly) {
+        if (!configs.isEmpty()) {
+            List<AlterConfigs.Topic> change = List.of(new AlterConfigs.Topic(groupId, configs, List.of()));
+            Lookups.check(calls.call(new AlterConfigs.Request(List.of(), List.of(), change, validateOnly))
+                    .groups
+                    .get(0)
+                    .error);
+        }
+    }
+
+    /** @param reset a value of {@code share.auto.offset.reset} that the broker has accepted */
+    private static OffsetTarget target(String reset, long nowMs) {
+        if (reset.startsWith(BY_DURATION)) {
+            long ageMs = Duration.parse(reset.substring(BY_DURATION.length())).toMillis();
+            return new OffsetTarget(OffsetTarget.Kind.TIME, Math.max(0, nowMs - ageMs));
+        }
+        return new OffsetTarget(reset.equals("latest") ? OffsetTarget.Kind.LATEST : OffsetTarget.Kind.EARLIEST, 0);
+    }
+
+    /** Creates the group, so that it can be seen before its first worker comes. */
+    private void start(String groupId, String topic, OffsetTarget target) {
+        patiently(() -> {
+            List<AlterOffsets.Partition> starts = Lookups.partitions(lookups.topic(topic)).stream()
+                    .map(partition -> new AlterOffsets.Partition(partition, target))
+                    .collect(Collectors.toList());
+            AlterOffsets.Result result = calls.call(new AlterOffsets.Request(groupId, false, starts, true));
+            result.partitions.forEach(moved -> Lookups.check(moved.error));
+            return result;
+        });
+    }
+
+    /** In a cluster, it takes a moment until a new topic has its leaders, and until all brokers know it. */
+    private static <T> T patiently(Supplier<T> attempt) {
+        return Retries.patiently(
+                code -> Retries.isPassing(code) || code == ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, attempt);
+    }
+}

@@ -1,0 +1,44 @@
+package io.minikafka.common.queue;
+
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.Map;
+
+/** The configs with which a new queue and its new topics start. */
+public final class QueueDefaults {
+    public static final String DEAD_LETTER_TOPIC = "errors.deadletterqueue.topic.name";
+    public static final String TAKES_DEAD_LETTERS = "errors.deadletterqueue.group.enable";
+    public static final String CONSUMED_BY = "retention.consumed.by";
+
+    /** Those of the group, without its dead-letter topic. */
+    public static final Map<String, String> GROUP = Map.of(
+            "share.auto.offset.reset", "earliest",
+            "share.isolation.level", "read_committed", // or workers get the copies of an interrupted redrive
+            "share.delay.enable", "true");
+
+    /** The configs of a topic that deletes no record by itself, whatever the defaults of the broker are. */
+    private static final Map<String, String> KEEPS_RECORDS =
+            Map.of("retention.ms", "-1", "retention.bytes", "-1", "cleanup.policy", "delete");
+
+    private static final String SEGMENT_BYTES = Integer.toString(16 << 20); // disk space returns by segments
+
+    private QueueDefaults() {}
+
+    public static String deadLetterTopic(String source) {
+        return "dlq." + source;
+    }
+
+    /** For a topic that keeps each record until these groups have finished it. */
+    public static Map<String, String> ofTopic(Collection<String> groupIds) {
+        Map<String, String> configs = new HashMap<>(KEEPS_RECORDS);
+        configs.put(CONSUMED_BY, String.join(",", groupIds));
+        configs.put("segment.bytes", SEGMENT_BYTES);
+        return configs;
+    }
+
+    public static Map<String, String> ofDeadLetterTopic() {
+        Map<String, String> configs = new HashMap<>(KEEPS_RECORDS);
+        configs.put(TAKES_DEAD_LETTERS, "true");
+        return configs;
+    }
+}
