@@ -81,6 +81,11 @@ public final class LogManager {
         return folders.partitions();
     }
 
+    /** Whether a broker of a cluster has stopped cleanly and found no recovery point, so that no log can show that it is complete. */
+    public boolean hasLostRecoveryPoints() {
+        return logs.hasLostRecoveryPoints();
+    }
+
     /** See {@link PartitionFolders#ignoresCase}. Waits for the disk. */
     public boolean ignoresCase() {
         return PartitionFolders.ignoresCase(folder);

@@ -32,11 +32,13 @@ final class OpenLogs {
     private final SyncedOffsets syncedOffsets;
     private final FailureLog stores = new FailureLog();
     private volatile Map<TopicPartition, Long> stored;
+    private final boolean lostRecoveryPoints;
 
     /** Reads the recovery points. */
     OpenLogs(DataFolder folder) {
         this.folder = folder;
         this.stored = new HashMap<>(RecoveryPoints.load(folder));
+        this.lostRecoveryPoints = folder.isInCluster() && folder.stoppedCleanly() && stored.isEmpty();
         this.syncedOffsets = new SyncedOffsets(folder);
         this.progress = syncedOffsets.load(stored);
     }
@@ -139,5 +141,10 @@ final class OpenLogs {
                     () -> LOG.warn("the recovery points in {} could not be written: {}", folder.path(), e.toString()));
             return false;
         }
+    }
+
+    /** See {@link LogManager#hasLostRecoveryPoints}. */
+    boolean hasLostRecoveryPoints() {
+        return lostRecoveryPoints;
     }
 }

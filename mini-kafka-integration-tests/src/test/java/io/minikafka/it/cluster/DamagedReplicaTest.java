@@ -138,6 +138,23 @@ final class DamagedReplicaTest {
     }
 
     @Test
+    void theLastLeaderOfAStoppedClusterDoesNotLeadWithoutItsRecordsAndCheckpoints() throws IOException {
+        for (int broker = 3; broker >= 1; broker--) {
+            cluster.stop(broker);
+        }
+        delete(1, ".*");
+        for (Path checkpoint : files(cluster.dataFolder(1), ".*-checkpoint")) {
+            Files.delete(checkpoint);
+        }
+
+        cluster.start(1, 3);
+        cluster.start(2);
+
+        assertThat(consume(100)).isEqualTo(VALUES);
+        topic.awaitEqualReplicas();
+    }
+
+    @Test
     void whatAllReplicasHaveDeletedWithoutAMarkIsNeitherALossNorCopiedAgain() throws IOException {
         for (int broker = 3; broker >= 1; broker--) {
             cluster.stop(broker);

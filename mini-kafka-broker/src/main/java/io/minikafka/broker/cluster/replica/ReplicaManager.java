@@ -54,6 +54,7 @@ public final class ReplicaManager implements ReplicaRoles, AutoCloseable {
     private final ReplicationThrottle leaderThrottle;
     private final ReplicationThrottle followerThrottle;
     private Map<TopicPartition, HighWatermark> stored; // by the last process; for the first image
+    private boolean lacksCheckpoints; // the same
 
     /** The replicas whose last records recovery has removed, and what had been committed. */
     private final Map<TopicPartition, HighWatermark> lostTails = new ConcurrentHashMap<>();
@@ -74,12 +75,14 @@ public final class ReplicaManager implements ReplicaRoles, AutoCloseable {
         this.followerThrottle = new ReplicationThrottle(
                 DynamicKeys.FOLLOWER_RATE, ThrottledReplicas.FOLLOWERS, context.brokerId(), context.nowMs());
         this.stored = checkpoint.load();
+        this.lacksCheckpoints = stored.isEmpty() && logs.hasLostRecoveryPoints();
     }
 
     @Override
     public void apply(MetadataImage next) {
         if (!image.equals(MetadataImage.EMPTY)) {
             stored = Map.of(); // what comes from now on are new replicas
+            lacksCheckpoints = false;
         }
         boolean moved = !next.brokers().equals(image.brokers());
         image = next;
@@ -206,7 +209,8 @@ public final class ReplicaManager implements ReplicaRoles, AutoCloseable {
             return follower.end();
         }
         HighWatermark known = stored.getOrDefault(replica.id(), HighWatermark.NONE);
-        if (replica.log().hasLostRecords() || replica.log().logEndOffset() < known.offset()) {
+        boolean cannotTell = lacksCheckpoints && replica.log().damage().isReplicated();
+        if (cannotTell || replica.log().hasLostRecords() || replica.log().logEndOffset() < known.offset()) {
             LOG.warn("{} may lack committed records, so other replicas should lead it", replica.id());
             reportLostTail(replica.id(), known);
         }
