@@ -1,7 +1,6 @@
 package io.minikafka.broker.disk;
 
 import io.minikafka.broker.storage.FileSystem;
-import io.minikafka.broker.storage.OpenFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -10,17 +9,15 @@ import java.nio.file.Files;
 import java.nio.file.OpenOption;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
-import java.util.List;
 
 /** A disk on which one position of one file cannot be read. A file that replaces it is not affected. Threads: any. */
-public final class BadSector implements FileSystem {
+public final class BadSector extends ForwardingDisk {
     private record Place(Object file, long position) {}
 
-    private final FileSystem below;
     private volatile Place bad = new Place("none", -1);
 
     public BadSector(FileSystem below) {
-        this.below = below;
+        super(below);
     }
 
     public void breakAt(Path file, long position) throws IOException {
@@ -59,45 +56,10 @@ public final class BadSector implements FileSystem {
     }
 
     @Override
-    public OpenFiles openFiles() {
-        return below.openFiles();
-    }
-
-    @Override
-    public List<Path> list(Path folder) throws IOException {
-        return below.list(folder);
-    }
-
-    @Override
-    public boolean exists(Path path) {
-        return below.exists(path);
-    }
-
-    @Override
-    public long size(Path file) throws IOException {
-        return below.size(file);
-    }
-
-    @Override
-    public void createFolders(Path folder) throws IOException {
-        below.createFolders(folder);
-    }
-
-    @Override
     public void rename(Path from, Path to) throws IOException {
         if (below.exists(to) && identityOf(to).equals(bad.file)) {
             bad = new Place("none", -1); // a new file may get its inode number
         }
         below.rename(from, to);
-    }
-
-    @Override
-    public void delete(Path path) throws IOException {
-        below.delete(path);
-    }
-
-    @Override
-    public void syncFolder(Path folder) throws IOException {
-        below.syncFolder(folder);
     }
 }

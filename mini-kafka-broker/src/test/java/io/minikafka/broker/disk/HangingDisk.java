@@ -1,14 +1,12 @@
 package io.minikafka.broker.disk;
 
 import io.minikafka.broker.storage.FileSystem;
-import io.minikafka.broker.storage.OpenFiles;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.OpenOption;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Set;
 
 /**
@@ -16,7 +14,7 @@ import java.util.Set;
  *
  * <p>Threads: any.
  */
-public final class HangingDisk implements FileSystem {
+public final class HangingDisk extends ForwardingDisk {
     /** What can hang. */
     public enum Operation {
         READ,
@@ -24,9 +22,12 @@ public final class HangingDisk implements FileSystem {
         SYNC
     }
 
-    private final FileSystem below = FileSystem.local();
     private final Object monitor = new Object();
     private Set<Operation> hanging = Set.of(); // guarded by monitor
+
+    public HangingDisk() {
+        super(FileSystem.local());
+    }
 
     /** From now on these operations hang, and all others go on. */
     public void hang(Operation... operations) {
@@ -72,26 +73,6 @@ public final class HangingDisk implements FileSystem {
                 pass(Operation.SYNC);
             }
         };
-    }
-
-    @Override
-    public OpenFiles openFiles() {
-        return below.openFiles();
-    }
-
-    @Override
-    public List<Path> list(Path folder) throws IOException {
-        return below.list(folder);
-    }
-
-    @Override
-    public boolean exists(Path path) {
-        return below.exists(path);
-    }
-
-    @Override
-    public long size(Path file) throws IOException {
-        return below.size(file);
     }
 
     @Override
