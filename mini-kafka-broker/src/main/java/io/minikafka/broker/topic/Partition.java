@@ -10,8 +10,6 @@ import io.minikafka.broker.log.producer.TransactionMarker;
 import io.minikafka.broker.log.sync.LogDurability;
 import io.minikafka.broker.metadata.TopicIds;
 import io.minikafka.broker.metadata.TopicImage;
-import io.minikafka.broker.metadata.TopicMirror;
-import io.minikafka.broker.metadata.TopicRestore;
 import io.minikafka.broker.stats.TopicTraffic;
 import io.minikafka.broker.storage.DiskUse;
 import io.minikafka.broker.topic.config.TopicCompression;
@@ -52,9 +50,7 @@ public final class Partition {
     private final ReadWaiters waiters = new ReadWaiters(this::highWatermark, this::stableOffset);
     private final EventExecutor owner;
     private volatile TopicConfig config; // written by the owner
-    private volatile Optional<TopicMirror> mirror = Optional.empty(); // written by the owner
-    private volatile TopicRestore restore; // null unless it is unfinished; written by the owner
-    private volatile boolean sealed; // set by the mirror, cleared by the owner
+    private final PartitionImport imports;
     private final AppendRefusals refusals = new AppendRefusals(System::nanoTime);
     private final PartitionRecords records;
 
@@ -77,6 +73,7 @@ public final class Partition {
         this.config = config;
         this.traffic = traffic;
         this.owner = shared.owner;
+        this.imports = new PartitionImport(id);
         this.records = new PartitionRecords(this, shared.tier);
         this.role = new SingleReplica(this, waiters);
         log.durability().onSync(this::synced);
@@ -122,7 +119,7 @@ public final class Partition {
 
     /** Leads the partition in a new epoch, later than the current one. Waiting fetches of the old epoch get an error. */
     public void lead(int newEpoch) {
-        guardLog(); // a follower may have opened it again
+        imports.guard(log); // a follower may have opened it again
         log.replica().lead(newEpoch);
         leaderEpoch = newEpoch;
         wakeWaiters();
@@ -224,8 +221,7 @@ public final class Partition {
      * nothing: it has refused the records, and an error would keep the transaction from ending in its other partitions.
      */
     public long appendMarker(TransactionMarker marker) {
-        Optional<TopicMirror> now = mirror;
-        if (restore != null || (now.isPresent() && now.get().confirmed())) {
+        if (imports.excludesTransactions()) {
             return 0;
         }
         long endOffset = log.transactions().append(marker, leaderEpoch);
@@ -241,74 +237,29 @@ public final class Partition {
         return new MirroredPartition(this);
     }
 
-    /** Takes what the topic's image says. Once this returns with a mirror, no client appends any more. */
-    void mirroredBy(Optional<TopicMirror> next) {
-        if (!next.equals(mirror)) {
-            mirror = next;
-            guardLog();
-            sealed = false;
-        }
-    }
-
-    /** The same for a restore, which writes the log as a mirror does, and also keeps readers off. */
-    void restoredAs(TopicImage topic) {
-        if (topic.isBeingRestored() != (restore != null)) {
-            restore = topic.isBeingRestored() ? topic.restore().orElseThrow() : null;
-            guardLog();
-        }
+    /** Takes the mirror and the restore of the topic's image. Once this returns with one of them, no client appends any more. */
+    void importAs(TopicImage topic) {
+        imports.mirroredBy(topic.mirror(), log);
+        imports.restoredBy(topic.isBeingRestored() ? topic.restore() : Optional.empty(), log);
     }
 
     void requireRestored() {
-        TopicRestore now = restore;
-        if (now != null) {
-            throw notRestored(now);
-        }
-    }
-
-    private BrokerException notRestored(TopicRestore from) {
-        return BrokerException.ofElement(ErrorCode.LEADER_NOT_AVAILABLE, from.unfinished(id.topic()));
-    }
-
-    private void guardLog() {
-        TopicRestore from = restore;
-        if (from != null) {
-            log.refuseClients(Optional.of(() -> notRestored(from)));
-            return;
-        }
-        Optional<TopicMirror> now = mirror;
-        log.refuseClients(now.isEmpty() ? Optional.empty() : Optional.of(() -> refusal(now.get())));
+        imports.requireRestored();
     }
 
     /** The mirror has written its last batch. */
     void sealed() {
-        sealed = true;
+        imports.seal();
     }
 
     /** Whether a mirror or a restore writes the log. */
     public boolean isMirrored() {
-        return mirror.isPresent() || restore != null;
+        return imports.isActive();
     }
 
     /** Throws a {@link BrokerException} with POLICY_VIOLATION if only a mirror may change the partition. */
     public void requireNotMirrored() {
-        requireRestored();
-        Optional<TopicMirror> now = mirror;
-        if (now.isPresent()) {
-            throw refusal(now.get());
-        }
-    }
-
-    /** After the seal clients try again: another broker may have told them already that the mirror is promoted. */
-    private BrokerException refusal(TopicMirror by) {
-        return sealed
-                ? BrokerException.ofElement(
-                        ErrorCode.LEADER_NOT_AVAILABLE,
-                        id + " can be changed as soon as mirror " + by.mirror() + " has ended")
-                : BrokerException.ofElement(
-                        ErrorCode.POLICY_VIOLATION,
-                        "topic " + id.topic() + " is read-only while mirror " + by.mirror()
-                                + " copies it; change it at the source, or end that with: mini-kafka mirror promote "
-                                + by.mirror());
+        imports.requireInactive();
     }
 
     /** Whether all or some appends are committed only when they are on disk: flush policy {@code commit}, or {@code flush.messages}. */

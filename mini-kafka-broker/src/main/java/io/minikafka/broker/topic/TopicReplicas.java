@@ -295,8 +295,7 @@ final class TopicReplicas {
     private static void takeMirror(TopicImage topic, Partition[] replicas) {
         for (Partition replica : replicas) {
             if (replica != null) {
-                replica.mirroredBy(topic.mirror());
-                replica.restoredAs(topic);
+                replica.importAs(topic);
             }
         }
     }
