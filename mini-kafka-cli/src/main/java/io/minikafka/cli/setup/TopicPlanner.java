@@ -1,5 +1,6 @@
 package io.minikafka.cli.setup;
 
+import io.minikafka.cli.topics.TopicsGrow;
 import io.minikafka.admin.Admin;
 import io.minikafka.admin.AdminResults;
 import io.minikafka.admin.Execution;
@@ -199,9 +200,7 @@ final class TopicPlanner {
         Optional<Long> count = plan.contents.records(topic);
         return count.equals(Optional.of(0L))
                 ? List.of()
-                : List.of(
-                        "the topic is compacted and has " + records(count) + "; keys move to other partitions for good,"
-                                + " and new values and tombstones no longer replace their old values");
+                : List.of("the topic is compacted and has " + records(count) + "; " + TopicsGrow.KEYS_MOVE);
     }
 
     private void delete(TopicListing topic) {

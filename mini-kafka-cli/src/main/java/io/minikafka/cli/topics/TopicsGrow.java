@@ -1,5 +1,9 @@
 package io.minikafka.cli.topics;
 
+import io.minikafka.cli.terminal.Confirmation;
+import io.minikafka.cli.failure.CliException;
+import java.util.List;
+import java.util.Locale;
 import io.minikafka.admin.Execution;
 import io.minikafka.cli.connection.CommonOptions;
 import io.minikafka.cli.connection.Session;
@@ -24,6 +28,10 @@ import picocli.CommandLine.Parameters;
             "New records of a key may go to another partition than its old records, so their order is not kept."
         })
 public final class TopicsGrow implements Callable<Integer> {
+    /** What more partitions mean for a compacted topic. */
+    public static final String KEYS_MOVE =
+            "keys move to other partitions for good, and new values and tombstones no longer replace their old values";
+
     private final Streams streams;
 
     @Mixin
@@ -36,8 +44,8 @@ public final class TopicsGrow implements Callable<Integer> {
             description = "Number of partitions afterwards, including the existing ones.")
     private int partitions;
 
-    @Option(names = "--dry-run", description = "Lets the broker validate the change without applying it.")
-    private boolean dryRun;
+    @Mixin
+    private Confirmation consent;
 
     @Option(
             names = "--force",
@@ -61,7 +69,13 @@ public final class TopicsGrow implements Callable<Integer> {
                     .size();
             Optional<String> unchecked =
                     force || partitions <= before ? Optional.empty() : new StreamsGuard(session, topic).check();
-            Execution execution = dryRun ? Execution.DRY_RUN : Execution.APPLY;
+            if (partitions > before && isCompacted(session) && mayHaveRecords(session)) {
+                streams.err().println("warning: topic " + topic + " is compacted; " + KEYS_MOVE);
+                if (!consent.isDryRun() && !force) {
+                    consent.askIfTerminal(streams, "Add the partitions?");
+                }
+            }
+            Execution execution = consent.isDryRun() ? Execution.DRY_RUN : Execution.APPLY;
             session.getOfTopic(
                     topic,
                     session.admin()
@@ -74,7 +88,22 @@ public final class TopicsGrow implements Callable<Integer> {
         return ExitCode.OK;
     }
 
+    private boolean isCompacted(Session session) {
+        return session.getIfAllowed(session.admin().describeConfigs(topic)).orElse(List.of()).stream()
+                .anyMatch(config -> config.name().equals("cleanup.policy")
+                        && config.value().toLowerCase(Locale.ROOT).contains("compact"));
+    }
+
+    private boolean mayHaveRecords(Session session) {
+        try {
+            return TopicSummary.of(topic, session.get(session.admin().describeLogDirs(List.of(topic)))).records() > 0;
+        } catch (CliException unknown) {
+            return true;
+        }
+    }
+
     private void report(int before) {
+        boolean dryRun = consent.isDryRun();
         if (common.json()) {
             streams.out().json(out -> {
                 out.writeStartObject();

@@ -155,6 +155,8 @@ final class ApplyLossTest extends CliTestBase {
     @Test
     void morePartitionsOfACompactedTopicWithRecordsNeedConsentOnATerminal() throws IOException {
         ok(apply("topics: {state: {partitions: 1, configs: {cleanup.policy: compact}}}"));
+        ok(run("topics", "create", "unused", "-p", "1", "-c", "cleanup.policy=compact"));
+        ok(run("topics", "grow", "unused", "-p", "2"));
         ok(apply("topics: {state: {partitions: 2}}"));
         produce("state", "{\"key\":\"k\",\"value\":\"v\"}\n", "--json");
         String file = "topics: {state: {partitions: 3}}";
@@ -164,6 +166,10 @@ final class ApplyLossTest extends CliTestBase {
 
         assertThat(ran.err()).startsWith("warning: update topic state: the topic is compacted and has 1 record");
         assertThat(ran.status()).isZero();
+        assertThat(run("n\n", PERSON, "topics", "grow", "state", "-p", "4").status()).isEqualTo(ExitCode.DECLINED);
+        Ran grown = run("topics", "grow", "state", "-p", "4");
+        assertThat(grown.err()).startsWith("warning: topic state is compacted");
+        assertThat(grown.status()).isZero();
     }
 
     @Test
