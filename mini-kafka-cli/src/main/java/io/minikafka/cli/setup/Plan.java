@@ -4,6 +4,7 @@ import io.minikafka.cli.connection.CommonOptions;
 import io.minikafka.cli.connection.Session;
 import io.minikafka.cli.failure.CliException;
 import io.minikafka.cli.failure.ExitCode;
+import io.minikafka.cli.queues.ReadyJobs;
 import io.minikafka.cli.terminal.SafeText;
 import io.minikafka.cli.terminal.Streams;
 import io.minikafka.common.acl.AclOperation;
@@ -60,7 +61,7 @@ final class Plan {
     Plan(Session session, CommonOptions common, Setup setup, Problems problems, Streams streams, Options options) {
         this.session = session;
         this.cluster = new ClusterState(session, common);
-        this.contents = new Contents(session, queue -> queue);
+        this.contents = new Contents(session, queue -> ReadyJobs.counted(session, common, queue));
         this.setup = setup;
         this.problems = problems;
         this.streams = streams;

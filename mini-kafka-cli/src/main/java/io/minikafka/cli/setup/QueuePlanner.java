@@ -4,16 +4,14 @@ import io.minikafka.admin.Admin;
 import io.minikafka.admin.ConfigChanges;
 import io.minikafka.admin.ConfigEntry;
 import io.minikafka.admin.Execution;
-import io.minikafka.admin.OffsetSpec;
 import io.minikafka.cli.connection.GroupDeletion;
 import io.minikafka.cli.connection.Session;
-import io.minikafka.cli.queues.QueueDefaults;
 import io.minikafka.cli.queues.QueueQuery;
 import io.minikafka.cli.queues.QueuesCreate;
-import io.minikafka.common.TopicName;
 import io.minikafka.common.acl.AclOperation;
 import io.minikafka.common.api.DescribeQueues;
-import java.time.Duration;
+import io.minikafka.common.queue.QueueCreation;
+import io.minikafka.common.queue.QueueDefaults;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -96,7 +94,7 @@ final class QueuePlanner {
         fields.addAll(diff.fields());
         Runnable requests = () -> {
             alter(id, diff.changes(), Execution.APPLY);
-            added.forEach(topic -> QueuesCreate.begin(session, id, topic, start(diff)));
+            added.forEach(topic -> QueuesCreate.startGroup(session, id, topic, Map.of()));
         };
         if (!fields.isEmpty()) {
             needToProvide(id, diff, added);
@@ -127,19 +125,6 @@ final class QueuePlanner {
         }
     }
 
-    /** Where the queue begins in a topic that is new to it. The broker has accepted the configs. */
-    private static OffsetSpec start(ConfigDiff diff) {
-        String reset = diff.after().get("share.auto.offset.reset");
-        return switch (reset) {
-            case "earliest" -> OffsetSpec.earliest();
-            case "latest" -> OffsetSpec.latest();
-            default -> {
-                Duration age = Duration.parse(reset.substring("by_duration:".length()));
-                yield OffsetSpec.forTimestamp(Math.max(0, System.currentTimeMillis() - age.toMillis()));
-            }
-        };
-    }
-
     private void requireFreeName(String id) {
         QueuesCreate.checkName(id);
         QueueQuery.requireNoConsumerGroup(session, id);
@@ -164,11 +149,11 @@ final class QueuePlanner {
     private void provideTopics(String id, Setup.Queue queue, String deadLetters) {
         queue.topics().forEach(topic -> topics.addReader(topic, id, queue.line()));
         int line = queue.configs().lines().getOrDefault(DEAD_LETTERS, queue.line());
-        if (queue.topics().contains(deadLetters)) {
-            plan.problems.add(
-                    line, "queue " + id + " reads " + deadLetters + ", so its dead letters need another topic");
-        } else if (!deadLetters.isEmpty()) {
-            plan.problems.check(line, () -> topics.addDeadLetters(TopicName.check(deadLetters), id, line));
+        if (!deadLetters.isEmpty()) {
+            plan.problems.check(line, () -> {
+                QueueCreation.checkDeadLetterTopic(deadLetters, Set.copyOf(queue.topics()));
+                topics.addDeadLetters(deadLetters, id, line);
+            });
         }
     }
 

@@ -1,8 +1,8 @@
 package io.minikafka.cli.setup;
 
 import io.minikafka.cli.queues.JobExpiry;
-import io.minikafka.cli.queues.QueueDefaults;
 import io.minikafka.cli.queues.QueueQuery;
+import io.minikafka.common.queue.QueueDefaults;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package io.minikafka.cli.setup;
 
-import io.minikafka.cli.queues.QueueDefaults;
 import io.minikafka.cli.queues.QueueQuery;
+import io.minikafka.common.queue.QueueDefaults;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

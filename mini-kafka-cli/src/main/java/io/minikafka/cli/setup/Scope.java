@@ -1,9 +1,9 @@
 package io.minikafka.cli.setup;
 
 import io.minikafka.cli.connection.NameSelection;
-import io.minikafka.cli.queues.QueueDefaults;
 import io.minikafka.common.acl.Acl;
 import io.minikafka.common.acl.ResourceType;
+import io.minikafka.common.queue.QueueDefaults;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

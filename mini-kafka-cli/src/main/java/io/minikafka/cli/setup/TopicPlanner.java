@@ -1,6 +1,5 @@
 package io.minikafka.cli.setup;
 
-import io.minikafka.cli.topics.TopicsGrow;
 import io.minikafka.admin.Admin;
 import io.minikafka.admin.AdminResults;
 import io.minikafka.admin.Execution;
@@ -13,6 +12,7 @@ import io.minikafka.cli.terminal.Amount;
 import io.minikafka.cli.topics.RestoreHint;
 import io.minikafka.cli.topics.StreamsGuard;
 import io.minikafka.cli.topics.TopicsDelete;
+import io.minikafka.cli.topics.TopicsGrow;
 import io.minikafka.common.acl.AclOperation;
 import java.util.ArrayList;
 import java.util.HashMap;

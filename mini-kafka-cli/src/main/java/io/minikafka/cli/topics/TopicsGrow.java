@@ -1,17 +1,17 @@
 package io.minikafka.cli.topics;
 
-import io.minikafka.cli.terminal.Confirmation;
-import io.minikafka.cli.failure.CliException;
-import java.util.List;
-import java.util.Locale;
 import io.minikafka.admin.Execution;
 import io.minikafka.cli.connection.CommonOptions;
 import io.minikafka.cli.connection.Session;
+import io.minikafka.cli.failure.CliException;
 import io.minikafka.cli.failure.ExitCode;
 import io.minikafka.cli.terminal.Amount;
+import io.minikafka.cli.terminal.Confirmation;
 import io.minikafka.cli.terminal.SafeText;
 import io.minikafka.cli.terminal.Streams;
 import io.minikafka.common.acl.AclOperation;
+import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -96,7 +96,9 @@ public final class TopicsGrow implements Callable<Integer> {
 
     private boolean mayHaveRecords(Session session) {
         try {
-            return TopicSummary.of(topic, session.get(session.admin().describeLogDirs(List.of(topic)))).records() > 0;
+            return TopicSummary.of(topic, session.get(session.admin().describeLogDirs(List.of(topic))))
+                            .records()
+                    > 0;
         } catch (CliException unknown) {
             return true;
         }

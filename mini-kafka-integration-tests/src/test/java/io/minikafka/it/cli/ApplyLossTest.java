@@ -166,7 +166,8 @@ final class ApplyLossTest extends CliTestBase {
 
         assertThat(ran.err()).startsWith("warning: update topic state: the topic is compacted and has 1 record");
         assertThat(ran.status()).isZero();
-        assertThat(run("n\n", PERSON, "topics", "grow", "state", "-p", "4").status()).isEqualTo(ExitCode.DECLINED);
+        assertThat(run("n\n", PERSON, "topics", "grow", "state", "-p", "4").status())
+                .isEqualTo(ExitCode.DECLINED);
         Ran grown = run("topics", "grow", "state", "-p", "4");
         assertThat(grown.err()).startsWith("warning: topic state is compacted");
         assertThat(grown.status()).isZero();
