@@ -18,7 +18,7 @@ public record JobExpiry(String cause, String remedy) {
     private static final String POLICY = "cleanup.policy";
     private static final List<String> LIMITS = List.of("retention.ms", "retention.bytes");
 
-    /** @param configs of the topic, including defaults */
+    /** Judges the configs of a topic, which must include the defaults. */
     public static Optional<JobExpiry> of(Map<String, String> configs) {
         String policy = configs.getOrDefault(POLICY, "").toLowerCase(Locale.ROOT);
         if (policy.contains("compact")) {
