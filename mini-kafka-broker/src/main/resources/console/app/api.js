@@ -122,6 +122,6 @@ function asUser() {
 }
 
 /** @param {string} text in single quotes, which take everything but themselves */
-export function quoted(text) {
+function quoted(text) {
     return `'${text.replaceAll("'", "'\\''")}'`;
 }

@@ -1,7 +1,7 @@
 // @ts-check
 import { BrokerError } from './api.js';
 
-export const RETRY_FOR_MS = 15_000;
+const RETRY_FOR_MS = 15_000;
 const PAUSE_MS = 200;
 
 /**

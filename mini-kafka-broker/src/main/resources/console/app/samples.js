@@ -2,10 +2,8 @@
 import { call } from './api.js';
 import { addBacklogs } from './backlog.js';
 import { loadCluster } from './cluster.js';
-import { redriveId } from './letters/position.js';
 import { describeLogs } from './logs.js';
 import { poll } from './poll.js';
-import { countReadyJobs } from './ready-jobs.js';
 
 /**
  * What the broker's logs and groups look like, every two seconds while the console is open. Rates are the difference of two
@@ -87,7 +85,7 @@ async function sample() {
     const [logs, { groups, queues }] = await Promise.all([describeLogs(call, {}), allGroups()]);
     const cluster = logs.dirs ? await loadCluster(logs.dirs) : null;
     const timeMs = Date.now();
-    await Promise.all([addBacklogs(queues, logs.partitions), countReadyJobs(queues)]);
+    await addBacklogs(queues);
     const before = samples.last;
     const hasHistory = logs.totalBytes >= 0; // who may not see the disks may not see it either
     if (hasHistory && (!before || timeMs - before.timeMs > GAP_MS)) await loadHistory(timeMs);
@@ -155,7 +153,7 @@ async function allGroups() {
     /** @type {{groups: Group[]}} */
     const listed = await call('listGroups', {});
     const shareGroups = listed.groups.filter((group) => group.type === 'share');
-    const redrives = new Set(shareGroups.map((group) => redriveId(group.groupId)));
+    const redrives = new Set(shareGroups.map((group) => `${group.groupId}.redrive`));
     const isPosition = (/** @type {Group} */ { state, groupId }) => state === 'empty' && (redrives.has(groupId) || groupId.includes('.copy-of.'));
     const [groups, queues] = await Promise.all([
         described('describeGroups', listed.groups.filter((group) => group.type !== 'share' && !isPosition(group))),

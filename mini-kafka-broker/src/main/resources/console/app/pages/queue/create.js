@@ -1,12 +1,15 @@
 // @ts-check
+import { call } from '../../api.js';
 import { field, integer, select } from '../../components/fields.js';
 import { formDialog } from '../../components/form-dialog.js';
 import { notify } from '../../components/notices.js';
 import { h, setText } from '../../dom.js';
+import { retrying } from '../../retrying.js';
 import { link } from '../../router.js';
 import { refresh, samples } from '../../samples.js';
-import { createQueue, creationCalls } from './creation.js';
 import { milliseconds } from './times.js';
+
+const DEAD_LETTER_TOPIC = 'errors.deadletterqueue.topic.name';
 
 /** The dialog with the options of `mini-kafka queues create`. */
 export function createQueueDialog() {
@@ -35,22 +38,19 @@ export function createQueueDialog() {
         existing.hidden = !exists() && !hasTopic;
     }
 
-    /** @returns {import('./creation.js').Wanted} */
     function wanted() {
-        // It becomes an element of retention.consumed.by.
-        if (!/^[^,\s]+$/.test(typed(name))) throw new Error(`Name is "${name.value}"; allowed: a name without commas and spaces`);
         return {
             groupId: typed(name),
             topic: typed(topic),
             partitions: partitions.value === '' || partitions.disabled ? -1 : integer(partitions, 'Partitions'),
             replicationFactor: replicas.value === '' ? -1 : integer(replicas, 'Replicas'),
-            deadLetters: drops.checked ? '' : typed(deadLetters) || null,
             configs: Object.fromEntries([
                 ['share.delivery.count.limit', deliveries.value && String(integer(deliveries, 'Deliveries'))],
                 ['share.redelivery.backoff.ms', typed(backoff) && typed(backoff).split(',').map((time) => milliseconds('Backoff', time)).join()],
                 ['share.record.lock.duration.ms', typed(lock) && milliseconds('Lock', lock.value)],
                 ['share.ordering', ordering.value],
-            ].filter(([, value]) => value !== '')),
+                [DEAD_LETTER_TOPIC, drops.checked ? '' : typed(deadLetters)],
+            ].filter(([config, value]) => value !== '' || (config === DEAD_LETTER_TOPIC && drops.checked))),
         };
     }
 
@@ -69,14 +69,12 @@ export function createQueueDialog() {
                 field('Replicas', replicas, 'Of the new topics.')),
         ],
         submit: 'Create',
-        calls: wanted,
-        shown: () => creationCalls(wanted()),
-        run: async (queue) => {
-            const outcome = exists() ? 'changed' : 'created';
-            await createQueue(queue);
-            notify(`Queue ${queue.groupId} is ${outcome}.`);
+        calls: () => ({ method: 'createQueue', params: wanted() }),
+        run: async ({ method, params }) => {
+            const { created } = await retrying(() => call(method, params));
+            notify(`Queue ${params.groupId} is ${created ? 'created' : 'changed'}.`);
             refresh();
-            location.replace(link(['queues', queue.groupId])); // in place of the dialog, see dialog.js
+            location.replace(link(['queues', params.groupId])); // in place of the dialog, see dialog.js
         },
     });
 }

@@ -1,17 +1,15 @@
 // @ts-check
-import { watchBacklog } from '../../backlog.js';
 import { panel } from '../../components/panel.js';
 import { table } from '../../components/table.js';
 import { decode } from '../../decode.js';
 import { fill, h, setText } from '../../dom.js';
 import { clock } from '../../format.js';
 import { preview } from '../../forms.js';
-import { isSettled } from '../../letters/position.js';
-import { header, readLetters } from '../../letters/read.js';
 import { poll } from '../../poll.js';
 import { link } from '../../router.js';
 import { onSamples, samples } from '../../samples.js';
 import { Browser } from '../topic/browse.js';
+import { header, readLetters } from './letters.js';
 import { recordLink } from './problems.js';
 import { settleDialog } from './settle-dialog.js';
 
@@ -38,8 +36,8 @@ export function deadLetters(groupId, maySettle, signal) {
     /** @type {StreamRecord[]} */
     let shown = [];
     const stateOf = (/** @type {StreamRecord} */ r) => {
-        const position = backlog()?.positions.find((p) => p.partition === r.partition);
-        return !position ? 'unknown' : isSettled(position, r.offset) ? 'settled' : 'pending';
+        const isSettled = backlog()?.settled?.some(({ partition, from, to }) => partition === r.partition && from <= r.offset && r.offset < to);
+        return isSettled === undefined ? 'unknown' : isSettled ? 'settled' : 'pending';
     };
     /** @type {import('../../api.js').Call[]} */
     let calls = [];
@@ -69,7 +67,6 @@ export function deadLetters(groupId, maySettle, signal) {
     const uncounted = h('p', { class: 'note' });
     const box = panel('Dead letters', { id: 'dead-letters', actions: [redrive, all], calls: () => calls }, letters.root, note, uncounted);
     const again = poll(read, { everyMs: 2000, signal, onError: box.fail });
-    watchBacklog(groupId, signal);
     onSamples(signal, () => {
         const { isUpperLimit, error } = backlog() ?? {};
         setText(uncounted, isUpperLimit && error ? `The number of dead letters is an upper limit: ${error.message}` : '');
@@ -82,7 +79,7 @@ export function deadLetters(groupId, maySettle, signal) {
     }
 
     async function read() {
-        const now = `${topic} ${samples.last?.topics.get(topic ?? '')?.endOffsets} ${JSON.stringify([backlog()?.positions, backlog()?.firstWaiting])}`;
+        const now = `${topic} ${samples.last?.topics.get(topic ?? '')?.endOffsets} ${JSON.stringify([backlog()?.settled, backlog()?.oldest])}`;
         if (topic === null && backlog()?.error) throw backlog()?.error;
         if (topic === null || now === readAt) return;
         all.hidden = topic === '';
@@ -109,9 +106,9 @@ export function deadLetters(groupId, maySettle, signal) {
 
     /** @param {string} name of the topic */
     async function oldestWaiting(name) {
-        const cursors = (backlog()?.firstWaiting ?? []).map((cursor) => ({ ...cursor }));
-        const found = cursors.length > 0 && await readLetters(groupId, name, cursors, signal);
-        return (found || []).filter((r) => stateOf(r) === 'pending').slice(0, SHOWN);
+        const places = backlog()?.oldest ?? [];
+        const found = places.length > 0 ? await readLetters(groupId, name, places, signal) : [];
+        return found.filter((r) => stateOf(r) === 'pending').slice(0, SHOWN);
     }
 
     return {

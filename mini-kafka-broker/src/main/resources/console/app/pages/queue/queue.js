@@ -11,7 +11,6 @@ import { table } from '../../components/table.js';
 import { fill, h, setText } from '../../dom.js';
 import { count, counted } from '../../format.js';
 import { poll } from '../../poll.js';
-import { countReadyJobs } from '../../ready-jobs.js';
 import { onSamples } from '../../samples.js';
 import { queueActions } from './actions.js';
 import { queueCharts } from './charts.js';
@@ -86,7 +85,6 @@ export function queuePage({ root, path: [groupId], signal, title }) {
     poll(async () => {
         /** @type {import('../../components/queues.js').Queue} */
         const queue = await callForOne(describe.method, describe.params, 'groups', signal);
-        await countReadyJobs([queue]);
         fill(failure);
         content.hidden = badge.hidden = false;
         queueBadge(badge, queue);

@@ -1,23 +1,23 @@
 // @ts-check
-import { AwayError, quoted } from '../../api.js';
+import { AwayError } from '../../api.js';
 import { errorBox } from '../../components/errors.js';
 import { formDialog } from '../../components/form-dialog.js';
 import { notify } from '../../components/notices.js';
 import { fill, h, setText } from '../../dom.js';
 import { count, counted } from '../../format.js';
 import { preview } from '../../forms.js';
-import { planDiscard, planRetry, targetsOf } from '../../letters/plan.js';
-import { header } from '../../letters/read.js';
-import { settle } from '../../letters/settle.js';
-import { retrying } from '../../retrying.js';
 import { refresh } from '../../samples.js';
+import { header } from './letters.js';
+import { allSteps } from './steps.js';
 
 /**
- * @typedef {import('../../letters/plan.js').Plan} Plan
- * @typedef {import('../../letters/read.js').Letter} Letter
+ * @typedef {import('./steps.js').Outcome} Outcome
+ * @typedef {import('./letters.js').Letter} Letter
  */
 
 const MOST_NAMED = 10;
+const READERS_UNKNOWN = 'cannot tell whether other groups read';
+const REPEAT = 'The table shows which dead letters are settled. Repeating this settles only the others.';
 
 /**
  * Shows what a retry or a discard of dead letters will do, and then does exactly that.
@@ -31,8 +31,12 @@ export function settleDialog(groupId, action, letter) {
     const effect = h('div', { class: 'stack', id: 'effect', role: 'status' });
     const accepted = h('input', { type: 'checkbox', name: 'force' });
     const progress = h('p', { hidden: true });
-    /** @type {Plan | null} */
+    const basic = { groupId, action: action === 'Discard' ? 'discard' : 'retry' };
+    const request = letter ? { ...basic, selection: { places: [{ partition: letter.partition, offset: letter.offset }] } } : basic;
+    /** @type {Outcome | null} */
     let plan = null;
+    /** @type {string[]} why the user has to agree */
+    let warnings = [];
     const { dialog, update } = formDialog({
         title: letter ? `${action} a dead letter` : 'Redrive the dead letters',
         fields: [
@@ -44,8 +48,8 @@ export function settleDialog(groupId, action, letter) {
         ],
         submit: action,
         danger: action === 'Discard',
-        ready: () => plan !== null && plan.steps.length > 0 && (accepted.checked || !needsConsent(plan)),
-        calls: () => /** @type {any} */ (command(groupId, action, letter, accepted.checked)), // only the curl button uses it
+        ready: () => plan !== null && plan.records + plan.skipped > 0 && (accepted.checked || warnings.length === 0),
+        calls: () => ({ method: 'settleDeadLetters', params: accepted.checked ? { ...request, force: true } : request }),
         run,
     });
     dialog.addEventListener('close', () => closed.abort());
@@ -56,8 +60,14 @@ export function settleDialog(groupId, action, letter) {
         accepted.checked = false;
         fill(effect, h('p', {}, 'Reading the dead letters …'));
         try {
-            plan = await retrying(() => (action === 'Discard' ? planDiscard : planRetry)(groupId, letter, closed.signal));
-            fill(effect, action === 'Discard' ? discardEffect(plan) : retryEffect(plan, accepted));
+            const found = await dryRun();
+            if (letter && found.skipped > 0) {
+                throw new Error('this dead letter cannot be retried: it has no copy of its record, or it is from a partition that the queue does not read');
+            }
+            plan = found;
+            fill(effect, action === 'Discard' ? discardEffect(found) : retryEffect(found),
+                warnings.map((text) => h('p', { class: 'hint' }, text)),
+                warnings.length > 0 && h('label', { class: 'check' }, accepted, 'Copy anyway'));
         } catch (e) {
             // The box for an AwayError says that nothing was done, but the run before this preview may have committed.
             const error = e instanceof AwayError ? new Error(`the dead letters cannot be read, because ${e.message}`) : e;
@@ -66,77 +76,66 @@ export function settleDialog(groupId, action, letter) {
         update();
     }
 
+    async function dryRun() {
+        try {
+            const found = await allSteps({ ...request, dryRun: true }, closed.signal);
+            warnings = warningsOf(found);
+            return found;
+        } catch (e) {
+            if (!(e instanceof Error && e.message.startsWith(READERS_UNKNOWN))) throw e;
+            warnings = [`The broker ${e.message}`];
+            return allSteps({ ...request, dryRun: true, force: true }, closed.signal);
+        }
+    }
+
     async function run() {
         if (!plan) return;
-        const all = plan.steps.length;
+        const { topicId, chosen, records } = plan;
         try {
-            const done = await settle(plan, closed.signal, (settled) => {
+            const done = await allSteps({ ...basic, force: true, cursor: { topicId, ranges: chosen } }, closed.signal, (soFar) => {
                 progress.hidden = false;
-                setText(progress, `${count(settled)} of ${count(all)} are done.`);
+                setText(progress, `${count(soFar.records)} of ${count(records)} are done.`);
             });
-            notify(action === 'Discard' ? `${counted(done.length, 'dead letter')} discarded.`
-                : `${counted(done.filter((step) => step.copy).length, 'dead letter')} copied back into the queue.`);
+            notify(`${counted(done.records, 'dead letter')} ${action === 'Discard' ? 'discarded' : 'copied back into the queue'}.`);
         } catch (e) {
+            const error = new Error(`${/** @type {Error} */ (e).message}.\n${REPEAT}`, { cause: e });
             progress.hidden = true;
-            if (closed.signal.aborted) notify(/** @type {Error} */ (e).message);
-            else load(); // a plan is used only once
-            throw e;
+            if (closed.signal.aborted) notify(error.message);
+            else load(); // the plan may be outdated
+            throw error;
         } finally {
             refresh();
         }
     }
 }
 
-/** @param {Plan} plan */
-function needsConsent({ readers, unchecked }) {
-    return readers.length > 0 || unchecked.length > 0;
+/** @param {Outcome} plan */
+function discardEffect({ deadLetterTopic }) {
+    return h('p', {}, `No redrive will copy this dead letter, and the queue no longer counts it. Its record stays in ${deadLetterTopic}.`);
 }
 
-/** @param {Plan} plan */
-function discardEffect({ topic }) {
-    return h('p', {}, `No redrive will copy this dead letter, and the queue no longer counts it. Its record stays in ${topic}.`);
-}
-
-/**
- * @param {Plan} plan
- * @param {HTMLElement} accepted
- */
-function retryEffect(plan, accepted) {
-    const { topic, steps, readers, unchecked } = plan;
-    if (steps.length === 0) return h('p', {}, `No dead letter of this queue is pending in ${topic}.`);
-    const copies = steps.filter((step) => step.copy).length;
-    const targets = named(targetsOf(plan));
+/** @param {Outcome} plan */
+function retryEffect({ deadLetterTopic, records, skipped, targets }) {
+    if (records + skipped === 0) return h('p', {}, `No dead letter of this queue is pending in ${deadLetterTopic}.`);
     return [
-        copies > 0 && h('p', {}, h('strong', {}, counted(copies, 'dead letter')), ` will be copied from ${topic} to ${targets}. `,
+        records > 0 && h('p', {}, h('strong', {}, counted(records, 'dead letter')), ` will be copied from ${deadLetterTopic} to ${named(targets)}. `,
             'A copy is a new record in the original partition, without a delay.'),
-        copies < steps.length && h('p', { class: 'hint' }, `${counted(steps.length - copies, 'dead letter')} will be skipped for good: `
+        skipped > 0 && h('p', { class: 'hint' }, `${counted(skipped, 'dead letter')} will be skipped for good: `
             + 'without a copy of the record, or from a partition that the queue does not read.'),
-        plan.hasMore && h('p', { class: 'hint' }, 'More may be pending than the console reads at once. Redrive again afterwards, or use ',
-            h('code', {}, 'mini-kafka queues redrive'), '.'),
-        copies > 0 && plan.readsAborted && h('small', {},
-            'If this is interrupted, workers can get a record twice, because share.isolation.level of the queue is not read_committed.'),
-        readers.length > 0 && h('p', { class: 'hint' }, `Other groups read ${targets}, and will get the records again: ${named(readers)}.`),
-        unchecked.length > 0 && h('p', { class: 'hint' },
-            `Other groups may read ${named(unchecked)}, and get the records again. You have no permission to see the settings that name them.`),
-        needsConsent(plan) && h('label', { class: 'check' }, accepted, 'Copy anyway'),
     ];
+}
+
+/** @param {Outcome} plan */
+function warningsOf({ targets, otherReaders, uncheckedTopics }) {
+    return [
+        otherReaders.length > 0 ? `Other groups read ${named(targets)}, and will get the records again: ${named(otherReaders)}.` : '',
+        uncheckedTopics.length > 0
+            ? `Other groups may read ${named(uncheckedTopics)}, and get the records again. You have no permission to see the settings that name them.`
+            : '',
+    ].filter((text) => text !== '');
 }
 
 /** @param {string[]} names */
 function named(names) {
     return names.slice(0, MOST_NAMED).join(', ') + (names.length > MOST_NAMED ? ` and ${count(names.length - MOST_NAMED)} more` : '');
-}
-
-/**
- * The calls of a transaction depend on each other's results, so fixed curl commands could copy a letter twice.
- *
- * @param {string} groupId
- * @param {string} action
- * @param {Letter | null} letter
- * @param {boolean} force
- */
-function command(groupId, action, letter, force) {
-    return '# This is a transaction of several calls, which the command line makes:\n'
-        + `mini-kafka queues ${action === 'Discard' ? 'discard' : 'redrive'}${letter ? ` --at ${letter.partition}:${letter.offset}` : ''}`
-        + `${force ? ' --force' : ''} -b ${quoted(location.host)} -- ${quoted(groupId)}`;
 }

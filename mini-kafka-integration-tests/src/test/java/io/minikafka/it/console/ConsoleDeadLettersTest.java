@@ -1,23 +1,14 @@
 package io.minikafka.it.console;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.minikafka.admin.MiniKafkaAdmin;
 import io.minikafka.broker.Broker;
 import io.minikafka.broker.TestCluster;
-import io.minikafka.cli.Program;
-import io.minikafka.cli.demo.JavaProgram;
-import io.minikafka.cli.terminal.Interrupts;
-import io.minikafka.cli.terminal.Output;
-import io.minikafka.cli.terminal.Streams;
-import io.minikafka.cli.terminal.Terminals;
 import io.minikafka.it.TestBroker;
-import java.io.ByteArrayOutputStream;
+import io.minikafka.it.cli.CliTestBase;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -136,7 +127,7 @@ final class ConsoleDeadLettersTest {
     }
 
     @Test
-    void theConsoleAndTheCommandsThatItShowsContinueEachOthersList() {
+    void theConsoleTheCallsThatItShowsAndTheCommandsContinueEachOthersList() {
         createQueues(this::call, "bills", "", "billers");
         for (int i = 0; i < 9; i++) {
             write("dlq.bills", letter(i == 3 ? "others" : "billers", "bills", 0, "bill " + i));
@@ -147,9 +138,8 @@ final class ConsoleDeadLettersTest {
         submit();
 
         choose("Retry", 4);
-        assertThat(runShownCommand()).startsWith("1 dead letter copied");
-        choose("Discard", 7);
-        assertThat(runShownCommand("--yes")).contains("1 dead letter discarded");
+        assertThat(makeShownCall().get("records").asInt()).isEqualTo(1);
+        assertThat(command("queues discard billers --at 0:7 --yes")).contains("1 dead letter discarded");
         assertThat(position("billers", "bills")).isEqualTo("0 settled:2-4,7");
         awaitExactly("#dead", "5");
 
@@ -161,7 +151,7 @@ final class ConsoleDeadLettersTest {
         awaitExactly("#dead", "3");
 
         browser.press("#redrive");
-        assertThat(runShownCommand()).startsWith("3 dead letters copied");
+        assertThat(makeShownCall().get("records").asInt()).isEqualTo(3);
         assertThat(position("billers", "bills")).isEqualTo("9 settled:");
         awaitExactly("#dead", "0");
         browser.await().until(d -> values("bills", 0).contains("bill 8"));
@@ -174,43 +164,39 @@ final class ConsoleDeadLettersTest {
         write("dlq.posts", letter("posters", "posts", 0, "post"));
         open(1, "queues/posters");
         awaitExactly("#dead", "1");
-        // The preview's first list of groups fails, and the next descriptions have a group whose coordinator has moved.
         browser.script("""
                 const real = fetch;
                 const error = {code: 16, message: 'moved', data: {error: 'NOT_COORDINATOR', retriable: true}};
-                window.lists = 0;
-                window.fetch = async (path, init) => {
-                    if (init.body?.includes('"requireAll":true') && ++lists <= 2) {
-                        return Response.json(lists === 1 ? {error} : {result: {groups: [{groupId: 'moving', type: 'consumer'}]}});
-                    }
-                    return init.body?.includes('"moving"')
-                        ? Response.json({result: {groups: [{groupId: 'moving', error}]}}) : real(path, init);
-                };""");
+                window.steps = 0;
+                window.fetch = async (path, init) =>
+                    init.body?.includes('settleDeadLetters') && ++steps <= 2 ? Response.json({error}) : real(path, init);""");
 
         choose("Retry", 0);
         submit();
 
-        assertThat((Long) browser.script("return window.lists")).isGreaterThan(2);
+        assertThat((Long) browser.script("return window.steps")).isGreaterThan(3);
         assertThat(position("posters", "posts")).isEqualTo("1 settled:");
     }
 
     @Test
-    void aPreviewThatCannotListTheReadersRefusesAndNamesTheCommand() {
+    void aPreviewThatCannotListTheReadersNeedsConsent() {
         createQueues(this::call, "cards", "", "carders");
         write("dlq.cards", letter("carders", "cards", 0, "card"));
         open(1, "queues/carders");
         awaitExactly("#dead", "1");
         browser.script("""
                 const real = fetch;
-                const error = {code: -1, message: 'failed', data: {error: 'UNKNOWN_SERVER_ERROR', retriable: false}};
+                const error = {code: -1, message: 'cannot tell whether other groups read cards',
+                    data: {error: 'UNKNOWN_SERVER_ERROR', retriable: false}};
                 window.fetch = async (path, init) =>
-                    init.body?.includes('"requireAll":true') ? Response.json({error}) : real(path, init);""");
+                    init.body?.endsWith('"dryRun":true}}') ? Response.json({error}) : real(path, init);""");
 
         choose("Retry", 0);
 
-        browser.awaitText("#effect", "add --force after \"redrive\"");
+        browser.awaitText("#effect", "cannot tell whether other groups read cards");
         assertThat(browser.find("dialog [type=submit]").isEnabled()).isFalse();
-        runShownCommand("--force");
+        browser.click("dialog [name=force]");
+        submit();
         assertThat(position("carders", "cards")).isEqualTo("1 settled:");
     }
 
@@ -225,7 +211,7 @@ final class ConsoleDeadLettersTest {
                 let isAway = false;
                 window.fetch = async (path, init) => {
                     const answer = await real(path, init);
-                    if (init.body?.includes('endTxn') && !(await answer.clone().json()).error) isAway = true;
+                    if (init.body?.includes('"cursor"') && !(await answer.clone().json()).error) isAway = true;
                     if (isAway) throw new TypeError('no answer');
                     return answer;
                 };""");
@@ -255,43 +241,39 @@ final class ConsoleDeadLettersTest {
         browser.awaitText("#effect", "120 dead letters will be copied");
 
         commit("mailers", "mails", "settled:1");
-        browser.click("dialog [type=submit]");
-        browser.awaitText("dialog .error", "meanwhile. Nothing was changed");
-        browser.awaitText("#effect", "119 dead letters will be copied");
-
-        // The page is closed while its second transaction is open.
-        browser.script(
-                "const real = fetch; let commits = 0; window.fetch = (path, init) =>"
-                        + " init.body?.includes('endTxn') && ++commits === 2 ? new Promise(() => window.stuck = true) : real(path, init);");
+        // The page is closed before it has seen the result.
+        browser.script("""
+                const real = fetch;
+                window.methods = [];
+                window.fetch = (path, init) => {
+                    methods.push(JSON.parse(init.body ?? '{}').method);
+                    return init.body?.includes('"cursor"') ? new Promise(() => real(path, init).then(() => window.stuck = true)) : real(path, init);
+                };""");
         browser.click("dialog [type=submit]");
         browser.await().until(d -> browser.script("return window.stuck"));
+        assertThat(browser.script("return methods.join()").toString())
+                .doesNotContain("initProducerId", "produce", "endTxn");
         open(2, "queues/mailers");
-        browser.press("#redrive");
-        browser.awaitText("#effect", "will be copied");
-        assertThat(browser.textOf("#effect")).doesNotContain("119");
-        submit();
 
         awaitExactly("#dead", "0");
         values.remove(1);
         browser.await().until(d -> values("mails", 0).contains("mail 119"));
         assertThat(values("mails", 0)).isEqualTo(values);
 
-        write("dlq.mails", letter("mailers", "mails", 0, "x".repeat(3000)));
+        write("dlq.mails", letter("mailers", "mails", 0, "x".repeat(3000))); // it fits only with compression
         browser.press("#redrive");
-        browser.click("dialog [type=submit]");
-        browser.awaitText("dialog .error", "mini-kafka queues redrive can.\nNothing was changed.");
-        cancel();
-        assertThat(position("mailers", "mails")).isEqualTo("120 settled:");
+        submit();
+        assertThat(position("mailers", "mails")).isEqualTo("121 settled:");
 
         commit("mailers", "mails", "settled:9,4");
         browser.awaitText("#dead-letters", "is an upper limit");
         browser.press("#redrive");
-        browser.awaitText("#effect", "has the metadata \"settled:9,4\"");
+        browser.awaitText("#effect", "has the metadata 'settled:9,4'");
         assertThat(browser.find("dialog [type=submit]").isEnabled()).isFalse();
     }
 
     @Test
-    void beyondItsBoundTheCountIsAnUpperLimitAndLettersCanStillBeSettled() {
+    void aBacklogOfSeveralStepsIsCountedAndRedrivenAsAWhole() {
         createQueues(this::call, "videos", "", "coders");
         for (int i = 0; i < 24; i++) {
             write("dlq.videos", letter("coders", "videos", 0, "v".repeat(900_000)));
@@ -300,15 +282,14 @@ final class ConsoleDeadLettersTest {
         choose("Discard", 23);
         submit();
         assertThat(position("coders", "videos")).isEqualTo("0 settled:23");
-        browser.awaitText("#dead", "≤ 24");
+        awaitExactly("#dead", "23");
 
         browser.press("#redrive");
-        browser.awaitText("#effect", "19 dead letters will be copied");
-        browser.awaitText("#effect", "More may be pending");
+        browser.awaitText("#effect", "23 dead letters will be copied");
         submit();
 
-        assertThat(position("coders", "videos")).isEqualTo("19 settled:23");
-        awaitExactly("#dead", "4");
+        assertThat(position("coders", "videos")).isEqualTo("24 settled:");
+        awaitExactly("#dead", "0");
     }
 
     @Test
@@ -476,30 +457,20 @@ final class ConsoleDeadLettersTest {
                 .until(d -> browser.all("dialog").isEmpty());
     }
 
-    /** Runs the command that the open dialog shows, in place of submitting it. Returns what the command has printed. */
-    private String runShownCommand(String... options) {
+    /** Makes the call that the open dialog shows, in place of submitting it. */
+    private JsonNode makeShownCall() {
         browser.clickText("dialog", "curl");
-        browser.awaitText("dialog + dialog pre", "mini-kafka queues ");
-        String command = browser.textOf("dialog + dialog pre").lines().toList().get(1);
+        browser.awaitText("dialog + dialog pre", "settleDeadLetters");
+        String shown = browser.textOf("dialog + dialog pre");
         browser.click("dialog + dialog .close");
         browser.awaitGone("dialog + dialog");
         cancel();
+        return call("settleDeadLetters", shown.substring(shown.indexOf("{\"groupId"), shown.lastIndexOf('}')));
+    }
 
-        List<String> words = new ArrayList<>(List.of(command.replace("'", "").split(" ", -1)));
-        words.addAll(words.indexOf("--"), List.of(options));
-        ByteArrayOutputStream printed = new ByteArrayOutputStream();
-        Interrupts interrupts = new Interrupts();
-        Streams streams = new Streams(
-                InputStream.nullInputStream(),
-                new Output(printed, false),
-                new PrintStream(printed, true, UTF_8),
-                Terminals.NONE,
-                interrupts);
-        int status = new Program(streams, new JavaProgram(Path.of("java"), "mini-kafka-cli.jar"))
-                .run(words.stream().skip(1).toArray(String[]::new));
-        interrupts.ended(status);
-        assertThat(status).as(printed.toString(UTF_8)).isZero();
-        return printed.toString(UTF_8);
+    private String command(String line) {
+        String[] words = (line + " --bootstrap-server " + cluster.bootstrap()).split(" ", -1);
+        return CliTestBase.ok(CliTestBase.run(words)).out();
     }
 
     private void cancel() {

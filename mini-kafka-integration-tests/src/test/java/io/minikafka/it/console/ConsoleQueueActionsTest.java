@@ -99,7 +99,7 @@ final class ConsoleQueueActionsTest {
         type("lock", "5m", "deliveries", "4", "partitions", "3", "replicas", "2");
         browser.choose("dialog [name=ordering]", "key");
         browser.clickText("dialog", "curl");
-        browser.awaitText("dialog + dialog", "{\"topic\":\"web-jobs\",\"partition\":2,\"to\":\"earliest\"}");
+        browser.awaitText("dialog + dialog", "{\"groupId\":\"web-a\",\"topic\":\"web-jobs\",\"partitions\":3,");
         browser.click("dialog + dialog .close");
         browser.awaitGone("dialog + dialog");
         assertThat(rpc.call("metadata", "{}").findValuesAsText("name")).doesNotContain("web-jobs");
