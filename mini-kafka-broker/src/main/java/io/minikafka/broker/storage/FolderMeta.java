@@ -9,9 +9,11 @@ import io.minikafka.common.error.ErrorCode;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Base64;
 import java.util.UUID;
+import java.util.zip.CRC32C;
 
 /**
  * The content of {@code meta.json}: to which broker and cluster a data folder belongs.
@@ -24,6 +26,7 @@ record FolderMeta(
         int formatVersion, int brokerId, String folderId, boolean isInCluster, String clusterId, String clusterName) {
     static final String FILE = "meta.json";
 
+    private static final String CHECKSUM = "idChecksum";
     private static final int FIRST_FORMAT = 1;
 
     /** The versions that know no later format take this one to mean that the folder is in a cluster. */
@@ -80,6 +83,7 @@ record FolderMeta(
         boolean inCluster = false;
         String clusterId = "";
         String clusterName = "";
+        long checksum = -1;
         try (JsonParser parser = new JsonFactory().createParser(json)) {
             parser.nextToken();
             while (parser.nextToken() == JsonToken.FIELD_NAME) {
@@ -92,6 +96,7 @@ record FolderMeta(
                     case "inCluster" -> inCluster = parser.getBooleanValue();
                     case "clusterId" -> clusterId = parser.getText();
                     case "clusterName" -> clusterName = parser.getText();
+                    case CHECKSUM -> checksum = parser.getLongValue();
                     default -> parser.skipChildren();
                 }
             }
@@ -101,6 +106,11 @@ record FolderMeta(
         if (version < 1 || clusterId.isEmpty()) {
             throw new IOException(file + " has no formatVersion or no clusterId");
         }
+        if (checksum >= 0 && checksum != checksumOf(clusterId, folderId)) {
+            throw new IOException(file + " is damaged: its ids do not match its " + CHECKSUM
+                    + ". Start the broker with an empty directory, so that it copies everything again."
+                    + " If you have changed an id on purpose, remove " + CHECKSUM);
+        }
         return new FolderMeta(
                 version,
                 brokerId,
@@ -108,6 +118,13 @@ record FolderMeta(
                 inCluster || version == CLUSTER_FORMAT,
                 clusterId,
                 clusterName);
+    }
+
+    /** A broker with a wrong cluster id would tell the healthy brokers that they are in the wrong cluster. */
+    private static long checksumOf(String clusterId, String folderId) {
+        CRC32C crc = new CRC32C();
+        crc.update((clusterId + " " + folderId).getBytes(StandardCharsets.UTF_8));
+        return crc.getValue();
     }
 
     byte[] toJson() throws IOException {
@@ -122,6 +139,7 @@ record FolderMeta(
                 json.writeBooleanField("inCluster", true);
                 json.writeStringField("folderId", folderId);
                 json.writeStringField("clusterName", clusterName);
+                json.writeNumberField(CHECKSUM, checksumOf(clusterId, folderId));
             }
             json.writeEndObject();
         }

@@ -134,6 +134,22 @@ final class DataFolderTest {
     }
 
     @Test
+    void aChangedClusterIdIsRefusedUnlessItsChecksumIsRemoved() throws IOException {
+        try (DataFolder folder = open(1)) {
+            folder.join("shared", "");
+        }
+        Path meta = path.resolve("meta.json");
+        Files.writeString(meta, Files.readString(meta).replace("shared", "shaped"));
+
+        assertThatThrownBy(() -> open(1)).hasMessageContaining(meta + " is damaged");
+
+        Files.writeString(meta, Files.readString(meta).replaceAll(",\\s*\"idChecksum.*", ""));
+        try (DataFolder folder = open(1)) {
+            assertThat(folder.clusterId()).isEqualTo("shaped");
+        }
+    }
+
+    @Test
     void itKnowsWhetherTheMachineHasStoppedUnderABroker() throws IOException {
         Path lock = path.resolve(".lock");
         open(1).close();
