@@ -84,6 +84,11 @@ public final class Compaction implements AutoCloseable {
                 throw e;
             }
             ended = true;
+        } catch (IOException e) {
+            if (!source.hasFailed() || !requestRepair()) {
+                throw e;
+            }
+            ended = true;
         }
         return bytesMoved() - before;
     }

@@ -27,6 +27,7 @@ final class SegmentSource implements AutoCloseable {
     private int position;
     private int readUpTo;
     private long bytesRead;
+    private boolean hasFailed;
 
     /** Opens a segment whose offsets end before {@code upTo}. Returns false if it was deleted or closed. */
     boolean open(Segment next, long upTo) {
@@ -59,6 +60,20 @@ final class SegmentSource implements AutoCloseable {
      * @throws UncleanableException if there is no valid batch
      */
     Optional<RecordBatch> next() throws IOException {
+        try {
+            return read();
+        } catch (IOException e) {
+            hasFailed = true;
+            throw e;
+        }
+    }
+
+    /** Whether a read of a file has failed. */
+    boolean hasFailed() {
+        return hasFailed;
+    }
+
+    private Optional<RecordBatch> read() throws IOException {
         if (isAtEnd()) {
             return Optional.empty();
         }

@@ -121,6 +121,19 @@ final class LogCleanerFailureTest extends LogCleanerTestBase {
     }
 
     @Test
+    void anUnreadableSectorOfAReplicaStartsItsRepair() throws IOException {
+        PartitionLog replica = open(ORDERS, COMPACTED);
+        replica.damage().setReplicated(true);
+        fill(replica, 10);
+        logs.checkpoint();
+        disk.failRead(data.resolve("orders-0/00000000000000000000.log"), 100);
+
+        clock.advance(BACKOFF.multipliedBy(4));
+
+        assertThat(replica.damage().pending()).isNotEmpty();
+    }
+
+    @Test
     void aSwapThatFailsInTheMiddleIsFinishedAtTheNextStart() throws IOException {
         PartitionLog log = open(ORDERS, COMPACTED);
         fill(log, 10);
