@@ -220,6 +220,7 @@ public final class LogManager {
         Optional<String> owner = written.or(() -> folders.notedTopicId(partition));
         if (owner.isPresent() && !owner.get().equals(topicId)) {
             LOG.info("{} has the topic id {}, not {}", folders.of(partition), owner.get(), topicId);
+            folders.disown(partition); // the id may be damaged, so its records are kept as a stray
             deleteLog(partition);
             return false;
         }
@@ -272,7 +273,6 @@ public final class LogManager {
         logs.withdraw(log.partition(), log.flusher.progress());
         truncated.add(log.partition());
         log.close();
-        folders.disown(log.partition()); // if its topic id is damaged, it is kept as a stray
         return openAtStart(log.partition(), spec);
     }
 

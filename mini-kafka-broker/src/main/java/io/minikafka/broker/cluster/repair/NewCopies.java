@@ -29,7 +29,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The last remedy for a follower. A log that is out of service is first opened again, as a restart would do. If that does not help, or
- * if its repair keeps failing, the log is set aside as a stray and copied from the start.
+ * if its repair or truncation keeps failing, the log is set aside as a stray and copied from the start.
  *
  * <p>The replica is <em>withdrawn</em> meanwhile: the heartbeats report it as offline, so the controller neither elects it nor lets it
  * join the ISR. Its log changes only after the controller has answered such a heartbeat, and it stays withdrawn until it has caught up.
@@ -98,7 +98,9 @@ public final class NewCopies {
     void poll() {
         Map<TopicPartition, Partition> due = new TreeMap<>();
         for (Partition replica : context.others().registry().partitions()) {
-            if (replica.isOutOfService() || (!histories.isEmpty() && histories.containsKey(replica))) {
+            if (replica.isOutOfService()
+                    || context.replicas().needsNewCopy(replica)
+                    || (!histories.isEmpty() && histories.containsKey(replica))) {
                 due.put(replica.id(), replica);
             }
         }
@@ -122,7 +124,9 @@ public final class NewCopies {
         if (history.change != null && !history.change.isDone()) {
             return;
         }
-        boolean setsAside = history.cannotBeOpened || history.failedRepairs >= FAILED_REPAIRS;
+        boolean setsAside = history.cannotBeOpened
+                || history.failedRepairs >= FAILED_REPAIRS
+                || context.replicas().needsNewCopy(replica);
         if (setsAside ? mayCopy(replica) : mayReopen(replica)) {
             if (withdrawn.add(id)) {
                 context.replicas().reportLostTail(id);

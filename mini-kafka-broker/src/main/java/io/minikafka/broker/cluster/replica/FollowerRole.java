@@ -18,6 +18,7 @@ import java.nio.ByteBuffer;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -34,6 +35,7 @@ import org.slf4j.LoggerFactory;
  */
 final class FollowerRole implements PartitionRole {
     private static final Logger LOG = LoggerFactory.getLogger(FollowerRole.class);
+    private static final int MAX_FAILED_CHANGES = 5;
 
     private final Partition partition;
     private final LogManager logs;
@@ -51,6 +53,8 @@ final class FollowerRole implements PartitionRole {
     private volatile boolean isMoving; // written by the metadata thread
     private volatile boolean lacksCommitted; // the leader's log; written by the thread for slow work
     private volatile boolean needsSuccessor; // written by the thread for slow work
+    private final AtomicBoolean hasLostRecords = new AtomicBoolean();
+    private volatile int failedChanges; // in a row, that have left the log closed; written by the thread for slow work
     private volatile boolean hasCaughtUp; // written by the fetcher's event loop
 
     /**
@@ -132,6 +136,16 @@ final class FollowerRole implements PartitionRole {
         return lacksCommitted;
     }
 
+    /** Whether a truncation has met damage that further attempts will hardly get past. */
+    boolean needsNewCopy() {
+        return failedChanges >= MAX_FAILED_CHANGES;
+    }
+
+    /** True once, after a truncation has cost committed records. It {@link #needsSuccessor} then. */
+    boolean takeLoss() {
+        return hasLostRecords.getAndSet(false);
+    }
+
     /** What an unclean election compares. The records of a tiered partition count even if all have left the disk. */
     EpochEnd logEnd() {
         CopiedLog log = new CopiedLog(partition);
@@ -195,7 +209,7 @@ final class FollowerRole implements PartitionRole {
     void appendSlowly(ByteBuffer batches, Fetch.Records answer) {
         change(() -> {
             if (partition.log().isClosed()) {
-                reopen(); // it may end before these batches, which have to be fetched again then
+                reopenWhole(); // it may end before these batches, which have to be fetched again then
                 return;
             }
             if (tombstones.mayMissTombstones(batches, answer)) {
@@ -255,7 +269,7 @@ final class FollowerRole implements PartitionRole {
     /** Removes what the leader does not have. Waits for the disk. */
     void truncate(EpochEnd diverging) {
         change(() -> {
-            reopen();
+            reopenWhole();
             long offset = orOffline(() -> state.truncate(diverging));
             use(
                     offset < partition.log().logStartOffset()
@@ -352,6 +366,20 @@ final class FollowerRole implements PartitionRole {
         use(logs.openLog(id(), new LogSpec(topicId(), partition.log().config(), true)));
     }
 
+    /** The same. Ends this role and fails if recovery has removed committed records, on which the leader counts. */
+    private void reopenWhole() {
+        PartitionLog before = partition.log();
+        long committed = Math.min(state.highWatermark().offset(), before.logEndOffset());
+        reopen();
+        if (committed > Math.max(before.logStartOffset(), partition.log().logEndOffset())) {
+            giveWay();
+            hasLostRecords.set(true);
+            throw new BrokerException(
+                    ErrorCode.KAFKA_STORAGE_ERROR,
+                    "its log no longer reaches the committed offset " + committed + ", so it copies the rest again");
+        }
+    }
+
     private void use(PartitionLog log) {
         if (log != partition.log()) {
             partition.replaceLog(log);
@@ -373,6 +401,7 @@ final class FollowerRole implements PartitionRole {
             change.run();
             highWatermark = state.highWatermark();
         } finally {
+            failedChanges = partition.log().isClosed() ? failedChanges + 1 : 0;
             done.complete(null);
             partition.wakeWaiters(); // consumers nearby
         }

@@ -282,12 +282,16 @@ public final class ReplicaManager implements ReplicaRoles, AutoCloseable {
                         change.accept(follower);
                     } finally {
                         if (follower.needsSuccessor()) {
-                            reportLostTail(id, follower.known());
-                            onDelayed.accept(id.topic());
+                            succeed(follower);
                         }
                     }
                 },
                 threads.offload());
+    }
+
+    private void succeed(FollowerRole ended) {
+        reportLostTail(ended.id(), ended.known());
+        onDelayed.accept(ended.id().topic());
     }
 
     /** Has the controller told that a follower may lack committed records; see {@link #lostTails}. On any thread. */
@@ -307,6 +311,11 @@ public final class ReplicaManager implements ReplicaRoles, AutoCloseable {
         return follower != null && follower.hasCaughtUp();
     }
 
+    /** Whether a follower cannot go on with the log that it has. On any thread. */
+    public boolean needsNewCopy(Partition replica) {
+        return replica.role() instanceof FollowerRole follower && follower.needsNewCopy();
+    }
+
     /** On any thread. */
     public IsrChangeCounts isrChanges() {
         return isrChanges;
@@ -320,7 +329,12 @@ public final class ReplicaManager implements ReplicaRoles, AutoCloseable {
             leaders.values().forEach(leader -> leader.check(due, nowMs));
         }
         if (due == ReplicaChecks.Due.EVERYTHING) {
-            followers.values().forEach(FollowerRole::check);
+            for (FollowerRole follower : followers.values()) {
+                follower.check();
+                if (follower.takeLoss()) {
+                    succeed(follower);
+                }
+            }
         }
     }
 

@@ -142,6 +142,10 @@ public final class ReplicaBroker {
         return replicas.lostTails();
     }
 
+    boolean needsNewCopy(TopicPartition partition) {
+        return replicas.needsNewCopy(replica(partition));
+    }
+
     public Partition replica(TopicPartition partition) {
         return registry.replica(partition).orElseThrow();
     }

@@ -167,6 +167,49 @@ final class ReplicationTest {
         }
     }
 
+    /** Returns when the truncation of broker 1 has failed, and has left its log closed. */
+    private static void failTruncation(ReplicaCluster cluster) throws Exception {
+        cluster.append(1, "committed");
+        cluster.awaitCommitted(1, 1, 2, 3);
+        cluster.altersIsr = false;
+        cluster.kill(2);
+        cluster.kill(3);
+        cluster.append(1, "only on the first");
+        cluster.elect(2, 2, 3);
+        cluster.broker(1).disk.failTruncate(true);
+        cluster.start(2);
+        cluster.start(3);
+        await().until(() -> cluster.broker(1).replica(PARTITION).log().isClosed());
+    }
+
+    @Test
+    void aReplicaWhoseTruncationKeepsFailingNeedsANewCopyUntilItSucceeds() throws Exception {
+        try (ReplicaCluster cluster = new ReplicaCluster(path, LAG, Map.of(), 1, 2, 3)) {
+            failTruncation(cluster);
+            await().atMost(LIMIT).until(() -> cluster.broker(1).needsNewCopy(PARTITION));
+
+            cluster.broker(1).disk.failTruncate(false);
+
+            await().atMost(LIMIT).until(() -> !cluster.broker(1).needsNewCopy(PARTITION));
+        }
+    }
+
+    @Test
+    void aReplicaThatLosesItsLogInAFailedTruncationKeepsAStrayAndCopiesTheRecordsAgain() throws Exception {
+        try (ReplicaCluster cluster = new ReplicaCluster(path, LAG, Map.of(), 1, 2, 3)) {
+            failTruncation(cluster);
+            Files.writeString(path.resolve("broker-1/orders-0/partition.metadata"), "version: 0\ntopic_id: other\n");
+            await().atMost(LIMIT).until(() -> cluster.broker(1).lostTails().contains(PARTITION));
+            cluster.broker(1).disk.failTruncate(false);
+
+            cluster.append(2, "of the new leader");
+
+            cluster.awaitCommitted(2, 1);
+            assertThat(log(1)).isEqualTo(log(2));
+            assertThat(path.resolve("broker-1/orders-0.0-stray")).isNotEmptyDirectory();
+        }
+    }
+
     @Test
     void aReplicaGoesOfflineRatherThanTruncateCommittedRecords() throws Exception {
         try (ReplicaCluster cluster = new ReplicaCluster(path, LAG, Map.of("min.insync.replicas", "1"), 1, 2, 3)) {
