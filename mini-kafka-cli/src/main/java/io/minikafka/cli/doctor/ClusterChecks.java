@@ -7,6 +7,7 @@ import io.minikafka.cli.cluster.Racks;
 import io.minikafka.cli.connection.Session;
 import io.minikafka.cli.terminal.Amount;
 import io.minikafka.common.api.DescribeCluster;
+import io.minikafka.common.api.DescribeDisks;
 import io.minikafka.common.api.NodeRole;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -26,10 +27,13 @@ final class ClusterChecks {
     }
 
     List<Finding> findings(Collection<TopicDescription> topics) {
-        return ClusterView.find(session).map(cluster -> of(cluster, topics)).orElse(List.of());
+        return ClusterView.find(session)
+                .map(cluster -> of(cluster, topics, HangingDiskCheck.hangs(session)))
+                .orElse(List.of());
     }
 
-    static List<Finding> of(DescribeCluster.Result cluster, Collection<TopicDescription> topics) {
+    static List<Finding> of(
+            DescribeCluster.Result cluster, Collection<TopicDescription> topics, List<DescribeDisks.Hang> hangs) {
         List<Finding> findings = new ArrayList<>();
         List<Integer> mayVote = ids(cluster, NodeRole::mayVote);
         int brokers = ids(cluster, NodeRole::hasPartitions).size();
@@ -42,17 +46,7 @@ final class ClusterChecks {
                     "start " + voter + "s until more than half of the voters run: "
                             + (cluster.voters.isEmpty() ? "they are among " + mayVote : cluster.voters)));
         }
-        String dead = cluster.brokers.stream()
-                .filter(broker -> !ClusterView.isRunning(broker))
-                .map(broker -> (broker.role.hasPartitions() ? "broker " : "controller ") + broker.id + " ("
-                        + broker.host + ":" + broker.port + ")")
-                .collect(Collectors.joining(", "));
-        if (!dead.isEmpty()) {
-            findings.add(Finding.fail(
-                    CHECK,
-                    "not reachable: " + dead,
-                    "start it again; if it is lost for good: mini-kafka cluster remove ID"));
-        }
+        findings.addAll(absent(cluster, hangs));
         if (cluster.missingVoters > 0) {
             findings.add(Finding.warn(
                     CHECK,
@@ -86,6 +80,32 @@ final class ClusterChecks {
         String nodes =
                 Amount.count(brokers, "broker") + (hasRoles ? " and " + Amount.count(mayVote.size(), voter) : "");
         return findings.isEmpty() ? List.of(Finding.ok(CHECK, nodes + ", all partitions are in sync")) : findings;
+    }
+
+    /** The cluster treats a node whose disk hangs like one that is down, but a restart would not help it. */
+    private static List<Finding> absent(DescribeCluster.Result cluster, List<DescribeDisks.Hang> hangs) {
+        List<Finding> findings = new ArrayList<>();
+        List<String> dead = new ArrayList<>();
+        cluster.brokers.stream().filter(node -> !ClusterView.isRunning(node)).forEach(node -> {
+            String name = (node.role.hasPartitions() ? "broker " : "controller ") + node.id + " (" + node.host + ":"
+                    + node.port + ")";
+            hangs.stream()
+                    .filter(hang -> hang.brokerId == node.id)
+                    .findAny()
+                    .map(hang -> name + " is running, but "
+                            + (hang.steppedAside ? "has stepped aside" : "is out of the cluster")
+                            + " because its disk hangs: " + hang.problem)
+                    .ifPresentOrElse(
+                            found -> findings.add(Finding.fail(CHECK, found, HangingDiskCheck.REMEDY)),
+                            () -> dead.add(name));
+        });
+        if (!dead.isEmpty()) {
+            findings.add(Finding.fail(
+                    CHECK,
+                    "not reachable: " + String.join(", ", dead),
+                    "start it again; if it is lost for good: mini-kafka cluster remove ID"));
+        }
+        return findings;
     }
 
     private static List<Integer> ids(DescribeCluster.Result cluster, Predicate<NodeRole> role) {

@@ -164,12 +164,15 @@ final class FindingsTest {
                 .toList();
         DescribeCluster.Self self = new DescribeCluster.Self(1, "folder", "", false);
 
-        assertThat(ClusterChecks.of(new DescribeCluster.Result(self, "id", 1, List.of(1), 2, 7, brokers), List.of()))
+        assertThat(ClusterChecks.of(
+                        new DescribeCluster.Result(self, "id", 1, List.of(1), 2, 7, brokers), List.of(), List.of()))
                 .singleElement()
                 .satisfies(finding -> assertThat(finding.level()).isEqualTo(Level.WARN))
                 .satisfies(finding -> assertThat(finding.found()).contains("only [1] elect the controller"));
         assertThat(ClusterChecks.of(
-                        new DescribeCluster.Result(self, "id", 1, List.of(1, 2, 3), 0, 7, brokers), List.of()))
+                        new DescribeCluster.Result(self, "id", 1, List.of(1, 2, 3), 0, 7, brokers),
+                        List.of(),
+                        List.of()))
                 .extracting(Finding::level)
                 .containsExactly(Level.OK);
     }
@@ -187,7 +190,8 @@ final class FindingsTest {
                         id <= controllers ? NodeRole.CONTROLLER : NodeRole.BROKER))
                 .toList();
         DescribeCluster.Self self = new DescribeCluster.Self(nodes.size(), "folder", "", false);
-        return ClusterChecks.of(new DescribeCluster.Result(self, "id", controller, List.of(), 0, 7, nodes), List.of());
+        return ClusterChecks.of(
+                new DescribeCluster.Result(self, "id", controller, List.of(), 0, 7, nodes), List.of(), List.of());
     }
 
     @Test

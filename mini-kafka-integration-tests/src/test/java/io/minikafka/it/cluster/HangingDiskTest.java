@@ -181,7 +181,10 @@ final class HangingDiskTest {
                 .untilAsserted(() -> assertThat(DamagedTopic.command(TestBroker.addressOf(healthy), "doctor")
                                 .out())
                         .containsPattern("FAIL +disk +the disk of broker " + stalled + " hangs: .*broker-" + stalled
-                                + ".* has been running for \\d+ s; other in-sync replicas lead"));
+                                + ".* has been running for \\d+ s; other in-sync replicas lead")
+                        .containsPattern("FAIL +cluster +broker " + stalled + " .* is running, but has stepped aside"
+                                + " because its disk hangs: .*has been running for")
+                        .doesNotContain("start it again"));
 
         disks.get(stalled).recover();
 
