@@ -441,6 +441,7 @@ public final class ClusterMode implements AutoCloseable {
         public void answered(BrokerHeartbeat.Result answer) {
             toldTails.forEach(lostTails::remove);
             requests.setDamage(ReportedDamage.of(answer.damaged));
+            metadata.setOffline(ReportedDamage.of(answer.offline));
             link.address().thenAccept(followed::moveTo);
             if (answer.shouldVote && !voter.hasLog()) {
                 context.controllerThread().execute(this::openLog);

@@ -103,6 +103,11 @@ final class ControllerLoop {
         return controller.damage();
     }
 
+    /** Only on {@code thread}. */
+    ReportedDamage offline(MetadataImage image) {
+        return controller.offline(image);
+    }
+
     /** The time since 1970. */
     long nowMs() {
         return clock.millis();

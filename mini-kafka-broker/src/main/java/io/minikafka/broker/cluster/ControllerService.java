@@ -143,7 +143,8 @@ final class ControllerService {
                     return new BrokerHeartbeat.Result(
                             heartbeat.stopping(),
                             shouldVote(heartbeat.id(), canVote),
-                            loop.damage().toSend());
+                            loop.damage().toSend(),
+                            loop.offline(image.get()).toSend());
                 },
                 thread);
     }

@@ -1,10 +1,12 @@
 package io.minikafka.broker.cluster;
 
 import io.minikafka.broker.cluster.controller.Controller;
+import io.minikafka.broker.cluster.controller.ReportedDamage;
 import io.minikafka.broker.metadata.MetadataCommand;
 import io.minikafka.broker.metadata.MetadataFormat;
 import io.minikafka.broker.metadata.MetadataImage;
 import io.minikafka.broker.metadata.MetadataStore;
+import io.minikafka.common.TopicPartition;
 import io.minikafka.common.api.ChangeMetadata;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
@@ -43,6 +45,7 @@ public final class QuorumMetadata implements MetadataStore {
     private final List<Waiting> waiting = new ArrayList<>(); // the owner's
     private volatile MetadataImage image = MetadataImage.EMPTY; // written by the owner
     private volatile long applied; // written by the owner
+    private volatile ReportedDamage offline = ReportedDamage.NONE; // written by the cluster's event loop
 
     /** What the metadata needs of the cluster. */
     interface Cluster {
@@ -180,6 +183,16 @@ public final class QuorumMetadata implements MetadataStore {
         Set<Integer> running = MetadataStore.super.running();
         running.removeAll(unreachable());
         return running;
+    }
+
+    /** Takes what the controller has answered to a heartbeat. */
+    void setOffline(ReportedDamage reported) {
+        offline = reported;
+    }
+
+    @Override
+    public boolean hasReportedOffline(int broker, TopicPartition partition) {
+        return offline.has(broker, partition);
     }
 
     @Override

@@ -16,6 +16,7 @@ import io.minikafka.broker.topic.Partition;
 import io.minikafka.broker.topic.TopicRegistry;
 import io.minikafka.broker.topic.Topics;
 import io.minikafka.common.TopicName;
+import io.minikafka.common.TopicPartition;
 import io.minikafka.common.acl.AclOperation;
 import io.minikafka.common.api.ApiMethod;
 import io.minikafka.common.api.Metadata;
@@ -220,11 +221,15 @@ public final class MetadataHandler implements HandlerSet {
                 served.filter(Partition::isOutOfService).isPresent() ? replicas : List.of());
     }
 
-    private static Metadata.Partition replicated(
+    private Metadata.Partition replicated(
             TopicImage topic, int partition, Set<Integer> running, IntUnaryOperator reachable) {
         PartitionImage image = topic.replicas().get(partition);
-        List<Integer> offline =
-                image.replicas().stream().filter(id -> !running.contains(id)).toList();
+        // A report about a member of the ISR is outdated, because the controller takes an offline replica out of it.
+        List<Integer> offline = image.replicas().stream()
+                .filter(id -> !running.contains(id)
+                        || (!image.isr().contains(id)
+                                && metadata.hasReportedOffline(id, new TopicPartition(topic.name(), partition))))
+                .toList();
         return new Metadata.Partition(
                 partition,
                 reachable.applyAsInt(image.leader()),

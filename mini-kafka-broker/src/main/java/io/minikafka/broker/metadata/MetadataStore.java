@@ -1,6 +1,7 @@
 package io.minikafka.broker.metadata;
 
 import io.minikafka.broker.security.Access;
+import io.minikafka.common.TopicPartition;
 import io.minikafka.common.acl.AclOperation;
 import io.minikafka.common.acl.ResourceType;
 import io.minikafka.common.error.BrokerException;
@@ -77,6 +78,11 @@ public interface MetadataStore {
                 .filter(broker -> broker.state() != BrokerImage.State.FENCED)
                 .map(BrokerImage::id)
                 .collect(Collectors.toSet());
+    }
+
+    /** Whether a running broker of a cluster has said that it cannot serve its replica. This can be two heartbeats old. */
+    default boolean hasReportedOffline(int broker, TopicPartition partition) {
+        return false;
     }
 
     /** Whether the schema registry has its topic. Every client may know that: it tells nothing about any subject. */

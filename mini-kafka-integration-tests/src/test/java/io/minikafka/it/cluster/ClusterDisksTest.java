@@ -7,6 +7,8 @@ import io.minikafka.broker.TestCluster;
 import io.minikafka.broker.coordinator.CoordinatorRuntime;
 import io.minikafka.broker.disk.FaultyDisk;
 import io.minikafka.broker.metadata.PartitionImage;
+import io.minikafka.doubles.RawClient;
+import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -21,6 +23,7 @@ import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.ElectionType;
+import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterEach;
@@ -97,6 +100,43 @@ final class ClusterDisksTest {
         await().atMost(LIMIT)
                 .untilAsserted(() -> assertThat(partitions())
                         .allSatisfy(partition -> assertThat(partition.isr()).hasSize(3)));
+    }
+
+    @Test
+    void everyBrokerListsAReplicaAsOfflineWhileItsLogHasFailed() throws Exception {
+        create(Map.of("flush.policy", "interval", "flush.ms", "10"));
+        disk.failForce(path -> path.toString().contains("orders-1"));
+
+        sendToEachPartition();
+
+        awaitOfflineReplicas(List.of(List.of(), List.of(1), List.of()));
+        disk.failForce(false);
+        cluster.stop(1);
+        cluster.start(1);
+        awaitOfflineReplicas(List.of(List.of(), List.of(), List.of()));
+    }
+
+    /** In the metadata of both protocols. Kafka's admin client does not show these replicas, but its producer does. */
+    private void awaitOfflineReplicas(List<List<Integer>> expected) {
+        for (int id = 1; id <= 3; id++) {
+            InetSocketAddress broker = cluster.broker(id).address();
+            await().atMost(LIMIT).untilAsserted(() -> {
+                try (RawClient client = new RawClient(broker)) {
+                    assertThat(client.call("metadata", "{topics:['orders']}")
+                                    .result()
+                                    .findValues("offlineReplicas"))
+                            .hasToString(expected.toString());
+                }
+            });
+        }
+        try (KafkaProducer<String, String> producer = new KafkaProducer<>(
+                Map.of("bootstrap.servers", cluster.bootstrap()), new StringSerializer(), new StringSerializer())) {
+            assertThat(producer.partitionsFor("orders"))
+                    .hasSize(3)
+                    .allSatisfy(partition -> assertThat(partition.offlineReplicas())
+                            .extracting(Node::id)
+                            .isEqualTo(expected.get(partition.partition())));
+        }
     }
 
     @Test

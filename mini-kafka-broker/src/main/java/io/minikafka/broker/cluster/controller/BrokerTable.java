@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.IntPredicate;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 
@@ -136,6 +137,13 @@ final class BrokerTable {
     /** Whether the broker has said that it cannot serve its replica of the partition. */
     boolean isOffline(int id, TopicPartition partition) {
         return hasHangingDisk(id) || offline.getOrDefault(id, Set.of()).contains(partition);
+    }
+
+    /** The replicas that these brokers cannot serve. */
+    ReportedDamage offlineOn(IntPredicate brokers) {
+        Map<Integer, Set<TopicPartition>> reported = new TreeMap<>(offline);
+        reported.entrySet().removeIf(broker -> broker.getValue().isEmpty() || !brokers.test(broker.getKey()));
+        return new ReportedDamage(reported);
     }
 
     void gone(BrokerGone request, Draft draft) {

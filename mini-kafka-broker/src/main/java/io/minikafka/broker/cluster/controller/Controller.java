@@ -1,5 +1,6 @@
 package io.minikafka.broker.cluster.controller;
 
+import io.minikafka.broker.metadata.BrokerImage;
 import io.minikafka.broker.metadata.MetadataCommand;
 import io.minikafka.broker.metadata.MetadataEntry;
 import io.minikafka.broker.metadata.MetadataImage;
@@ -64,6 +65,12 @@ public final class Controller {
 
     public ReportedDamage damage() {
         return damaged.reported();
+    }
+
+    /** The replicas that running brokers cannot serve. */
+    public ReportedDamage offline(MetadataImage image) {
+        return brokers.offlineOn(
+                id -> image.brokers().containsKey(id) && image.brokers().get(id).state() != BrokerImage.State.FENCED);
     }
 
     public Decision decide(MetadataImage image, List<ControllerRequest> requests, long nowMs) {

@@ -7,7 +7,10 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** The replicas that wait for a repair. The controller sends them to all brokers in its answers to heartbeats. Immutable. */
+/**
+ * The replicas that wait for a repair, or those that are offline. The controller sends both to all brokers in its answers to
+ * heartbeats. Immutable.
+ */
 public record ReportedDamage(Map<Integer, Set<TopicPartition>> byBroker) {
     public static final ReportedDamage NONE = new ReportedDamage(Map.of());
 
