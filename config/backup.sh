@@ -116,7 +116,7 @@ find_moment() {
 }
 
 trap 'rm -rf "$links" "$copy"' EXIT
-trap 'exit 130' INT TERM
+trap '[ -e "$target" ] || echo "backup.sh: interrupted, so there is no backup; run it again" >&2; exit 130' INT TERM
 mkdir -p "$copy"
 
 # Checkpoints say up to where logs are on the disk, so they must not be newer than the logs.

@@ -16,6 +16,7 @@ import io.minikafka.broker.tool.LeaveCluster;
 import io.minikafka.broker.tool.NewClusterKey;
 import io.minikafka.broker.tool.ResetAdmin;
 import io.minikafka.broker.tool.RotateClusterKey;
+import io.minikafka.broker.tool.ToolProcess;
 import io.minikafka.broker.tool.dump.DumpLog;
 import io.minikafka.common.config.ConfigException;
 import io.minikafka.common.config.SettingText;
@@ -61,20 +62,21 @@ public final class Main {
         System.getProperties().putIfAbsent("io.netty.leakDetection.samplingInterval", "4096");
         NameCache.shorten();
         String command = args.length == 0 ? "" : args[0];
+        String[] rest = Arrays.copyOfRange(args, Math.min(1, args.length), args.length);
         int status = switch (command) {
-            case DumpLog.COMMAND -> dumpLog(Arrays.copyOfRange(args, 1, args.length));
-            case ResetAdmin.COMMAND -> ResetAdmin.run(Arrays.copyOfRange(args, 1, args.length), System.out, System.err);
-            case LogRepair.COMMAND -> AcceptLoss.run(Arrays.copyOfRange(args, 1, args.length), System.out, System.err);
-            case NewClusterKey.COMMAND ->
-                NewClusterKey.run(Arrays.copyOfRange(args, 1, args.length), System.out, System.err);
-            case RotateClusterKey.COMMAND ->
-                RotateClusterKey.run(Arrays.copyOfRange(args, 1, args.length), System.out, System.err);
+            case DumpLog.COMMAND -> ToolProcess.interruptible(DumpLog.INTERRUPTED, () -> dumpLog(rest));
+            case ResetAdmin.COMMAND -> ToolProcess.printing(ResetAdmin::run, rest);
+            case LogRepair.COMMAND -> ToolProcess.printing(AcceptLoss::run, rest);
+            case NewClusterKey.COMMAND -> ToolProcess.printing(NewClusterKey::run, rest);
+            case RotateClusterKey.COMMAND -> ToolProcess.printing(RotateClusterKey::run, rest);
             case LeaveCluster.COMMAND ->
-                LeaveCluster.run(Arrays.copyOfRange(args, 1, args.length), System.out, System.err, QuorumJar::opener);
+                ToolProcess.printing((words, out, err) -> LeaveCluster.run(words, out, err, QuorumJar::opener), rest);
             case RestoreCommand.COMMAND ->
-                RestoreCommand.run(Arrays.copyOfRange(args, 1, args.length), System.out, System.err);
+                ToolProcess.interruptible(
+                        RestoreCommand.INTERRUPTED, () -> ToolProcess.printing(RestoreCommand::run, rest));
             case VerifyCommand.COMMAND ->
-                VerifyCommand.run(Arrays.copyOfRange(args, 1, args.length), System.out, System.err);
+                ToolProcess.interruptible(
+                        VerifyCommand.INTERRUPTED, () -> ToolProcess.printing(VerifyCommand::run, rest));
             default -> run(args);
         };
         if (status >= 0) {

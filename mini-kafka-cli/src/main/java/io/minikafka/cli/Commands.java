@@ -218,7 +218,7 @@ final class Commands {
                 new CommandLine(new BucketCommand())
                         .addSubcommand(new BucketDescribe(streams))
                         .addSubcommand(new BucketSave(streams))
-                        .addSubcommand(forwarding(new BucketVerify(brokerJar())));
+                        .addSubcommand(forwarding(new BucketVerify(streams, brokerJar())));
             case "configs" ->
                 new CommandLine(new ConfigsCommand())
                         .addSubcommand(new ConfigsShow(streams))
@@ -263,7 +263,7 @@ final class Commands {
             case "demo" ->
                 new CommandLine(new DemoCommand(self, streams.terminals().err()));
             case "bench" -> forwarding(new BenchHint());
-            case "broker" -> forwarding(new RunBroker(brokerJar()));
+            case "broker" -> forwarding(new RunBroker(streams, brokerJar()));
             case "cluster" ->
                 new CommandLine(new ClusterCommand(streams, brokerJar()))
                         .addSubcommand(new ClusterDescribe(streams))
@@ -277,7 +277,7 @@ final class Commands {
                         .addSubcommand(new MetaLs(streams))
                         .addSubcommand(new MetaGet(streams))
                         .addSubcommand(new MetaWatch(streams));
-            case "dump-log" -> forwarding(new DumpLog(brokerJar()));
+            case "dump-log" -> forwarding(new DumpLog(streams, brokerJar()));
             case "completion" -> new CommandLine(new Completion(streams));
             case "demo-consumer" -> new CommandLine(new DemoConsumerCommand());
             case "demo-worker" -> new CommandLine(new DemoWorkerCommand());

@@ -41,6 +41,8 @@ public final class BucketSave implements Callable<Integer> {
 
     @Override
     public Integer call() {
+        streams.interrupts()
+                .explain("stopped waiting", "the upload continues, and the same command waits for a restore point");
         try (Session session = new Session(common)) {
             Instant savedUpTo = save(session);
             if (common.json()) {

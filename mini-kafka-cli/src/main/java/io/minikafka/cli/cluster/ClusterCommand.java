@@ -85,15 +85,16 @@ public final class ClusterCommand implements Callable<Integer> {
             options.addAll(List.of("--secure", "--set", "cluster.keystore.location=" + key()));
         }
         settings.forEach(setting -> options.addAll(List.of("--set", setting)));
-        LocalBrokers brokers = new LocalBrokers(streams, broker, archive, folder);
-        streams.interrupts().on(brokers::interrupted);
-        for (int id = 1; id <= count; id++) {
-            brokers.start(id, port + id - 1, addresses, options);
+        try (LocalBrokers brokers = new LocalBrokers(streams, broker, archive, folder)) {
+            streams.interrupts().on(brokers::interrupted);
+            for (int id = 1; id <= count; id++) {
+                brokers.start(id, port + id - 1, addresses, options);
+            }
+            // With only one address, commands would fail while that broker is down.
+            streams.out().line("for commands in another terminal: export MINI_KAFKA_BOOTSTRAP=" + addresses);
+            streams.out().flush();
+            brokers.awaitEnd();
         }
-        // With only one address, commands would fail while that broker is down.
-        streams.out().line("for commands in another terminal: export MINI_KAFKA_BOOTSTRAP=" + addresses);
-        streams.out().flush();
-        brokers.awaitEnd();
         return ExitCode.OK;
     }
 

@@ -84,6 +84,13 @@ public final class ClusterRemove implements Callable<Integer> {
             }
             consent.ask(streams, "Remove broker " + broker + (lost.isEmpty() ? "?" : " and lose " + names(lost) + "?"));
             session.call(new RemoveBroker.Request(broker).withLoseData(loseData).withRequireOtherCopies(!loseData));
+            streams.interrupts()
+                    .explain(
+                            "stopped waiting",
+                            "the removal of broker " + broker + " continues, and the same command "
+                                    + (lost.isEmpty()
+                                            ? "waits for it"
+                                            : "has to elect leaders for the lost partitions"));
             try (Session others = new Session(common.at(view.addressesWithout(broker)))) { // a removed broker ends
                 await(others, lost.stream().map(Replicated::id).collect(Collectors.toSet()));
             }

@@ -1,5 +1,7 @@
 package io.minikafka.cli.cluster;
 
+import io.minikafka.cli.failure.CliException;
+import io.minikafka.cli.failure.ExitCode;
 import io.minikafka.cli.terminal.Streams;
 import io.minikafka.cli.tools.BrokerJar;
 import io.minikafka.cli.tools.BrokerJvm;
@@ -8,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
@@ -16,9 +19,11 @@ import java.util.concurrent.TimeUnit;
  *
  * <p>Threads: the main one; {@link #interrupted} is for that of the signal.
  */
-final class LocalBrokers {
+final class LocalBrokers implements AutoCloseable {
     private static final int STOP_SECONDS = 35; // a broker gives the others its partitions first
     private static final int LOOK_MS = 200;
+    /** The exit statuses of a broker that was removed, or stopped by SIGTERM. */
+    private static final Set<Integer> ENDED_ON_REQUEST = Set.of(0, 143);
 
     private final Streams streams;
     private final BrokerJar jar;
@@ -77,23 +82,36 @@ final class LocalBrokers {
         interrupted.countDown();
     }
 
-    /** Waits for Ctrl-C, and then stops one broker after the other. Also returns when all have ended by themselves. */
+    /** Waits for Ctrl-C, or until all brokers have ended by themselves. */
     void awaitEnd() throws InterruptedException {
         while (!interrupted.await(LOOK_MS, TimeUnit.MILLISECONDS)) {
             all.stream()
                     .filter(broker -> !broker.ended && !broker.process.isAlive())
                     .forEach(this::tellEnd);
             if (all.stream().allMatch(broker -> broker.ended)) {
-                return;
+                if (all.stream().allMatch(broker -> ENDED_ON_REQUEST.contains(broker.process.exitValue()))) {
+                    return;
+                }
+                throw new CliException(
+                        ExitCode.FAILED, "all brokers have ended", "their logs in " + folder + " say why");
             }
         }
+    }
+
+    /** Stops one broker after the other. */
+    @Override
+    public void close() {
         for (Running broker : all) {
             if (broker.process.isAlive()) {
                 streams.err().println("stopping broker " + broker.id + " ...");
                 broker.process.destroy();
-                if (!broker.process.waitFor(STOP_SECONDS, TimeUnit.SECONDS)) {
-                    broker.process.destroyForcibly().waitFor();
-                }
+                broker.process
+                        .onExit()
+                        .completeOnTimeout(broker.process, STOP_SECONDS, TimeUnit.SECONDS)
+                        .join()
+                        .destroyForcibly()
+                        .onExit()
+                        .join();
             }
         }
     }

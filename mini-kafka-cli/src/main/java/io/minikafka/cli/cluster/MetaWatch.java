@@ -28,7 +28,7 @@ public final class MetaWatch implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        streams.interrupts().on(() -> {}); // the loop sees it
+        streams.interrupts().defer(); // the loop sees it
         try (Session session = new Session(common)) {
             MetadataReader reader = new MetadataReader(session);
             MetadataTree known = reader.first();

@@ -1,10 +1,14 @@
 package io.minikafka.cli.connection;
 
+import io.minikafka.cli.failure.CliException;
+import io.minikafka.cli.failure.ExitCode;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Map;
@@ -47,12 +51,19 @@ public record SavedLogin(Path settings, Path certificate) {
         write(certificate, pem);
     }
 
-    /** Writes a file that only its owner can read. */
+    /** Writes a file that only its owner can read. After a failure, the file has its previous content. */
     static void write(Path file, String text) throws IOException {
         Files.createDirectories(file.getParent(), mode("rwx------"));
-        Files.deleteIfExists(file);
-        Files.createFile(file, mode("rw-------"));
-        Files.writeString(file, text);
+        Path draft = Files.createTempFile(file.getParent(), ".draft", "", mode("rw-------"));
+        try {
+            Files.writeString(draft, text, StandardOpenOption.WRITE, StandardOpenOption.SYNC);
+            Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
+        } catch (IOException e) {
+            throw new CliException(
+                    ExitCode.FAILED, file + " cannot be written: " + e.getMessage(), "the file was not changed", e);
+        } finally {
+            Files.deleteIfExists(draft);
+        }
     }
 
     /** None on Windows, where a file has the permissions of the user's home folder. */

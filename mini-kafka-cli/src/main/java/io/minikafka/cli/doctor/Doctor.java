@@ -46,6 +46,8 @@ public final class Doctor implements Callable<Integer> {
 
     @Override
     public Integer call() {
+        streams.interrupts()
+                .explain("stopped before all checks had run", "--timeout TIME limits each wait for a broker");
         List<Finding> findings = findings();
         findings.forEach(finding -> {
             if (common.json()) {

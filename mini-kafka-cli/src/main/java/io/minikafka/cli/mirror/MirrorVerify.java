@@ -5,6 +5,7 @@ import io.minikafka.cli.failure.CliException;
 import io.minikafka.cli.failure.ExitCode;
 import io.minikafka.cli.mirror.TopicVerdict.Result;
 import io.minikafka.cli.terminal.Amount;
+import io.minikafka.cli.terminal.Interrupts;
 import io.minikafka.cli.terminal.Progress;
 import io.minikafka.cli.terminal.SafeText;
 import io.minikafka.cli.terminal.Streams;
@@ -53,7 +54,7 @@ final class MirrorVerify {
                     .flatMap(topic -> topic.partitions.stream())
                     .mapToLong(one -> one.int64("sourceEndOffset") - one.int64("sourceStartOffset"))
                     .sum();
-            streams.interrupts().on(() -> {}); // each step sees it
+            streams.interrupts().defer(); // each step sees it
             Progress progress = new Progress(streams);
             try {
                 topics.forEach(topic -> topic.partitions.forEach(one -> compare(mirrors, topic, one, progress)));
@@ -120,7 +121,10 @@ final class MirrorVerify {
 
     private void requireNoInterrupt() {
         if (streams.interrupts().happened()) {
-            throw new CliException(ExitCode.INTERRUPTED, "stopped before everything was compared", "");
+            throw Interrupts.stopped(
+                    "stopped before everything was compared, after " + Amount.count(doneOffsets) + " of "
+                            + Amount.count(allOffsets, "offset"),
+                    "run the command again, which starts from the beginning");
         }
     }
 

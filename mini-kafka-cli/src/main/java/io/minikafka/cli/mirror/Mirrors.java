@@ -4,6 +4,7 @@ import io.minikafka.cli.connection.CommonOptions;
 import io.minikafka.cli.connection.Session;
 import io.minikafka.cli.failure.CliException;
 import io.minikafka.cli.failure.ExitCode;
+import io.minikafka.cli.terminal.Interrupts;
 import io.minikafka.cli.terminal.Progress;
 import io.minikafka.cli.terminal.SafeText;
 import io.minikafka.cli.terminal.Streams;
@@ -104,7 +105,7 @@ final class Mirrors implements AutoCloseable {
      */
     Optional<MirrorDescription> await(String name, String work, Predicate<MirrorDescription> done) {
         String next = "the " + work + " goes on, and mini-kafka mirror describe " + name + " shows how far it is";
-        streams.interrupts().on(() -> {}); // the loop sees it
+        streams.interrupts().defer(); // the loop sees it
         Progress progress = new Progress(streams);
         String said = "";
         double nextLineSeconds = 1;
@@ -136,7 +137,7 @@ final class Mirrors implements AutoCloseable {
         } finally {
             progress.clear();
         }
-        throw new CliException(ExitCode.INTERRUPTED, "stopped waiting", next);
+        throw Interrupts.stopped("stopped waiting", next);
     }
 
     /** Returns what {@link #await} has found, unless another command has changed the mirror meanwhile. */

@@ -58,6 +58,7 @@ public final class PerfConsume implements Callable<Integer> {
         List<TopicPartition> partitions = IntStream.range(0, topic.require(common, AclOperation.READ))
                 .mapToObj(partition -> new TopicPartition(topic.name(), partition))
                 .toList();
+        streams.interrupts().explain("the measurement was interrupted", "--records N makes it shorter");
         ByteArrayDeserializer bytes = new ByteArrayDeserializer();
         try (MiniKafkaConsumer<byte[], byte[]> consumer = new MiniKafkaConsumer<>(consumerSettings, bytes, bytes)) {
             consumer.assign(partitions);

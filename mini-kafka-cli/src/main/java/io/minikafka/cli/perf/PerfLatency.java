@@ -74,6 +74,7 @@ public final class PerfLatency implements Callable<Integer> {
         PerfNumbers.check("--records", records, 1);
         PerfNumbers.check("--size", size, 0);
         topic.require(common, AclOperation.WRITE);
+        streams.interrupts().explain(topic::interruptedWriting);
         TopicPartition partition = new TopicPartition(topic.name(), 0);
         Map<String, String> own = new HashMap<>(common.producerTimeouts());
         own.put("linger.ms", "0");

@@ -80,6 +80,7 @@ public final class PerfProduce implements Callable<Integer> {
         PerfNumbers.check("--rate", rate, 0);
         Map<String, String> producerSettings = settings.over(common, common.producerTimeouts(), ProducerConfig.KEYS);
         topic.require(common, AclOperation.WRITE);
+        streams.interrupts().explain(topic::interruptedWriting);
         ByteArraySerializer bytes = new ByteArraySerializer();
         Progress progress = new Progress(streams);
         try (MiniKafkaProducer<byte[], byte[]> producer = new MiniKafkaProducer<>(producerSettings, bytes, bytes)) {

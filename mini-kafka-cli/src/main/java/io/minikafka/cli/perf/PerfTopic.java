@@ -5,6 +5,7 @@ import io.minikafka.cli.connection.CommonOptions;
 import io.minikafka.cli.connection.Session;
 import io.minikafka.cli.failure.CliException;
 import io.minikafka.cli.failure.ExitCode;
+import io.minikafka.cli.terminal.Interrupts;
 import io.minikafka.common.acl.AclOperation;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -19,6 +20,13 @@ final class PerfTopic {
 
     String name() {
         return name;
+    }
+
+    /** What an interrupted measurement that writes says. */
+    CliException interruptedWriting() {
+        return Interrupts.stopped(
+                "the measurement was interrupted, and " + name + " keeps the records that were written",
+                "--records N makes it shorter");
     }
 
     /**

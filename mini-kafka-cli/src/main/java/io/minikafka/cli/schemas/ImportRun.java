@@ -2,7 +2,10 @@ package io.minikafka.cli.schemas;
 
 import io.minikafka.cli.failure.CliException;
 import io.minikafka.cli.failure.ExitCode;
+import io.minikafka.cli.terminal.Amount;
+import io.minikafka.cli.terminal.Interrupts;
 import io.minikafka.cli.terminal.Progress;
+import io.minikafka.cli.terminal.Streams;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import io.minikafka.common.schema.SchemaReference;
@@ -25,14 +28,16 @@ final class ImportRun {
     final List<String> notices = new ArrayList<>();
 
     private final ImportTarget target;
+    private final Interrupts interrupts;
     private final Progress progress;
     private final String afterFailure;
     private final Set<String> missing = new HashSet<>(); // the names of the versions that were not added
 
     /** @param afterFailure tells the user what state a failure leaves */
-    ImportRun(ImportTarget target, Progress progress, String afterFailure) {
+    ImportRun(ImportTarget target, Streams streams, String afterFailure) {
         this.target = target;
-        this.progress = progress;
+        this.interrupts = streams.interrupts();
+        this.progress = new Progress(streams);
         this.afterFailure = afterFailure;
     }
 
@@ -42,6 +47,8 @@ final class ImportRun {
     }
 
     void run(ImportPlan plan) {
+        interrupts.explain("stopped while the registry did not respond", afterFailure);
+        interrupts.defer(); // so that no subject is left in the mode IMPORT
         plan.settingsBefore().forEach(this::alter);
         try {
             takeAll(plan.steps());
@@ -69,6 +76,11 @@ final class ImportRun {
     private void takeAll(List<ImportPlan.Step> steps) {
         try {
             for (int i = 0; i < steps.size(); i++) {
+                if (interrupts.happened()) {
+                    throw Interrupts.stopped(
+                            "stopped after " + Amount.count(i) + " of " + Amount.count(steps.size(), "step"),
+                            afterFailure);
+                }
                 take(steps.get(i));
                 int done = i + 1;
                 progress.show(() -> Progress.bar(done, steps.size()));

@@ -30,6 +30,7 @@ public final class SchemasExport implements Callable<Integer> {
 
     @Override
     public Integer call() throws Exception {
+        streams.interrupts().explain("interrupted, so the output is incomplete", "run the command again");
         if (other.isNamed()) {
             other.read(common, streams.err(), List::of).printTo(streams.out());
             other.printLeftOut(streams.err());

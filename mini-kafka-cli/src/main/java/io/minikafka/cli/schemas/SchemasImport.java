@@ -5,7 +5,6 @@ import io.minikafka.cli.connection.Session;
 import io.minikafka.cli.failure.CliException;
 import io.minikafka.cli.failure.ExitCode;
 import io.minikafka.cli.terminal.Amount;
-import io.minikafka.cli.terminal.Progress;
 import io.minikafka.cli.terminal.SafeText;
 import io.minikafka.cli.terminal.Streams;
 import io.minikafka.common.rpc.JsonObject;
@@ -63,6 +62,7 @@ public final class SchemasImport implements Callable<Integer> {
         if (other.isNamed() == (file != null)) {
             throw CliException.usage("name either a file or --from", "- is standard input");
         }
+        streams.interrupts().explain("stopped before anything was imported", "run the command again");
         Export export = file == null
                 ? other.read(common, streams.err(), this::topics)
                 : Export.parse(InputFile.name(file), InputFile.read(streams, file, Export.MAX_BYTES));
@@ -74,7 +74,7 @@ public final class SchemasImport implements Callable<Integer> {
                     dryRun ? new ImportTrial(session, plan.present(), options) : new ImportWriter(session, options);
             ImportRun run = new ImportRun(
                     target,
-                    new Progress(streams),
+                    streams,
                     dryRun ? "nothing was changed" : "what came before it is imported, and another import skips that");
             take(run, target, plan);
             requireComplete(run, export.versions().size());

@@ -2,6 +2,7 @@ package io.minikafka.cli.tools;
 
 import io.minikafka.cli.failure.CliException;
 import io.minikafka.cli.failure.ExitCode;
+import io.minikafka.cli.terminal.Interrupts;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -33,6 +34,18 @@ public final class BrokerJar {
     /** Returns its exit status. */
     public int run(List<String> args) throws IOException, InterruptedException {
         return new ProcessBuilder(command(List.of(), args)).inheritIO().start().waitFor();
+    }
+
+    /** As {@link #run}, for a command that is only this program. A signal to this process stops the program too. */
+    int forward(List<String> args, Interrupts interrupts) throws IOException, InterruptedException {
+        Process process =
+                new ProcessBuilder(command(List.of(), args)).inheritIO().start();
+        interrupts.on(() -> {
+            if (process.supportsNormalTermination()) { // on Windows it would be killed, and Ctrl-C has reached it
+                process.destroy();
+            }
+        });
+        return process.waitFor();
     }
 
     /**

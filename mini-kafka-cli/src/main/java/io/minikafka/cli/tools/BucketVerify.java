@@ -1,5 +1,6 @@
 package io.minikafka.cli.tools;
 
+import io.minikafka.cli.terminal.Streams;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,12 +14,14 @@ import picocli.CommandLine.Parameters;
         description =
                 "Proves that the backup can be restored, without a broker or disk space. See bucket verify --help.")
 public final class BucketVerify implements Callable<Integer> {
+    private final Streams streams;
     private final BrokerJar broker;
 
     @Parameters(arity = "0..*", paramLabel = "ARGUMENT", description = "The URL of the bucket, and options.")
     private List<String> args = List.of();
 
-    public BucketVerify(BrokerJar broker) {
+    public BucketVerify(Streams streams, BrokerJar broker) {
+        this.streams = streams;
         this.broker = broker;
     }
 
@@ -26,6 +29,6 @@ public final class BucketVerify implements Callable<Integer> {
     public Integer call() throws IOException, InterruptedException {
         List<String> all = new ArrayList<>(List.of("verify-bucket"));
         all.addAll(args);
-        return broker.run(all);
+        return broker.forward(all, streams.interrupts());
     }
 }

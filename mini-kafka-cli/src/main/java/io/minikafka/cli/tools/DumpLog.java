@@ -1,5 +1,6 @@
 package io.minikafka.cli.tools;
 
+import io.minikafka.cli.terminal.Streams;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,6 +13,7 @@ import picocli.CommandLine.Parameters;
         name = "dump-log",
         description = "Shows and checks log files or data directories of a broker. See dump-log --help.")
 public final class DumpLog implements Callable<Integer> {
+    private final Streams streams;
     private final BrokerJar broker;
 
     @Parameters(
@@ -20,7 +22,8 @@ public final class DumpLog implements Callable<Integer> {
             description = "Log files, index files, and directories of partitions or brokers.")
     private List<String> args = List.of();
 
-    public DumpLog(BrokerJar broker) {
+    public DumpLog(Streams streams, BrokerJar broker) {
+        this.streams = streams;
         this.broker = broker;
     }
 
@@ -28,6 +31,6 @@ public final class DumpLog implements Callable<Integer> {
     public Integer call() throws IOException, InterruptedException {
         List<String> all = new ArrayList<>(List.of("dump-log"));
         all.addAll(args);
-        return broker.run(all);
+        return broker.forward(all, streams.interrupts());
     }
 }

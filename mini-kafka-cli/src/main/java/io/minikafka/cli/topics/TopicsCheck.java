@@ -6,6 +6,7 @@ import io.minikafka.cli.connection.Session;
 import io.minikafka.cli.failure.CliException;
 import io.minikafka.cli.failure.ExitCode;
 import io.minikafka.cli.terminal.Amount;
+import io.minikafka.cli.terminal.Interrupts;
 import io.minikafka.cli.terminal.Progress;
 import io.minikafka.cli.terminal.SafeText;
 import io.minikafka.cli.terminal.Streams;
@@ -42,6 +43,8 @@ public final class TopicsCheck implements Callable<Integer> {
     private final List<DamagedOffsets> found = new ArrayList<>();
     private final List<String> unchecked = new ArrayList<>();
     private int replicasWithLoss;
+    private int allReplicas;
+    private int doneReplicas;
     private long allBytes;
     private long checkedBytes;
 
@@ -63,18 +66,21 @@ public final class TopicsCheck implements Callable<Integer> {
             topics.forEach(topic -> session.getOfTopic(
                     topic, session.admin().describeTopics(List.of(topic)).all()));
             replicas = replicas(session);
+            allReplicas = replicas.values().stream().mapToInt(List::size).sum();
             allBytes = replicas.values().stream()
                     .flatMap(List::stream)
                     .mapToLong(log -> log.sizeBytes)
                     .sum();
-            streams.interrupts().on(() -> {}); // each step sees it
-            replicas.forEach((broker, logs) -> logs.forEach(
-                    log -> attempt(log.partition + " on broker " + broker, () -> check(session, broker, log))));
+            streams.interrupts().defer(); // each step sees it
+            replicas.forEach((broker, logs) -> logs.forEach(log -> {
+                attempt(log.partition + " on broker " + broker, () -> check(session, broker, log));
+                doneReplicas++;
+            }));
         } finally {
             progress.clear();
         }
         mentionLosses(replicas);
-        conclude(replicas.values().stream().mapToInt(List::size).sum());
+        conclude(allReplicas);
         return ExitCode.OK;
     }
 
@@ -123,7 +129,10 @@ public final class TopicsCheck implements Callable<Integer> {
         long before;
         do {
             if (streams.interrupts().happened()) {
-                throw new CliException(ExitCode.INTERRUPTED, "stopped before everything was checked", "");
+                throw Interrupts.stopped(
+                        "stopped after " + Amount.count(doneReplicas) + " of " + Amount.count(allReplicas, "replica")
+                                + ", and found " + (found.isEmpty() ? "no damage" : "damage") + " so far",
+                        "run the command again, with the names of topics to check only those");
             }
             progress.show(() ->
                     Progress.bar(checkedBytes, allBytes) + "  " + SafeText.of(log.partition + " on broker " + broker));

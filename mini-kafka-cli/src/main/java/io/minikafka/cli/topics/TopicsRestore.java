@@ -80,6 +80,12 @@ public final class TopicsRestore implements Callable<Integer> {
     public Integer call() {
         RestoreTopic.Request request =
                 new RestoreTopic.Request(topic, atMs(), newName, acceptIncomplete, acceptNewReaders, dryRun);
+        streams.interrupts()
+                .explain(
+                        "stopped waiting",
+                        dryRun
+                                ? "nothing was changed"
+                                : "the brokers continue a restore that has begun, and the same command shows the outcome");
         Progress progress = new Progress(streams);
         DescribeTopicRestore.Result result;
         try (Session session = new Session(common)) {

@@ -20,6 +20,7 @@ import java.util.concurrent.locks.LockSupport;
  */
 public final class DumpLog {
     public static final String COMMAND = "dump-log";
+    public static final String INTERRUPTED = COMMAND + ": interrupted, so not all files were checked; run it again";
 
     private static final int EXIT_PROBLEMS = 1;
     private static final int EXIT_USAGE = 2;

@@ -25,6 +25,7 @@ import java.util.stream.Stream;
 /** The command {@code restore}. */
 public final class RestoreCommand {
     public static final String COMMAND = "restore";
+    public static final String INTERRUPTED = COMMAND + ": interrupted; the same command continues where it stopped";
 
     private static final String USAGE = """
             Usage: mini-kafka broker restore --take-over [--at TIME] [--if-empty] OPTION...

@@ -19,6 +19,7 @@ import io.minikafka.broker.storage.DataFolder;
 import io.minikafka.broker.topic.config.TopicDefaults;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.error.BrokerException;
+import io.minikafka.common.error.ErrorCode;
 import io.minikafka.common.record.RecordBatch;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import java.io.IOException;
@@ -90,6 +91,13 @@ final class RestoredLogs implements Download.Target, AutoCloseable {
         progress = new RestoreProgress(terminal, "Restored", plan.bytes() - keptBytes);
         try {
             download.run(plan.partitions().keySet());
+        } catch (BrokerException e) {
+            throw e.code() == ErrorCode.KAFKA_STORAGE_ERROR
+                    ? new BrokerException(
+                            e.code(),
+                            e.getMessage() + "; after a repair, the same command continues where it stopped",
+                            e)
+                    : e;
         } finally {
             progress.end();
         }

@@ -25,6 +25,7 @@ import java.util.stream.Stream;
 /** The command {@code bucket verify}. */
 public final class VerifyCommand {
     public static final String COMMAND = "verify-bucket";
+    public static final String INTERRUPTED = "bucket verify: interrupted, so the backup is not verified; run it again";
 
     private static final String NAME = "bucket verify";
     private static final String USAGE = """
