@@ -135,6 +135,7 @@ final class ArchitectureTest {
             "controller",
             "enter",
             "groupChanges",
+            "hasReportedOffline",
             "hasSchemas",
             "isCluster",
             "mayHaveStreamsGroups",
