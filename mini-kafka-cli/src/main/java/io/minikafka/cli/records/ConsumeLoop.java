@@ -98,6 +98,7 @@ final class ConsumeLoop {
 
     private void print(List<ConsumerRecord<byte[], byte[]>> records) {
         Map<TopicPartition, Long> next = new HashMap<>();
+        ConsumerRecord<byte[], byte[]> last = null;
         for (ConsumerRecord<byte[], byte[]> record : records) {
             if (printed == max) {
                 break;
@@ -109,9 +110,13 @@ final class ConsumeLoop {
                 printer.print(record);
                 printed++;
             }
-            next.put(record.topicPartition(), record.offset() + 1);
+            if (last != null && !last.topicPartition().equals(record.topicPartition())) {
+                next.put(last.topicPartition(), last.offset() + 1);
+            }
+            last = record;
         }
-        if (!next.isEmpty()) {
+        if (last != null) {
+            next.put(last.topicPartition(), last.offset() + 1);
             streams.out().flush(); // before the commit: a record that nobody has seen is not processed
             commit(next);
         }

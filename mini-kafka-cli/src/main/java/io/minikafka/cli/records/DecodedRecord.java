@@ -1,5 +1,6 @@
 package io.minikafka.cli.records;
 
+import java.nio.charset.StandardCharsets;
 import io.minikafka.common.formats.WireFormat;
 import io.minikafka.consumer.ConsumerRecord;
 import java.util.Optional;
@@ -39,17 +40,17 @@ final class DecodedRecord {
     }
 
     /** The decoded key, or the stored one if that is JSON. */
-    Optional<String> keyAsJson() {
+    Optional<byte[]> keyAsJson() {
         return asJson(key(), keyType);
     }
 
-    Optional<String> valueAsJson() {
+    Optional<byte[]> valueAsJson() {
         return asJson(value(), valueType);
     }
 
-    private static Optional<String> asJson(Decoder.Data data, ValueType type) {
+    private static Optional<byte[]> asJson(Decoder.Data data, ValueType type) {
         return data.json() == null && type == ValueType.AUTO
                 ? PlainJson.compact(data.bytes())
-                : Optional.ofNullable(data.json());
+                : Optional.ofNullable(data.json()).map(json -> json.getBytes(StandardCharsets.UTF_8));
     }
 }

@@ -77,7 +77,7 @@ final class LineFormat implements RecordSink {
             byte[] bytes = Objects.requireNonNullElse(part.bytes().apply(record), NULL);
             out.bytes(part.isUntrusted() && out.isTerminal() ? utf8(SafeText.of(bytes)) : bytes);
         }
-        out.line("");
+        out.endLine();
     }
 
     private static byte[] utf8(String text) {

@@ -1,5 +1,6 @@
 package io.minikafka.cli.records;
 
+import java.util.Arrays;
 import io.minikafka.cli.failure.CliException;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -25,27 +26,23 @@ final class LineReader implements Lines {
 
     @Override
     public byte[] next() throws IOException {
-        ByteArrayOutputStream line = null;
+        ByteArrayOutputStream begun = null; // only for a line that the buffer does not hold whole
         hadLineFeed = false;
-        while (true) {
-            if (position == limit && !fill()) {
-                return line == null ? null : counted(line);
-            }
-            line = line == null ? new ByteArrayOutputStream() : line;
+        while (!hadLineFeed && (position < limit || fill())) {
             int start = position;
-            while (position < limit && buffer[position] != '\n') {
-                position++;
-            }
-            line.write(buffer, start, position - start);
-            if (line.size() > maxBytes) {
+            int end = endOfLine(buffer, start, limit);
+            if ((begun == null ? 0 : begun.size()) + end - start > maxBytes) {
                 throw CliException.usage("line " + (lines + 1) + " is longer than " + maxBytes + " bytes", "");
             }
-            if (position < limit) {
-                position++;
-                hadLineFeed = true;
-                return counted(line);
+            hadLineFeed = end < limit;
+            position = hadLineFeed ? end + 1 : end;
+            if (hadLineFeed && begun == null) {
+                return counted(Arrays.copyOfRange(buffer, start, end));
             }
+            begun = begun == null ? new ByteArrayOutputStream() : begun;
+            begun.write(buffer, start, end - start);
         }
+        return begun == null ? null : counted(begun.toByteArray());
     }
 
     @Override
@@ -58,9 +55,18 @@ final class LineReader implements Lines {
         return hadLineFeed;
     }
 
-    private byte[] counted(ByteArrayOutputStream line) {
+    private static int endOfLine(byte[] bytes, int from, int to) {
+        for (int at = from; at < to; at++) {
+            if (bytes[at] == '\n') {
+                return at;
+            }
+        }
+        return to;
+    }
+
+    private byte[] counted(byte[] line) {
         lines++;
-        return line.toByteArray();
+        return line;
     }
 
     private boolean fill() throws IOException {

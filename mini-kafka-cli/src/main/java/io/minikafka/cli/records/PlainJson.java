@@ -36,8 +36,17 @@ final class PlainJson {
     }
 
     /** The JSON on one line, with each number as it is written. Takes null. */
-    static Optional<String> compact(byte[] bytes) {
-        if (!mayBe(bytes) || !UserText.isUtf8Text(bytes)) {
+    static Optional<byte[]> compact(byte[] bytes) {
+        if (!mayBe(bytes)) {
+            return Optional.empty();
+        }
+        Optional<byte[]> quick = SimpleJson.withoutWhiteSpace(bytes, MAX_DEPTH);
+        return quick.isPresent() ? quick : rewritten(bytes).map(json -> json.getBytes(StandardCharsets.UTF_8));
+    }
+
+    /** As {@link #compact}, for any JSON. */
+    static Optional<String> rewritten(byte[] bytes) {
+        if (!UserText.isUtf8Text(bytes)) {
             return Optional.empty();
         }
         StringWriter text = new StringWriter(bytes.length);
@@ -63,7 +72,7 @@ final class PlainJson {
     static boolean isSame(byte[] bytes, byte[] compact) {
         return Arrays.equals(bytes, compact)
                 || compact(bytes)
-                        .filter(json -> Arrays.equals(json.getBytes(StandardCharsets.UTF_8), compact))
+                        .filter(json -> Arrays.equals(json, compact))
                         .isPresent();
     }
 }

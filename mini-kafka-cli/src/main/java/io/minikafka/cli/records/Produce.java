@@ -124,11 +124,12 @@ public final class Produce implements Callable<Integer> {
                     () -> limits.map(TopicLimits::retention).orElseGet(this::retentionIfKnown));
             if (limits.isPresent()) {
                 check.requireAllowedBy(limits.get(), System.currentTimeMillis());
-                limits.get().batchSize().ifPresent(size -> producerSettings.putIfAbsent("batch.size", size));
                 if (check.warnsOfRetention(losses) && !yes) {
                     confirm();
                 }
             }
+            long batchSize = limits.orElse(new TopicLimits(topic, List.of())).batchSize(partition == null ? partitions : 1);
+            producerSettings.putIfAbsent("batch.size", Long.toString(batchSize));
             ByteArraySerializer bytes = new ByteArraySerializer();
             try (MiniKafkaProducer<byte[], byte[]> producer = new MiniKafkaProducer<>(producerSettings, bytes, bytes)) {
                 boolean usesWindow = producerSettings

@@ -16,8 +16,11 @@ import java.util.List;
 record RecordTemplate(String topic, Integer partition, byte[] key, List<Header> headers) {
     /** @param timestamp null for the time of sending */
     ProducerRecord<byte[], byte[]> with(Long timestamp, byte[] ownKey, byte[] value, List<Header> ownHeaders) {
-        List<Header> all = new ArrayList<>(headers);
-        all.addAll(ownHeaders);
+        List<Header> all = null; // which the record takes for none, without a copy
+        if (!headers.isEmpty() || !ownHeaders.isEmpty()) {
+            all = new ArrayList<>(headers);
+            all.addAll(ownHeaders);
+        }
         return new ProducerRecord<>(topic, partition, timestamp, ownKey == null ? key : ownKey, value, all);
     }
 }

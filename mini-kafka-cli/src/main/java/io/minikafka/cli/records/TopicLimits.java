@@ -1,5 +1,6 @@
 package io.minikafka.cli.records;
 
+import java.util.stream.LongStream;
 import io.minikafka.admin.ConfigEntry;
 import io.minikafka.cli.failure.CliException;
 import io.minikafka.cli.failure.ExitCode;
@@ -15,6 +16,9 @@ final class TopicLimits {
     private static final String MAX_BYTES = "max.message.bytes";
     private static final String BEFORE = "message.timestamp.before.max.ms";
     private static final String AFTER = "message.timestamp.after.max.ms";
+    private static final int LARGEST_BATCH_BYTES = 256 << 10;
+    private static final int LARGEST_UNCHECKED_BATCH_BYTES = 64 << 10;
+    private static final int OPEN_BATCHES_BYTES = 2 << 20;
 
     private final String topic;
     private final Map<String, String> configs = new HashMap<>();
@@ -25,10 +29,15 @@ final class TopicLimits {
         entries.forEach(entry -> configs.put(entry.name(), entry.value()));
     }
 
-    /** The {@code batch.size} with which the topic takes each batch, if the default is too large. */
-    Optional<String> batchSize() {
-        return Optional.ofNullable(configs.get(MAX_BYTES))
-                .filter(bytes -> Long.parseLong(bytes) < Long.parseLong(ProducerConfig.BATCH_SIZE.defaultText()));
+    /**
+     * The {@code batch.size} for an import. Large batches take less CPU time, but the topic must accept them, and the producer's
+     * buffer needs room for several in each partition. The producer splits a batch that exceeds a limit which is not known here.
+     */
+    long batchSize(int partitions) {
+        long wanted = Math.max(Long.parseLong(ProducerConfig.BATCH_SIZE.defaultText()), OPEN_BATCHES_BYTES / partitions);
+        return configs.containsKey(MAX_BYTES)
+                ? LongStream.of(wanted, LARGEST_BATCH_BYTES, number(MAX_BYTES), number("segment.bytes")).min().orElseThrow()
+                : Math.min(wanted, LARGEST_UNCHECKED_BATCH_BYTES);
     }
 
     Retention retention() {

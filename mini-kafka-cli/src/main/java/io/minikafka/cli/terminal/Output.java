@@ -14,7 +14,8 @@ import java.nio.charset.StandardCharsets;
  * other error, such as a full disk. All later writes fail in the same way, so the output has no gap.
  */
 public final class Output {
-    private static final int BUFFER_BYTES = 32 * 1024;
+    private static final int BUFFER_BYTES = 64 * 1024;
+    private static final byte[] LINE_FEED = {'\n'};
 
     private final boolean terminal;
     private OutputStream stream;
@@ -33,13 +34,26 @@ public final class Output {
     /** Prints one line unchanged. The caller has escaped untrusted text. */
     public void line(String text) {
         bytes(text.getBytes(StandardCharsets.UTF_8));
-        bytes(new byte[] {'\n'});
+        endLine();
+    }
+
+    public void endLine() {
+        bytes(LINE_FEED);
     }
 
     /** Prints one line of JSON. */
     public void json(Json.Writer value) {
-        String text = Json.text(value);
-        line(terminal ? SafeText.ofJson(text) : text);
+        encodedJson(Json.text(value).getBytes(StandardCharsets.UTF_8));
+    }
+
+    /** Prints one line of JSON that the caller has encoded. */
+    public void encodedJson(byte[] utf8) {
+        if (terminal) {
+            line(SafeText.ofJson(new String(utf8, StandardCharsets.UTF_8)));
+        } else {
+            bytes(utf8);
+            endLine();
+        }
     }
 
     public void bytes(byte[] bytes) {

@@ -22,9 +22,8 @@ public final class Progress {
 
     /** May be called as often as needed. Creates and prints the text ten times a second at most. */
     public void show(Supplier<String> text) {
-        long now = System.nanoTime();
-        if (terminal && now - lastNanos >= EVERY_NANOS) {
-            lastNanos = now;
+        if (terminal && System.nanoTime() - lastNanos >= EVERY_NANOS) {
+            lastNanos = System.nanoTime();
             shown = true;
             err.print(CLEAR_LINE + text.get());
             err.flush();

@@ -23,6 +23,7 @@ import java.util.Optional;
  */
 public final class TextInput extends InputStream {
     private static final int CHUNK_BYTES = 8192;
+    private static final int LATER_CHUNK_BYTES = 64 << 10;
     private static final byte[] MARK = "\uFEFF".getBytes(StandardCharsets.UTF_8);
     private static final byte[] NONE = {};
 
@@ -113,7 +114,8 @@ public final class TextInput extends InputStream {
             chunks = decoded(new SequenceInputStream(new ByteArrayInputStream(head), rest), wide.get());
             return chunks.next();
         }
-        chunks = () -> Arrays.copyOf(buffer, Math.max(0, rest.read(buffer)));
+        byte[] later = count < 0 ? buffer : new byte[LATER_CHUNK_BYTES];
+        chunks = () -> Arrays.copyOf(later, Math.max(0, rest.read(later)));
         return head;
     }
 
@@ -142,8 +144,14 @@ public final class TextInput extends InputStream {
     }
 
     private void clean(byte[] chunk) {
-        text = new byte[heldOfMark + chunk.length];
         position = 0;
+        if (chunk.length > 0 && heldOfMark == 0 && !afterCarriageReturn && staysAsItIs(chunk)) {
+            text = chunk;
+            limit = chunk.length;
+            atLineStart = chunk[limit - 1] == '\n';
+            return;
+        }
+        text = new byte[heldOfMark + chunk.length];
         limit = 0;
         for (byte next : chunk) {
             if (atLineStart && next == MARK[heldOfMark]) {
@@ -163,6 +171,18 @@ public final class TextInput extends InputStream {
         if (ended) {
             releaseHeld();
         }
+    }
+
+    /** Whether the chunk has neither the first byte of a mark nor a CR that ends a line, as most chunks do. */
+    private boolean staysAsItIs(byte[] chunk) {
+        byte mark = MARK[0];
+        byte lineEnd = keepsCarriageReturns ? mark : (byte) '\r';
+        for (byte next : chunk) {
+            if (next == mark || next == lineEnd) {
+                return false;
+            }
+        }
+        return true;
     }
 
     /** The bytes began like a mark, but are another character. */

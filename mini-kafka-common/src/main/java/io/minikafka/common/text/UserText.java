@@ -132,6 +132,11 @@ public final class UserText {
         return String.join("\n", lines);
     }
 
+    /** Whether the bytes are UTF-8. */
+    public static boolean isUtf8(byte[] bytes) {
+        return utf8(bytes).isPresent();
+    }
+
     /** Whether the bytes are UTF-8 without a zero, which no text has. */
     public static boolean isUtf8Text(byte[] bytes) {
         for (byte next : bytes) {
@@ -156,6 +161,10 @@ public final class UserText {
     }
 
     private static Optional<String> utf8(byte[] line) {
+        String lenient = new String(line, StandardCharsets.UTF_8);
+        if (lenient.indexOf('\uFFFD') < 0) {
+            return Optional.of(lenient); // nothing was replaced, and this is much faster than a decoder
+        }
         try {
             return Optional.of(StandardCharsets.UTF_8
                     .newDecoder()
