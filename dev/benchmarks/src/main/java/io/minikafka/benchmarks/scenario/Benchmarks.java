@@ -47,6 +47,7 @@ public final class Benchmarks {
             "security",
             "schemas",
             "load-csv",
+            "files-kcat",
             "listener",
             "queue-rules",
             "queue-failover",
@@ -97,6 +98,7 @@ public final class Benchmarks {
         all.add(new SecurityBenchmark());
         all.add(new SchemasBenchmark());
         all.add(new CsvBenchmark());
+        all.add(new KcatBenchmark());
         all.add(new ListenerBenchmark());
         all.add(new QueueRulesBenchmark());
         all.add(new QueueFailoverBenchmark());

@@ -17,12 +17,13 @@ public record ProcessFigures(double cpuSeconds, long residentBytes, long peakByt
     private static final double TICKS_PER_SECOND = 100; // USER_HZ; the same on all current Linux systems
     private static final int UTIME = 11; // counted after the name in parentheses, which may contain spaces
     private static final int STIME = 12;
+    private static final int CUTIME = 13;
+    private static final int CSTIME = 14;
 
     public static ProcessFigures of(long pid) {
         try {
             Path folder = Path.of("/proc", Long.toString(pid));
-            String stat = Files.readString(folder.resolve("stat"));
-            String[] fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ", -1);
+            String[] fields = stat(folder);
             double cpu = (Long.parseLong(fields[UTIME]) + Long.parseLong(fields[STIME])) / TICKS_PER_SECOND;
             String status = Files.readString(folder.resolve("status"));
             return new ProcessFigures(cpu, number(status, "VmRSS:") * 1024, number(status, "VmHWM:") * 1024, (int)
@@ -30,6 +31,17 @@ public record ProcessFigures(double cpuSeconds, long residentBytes, long peakByt
         } catch (IOException e) {
             throw new UncheckedIOException("process " + pid + " has ended", e);
         }
+    }
+
+    /** The user and system CPU time of all children of this process that have ended. */
+    public static double cpuSecondsOfEndedChildren() throws IOException {
+        String[] fields = stat(Path.of("/proc/self"));
+        return (Long.parseLong(fields[CUTIME]) + Long.parseLong(fields[CSTIME])) / TICKS_PER_SECOND;
+    }
+
+    private static String[] stat(Path folder) throws IOException {
+        String stat = Files.readString(folder.resolve("stat"));
+        return stat.substring(stat.lastIndexOf(')') + 2).split(" ", -1);
     }
 
     private static long number(String status, String field) {

@@ -13,17 +13,17 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** A server that a package of the same name installs. The name may also be an absolute path. */
-record Program(String name) {
+/** A program that a package of the same name installs. The name may also be an absolute path. */
+public record Program(String name) {
     private static final Pattern VERSION = Pattern.compile("\\d+\\.\\d+\\.\\d+");
 
-    Optional<String> missing() {
+    public Optional<String> missing() {
         return find().isPresent()
                 ? Optional.empty()
                 : Optional.of(name + " is not on the PATH; install the package " + name + " of Debian or conda-forge");
     }
 
-    ProcessBuilder command(String... arguments) {
+    public ProcessBuilder command(String... arguments) {
         List<String> command = new ArrayList<>(List.of(find().orElseThrow().toString()));
         command.addAll(List.of(arguments));
         return new ProcessBuilder(command);
