@@ -28,6 +28,7 @@ if [%1]==[broker] goto broker
 if "%~1"=="dump-log" goto dump_log
 if "%~1"=="demo" goto demo
 if "%~1"=="perf" set "quick="
+for %%c in (produce consume) do if "%~1"=="%%c" set "quick=-XX:CompileThresholdScaling=3 -XX:InlineSmallCode=500"
 "%java%" %small% %quick% %collector% %MINI_KAFKA_OPTS% -jar "%lib%\mini-kafka-cli.jar" %*
 exit /b %errorlevel%
 
