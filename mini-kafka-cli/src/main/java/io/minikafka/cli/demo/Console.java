@@ -1,5 +1,7 @@
 package io.minikafka.cli.demo;
 
+import io.minikafka.cli.terminal.BrokenPipe;
+import io.minikafka.cli.terminal.Output;
 import java.io.PrintStream;
 import java.util.Locale;
 
@@ -8,14 +10,14 @@ final class Console {
     private static final String CLEAR_LINE = "\r\u001b[K";
     private static final long PROGRESS_NANOS = 100_000_000;
 
-    private final PrintStream out;
+    private final Output out;
     private final PrintStream err;
     private final boolean terminal;
     private final long startNanos = System.nanoTime();
     private long progressNanos;
     private boolean progressShown;
 
-    Console(PrintStream out, PrintStream err, boolean terminal) {
+    Console(Output out, PrintStream err, boolean terminal) {
         this.out = out;
         this.err = err;
         this.terminal = terminal;
@@ -28,7 +30,12 @@ final class Console {
 
     void line(String text) {
         clear();
-        out.println(text);
+        try {
+            out.line(text);
+            out.flush();
+        } catch (BrokenPipe e) {
+            out.discard(); // the exit status is the outcome of the whole demo
+        }
     }
 
     void step(String text) {

@@ -1,5 +1,8 @@
 package io.minikafka.cli.demo;
 
+import io.minikafka.cli.terminal.Output;
+import java.io.FileDescriptor;
+import java.io.FileOutputStream;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
@@ -62,7 +65,8 @@ public final class DemoCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        Console console = new Console(System.out, System.err, terminal);
+        Console console =
+                new Console(new Output(new FileOutputStream(FileDescriptor.out), false), System.err, terminal);
         if (queue && (cluster || file != null)) {
             console.error("mini-kafka demo: --queue cannot be used with --cluster or a file");
             return BAD_INPUT;
