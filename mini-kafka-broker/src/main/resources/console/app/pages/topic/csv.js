@@ -19,7 +19,7 @@ export const DIALECTS = {
 };
 
 const NUMBER_OR_BOOLEAN = /^(-?(0|[1-9]\d*)(\.\d+)?([eE][-+]?\d+)?|true|false)$/;
-const FORMULA = /^(?!-\d+(\.\d+)?$)([\t\r\n]|[\p{Z}\p{C}]*[-=+@\uff0d\uff1d\uff0b\uff20])/u;
+const FORMULA = /^'*(?!-\d+(\.\d+)?$)([\t\r\n]|[\p{Z}\p{C}]*[-=+@\uff0d\uff1d\uff0b\uff20])/u;
 /** Most likely an id, whose last digits a spreadsheet would replace with zeros. */
 const LONG_INTEGER = /^-?\d{16,}$/;
 /** Words, JSON, times in UTC, and whole numbers that a spreadsheet shows digit for digit. */

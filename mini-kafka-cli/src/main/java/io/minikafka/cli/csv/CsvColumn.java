@@ -10,23 +10,23 @@ import java.nio.charset.StandardCharsets;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 
 /**
  * Writes the cells of one column as a field of JSON. All get the same type: that of the schema, or else the one that fits every cell. Until
- * the column is {@linkplain #settle settled}, a cell that does not fit makes it a column of text.
+ * the column is {@linkplain #settle settled}, a cell that does not fit makes it a column of text. Where {@linkplain CellRules quotes
+ * mark text}, each cell has the type that it shows.
  */
 final class CsvColumn {
     /** What a field takes if there is no schema. */
     static final Set<FieldKind> ANY = Set.of(FieldKind.NULL, FieldKind.TEXT, FieldKind.NUMBER, FieldKind.BOOLEAN);
 
-    /** Longer whole numbers are usually identifiers, and many readers of JSON would round them. */
-    private static final int MAX_INFERRED_DIGITS = 15;
-
     /** How many cells after a first one such as "n/a" are tried as numbers, for the sake of a warning. */
     private static final int PROBED_CELLS = 10;
 
+    private static final int MAX_PLACEHOLDER_CHARS = 12;
     private static final JsonFactory JSON = new JsonFactory();
     private static final byte[] NULL = "null".getBytes(StandardCharsets.UTF_8);
 
@@ -34,16 +34,26 @@ final class CsvColumn {
     private final byte[] label;
     private final Set<FieldKind> allowed;
     private final boolean isInferred;
+    private final CellRules rules;
     private final NumberCells numbers;
     private final TimeReader times;
 
     private FieldKind kind; // null until a cell shows it
     private boolean isSettled;
-    private String oddCell; // describes the cell that has made text of numbers or booleans; null if there is none
+    private String oddCell; // warns of the cell that has made text of numbers or booleans; null if there is none
     private String firstText; // the same for a first cell that is text
     private int probesLeft;
+    private boolean hasBareCells; // with a value
+    private boolean takesJson; // whether quoted objects and arrays are JSON, because no other quoted text has occurred
+    private String doubtfulLiteral; // describes a number or boolean whose quotes may mark text; null if there is none
 
-    CsvColumn(String name, Set<FieldKind> allowed, CsvSettings settings, char delimiter, TimeReader times) {
+    CsvColumn(
+            String name,
+            Set<FieldKind> allowed,
+            CsvSettings settings,
+            char delimiter,
+            CellRules rules,
+            TimeReader times) {
         List<FieldKind> types = allowed.stream()
                 .filter(one -> one != FieldKind.NULL && one != FieldKind.ABSENT)
                 .toList();
@@ -55,40 +65,84 @@ final class CsvColumn {
         this.allowed = EnumSet.copyOf(allowed);
         this.kind = isText ? FieldKind.TEXT : types.size() == 1 ? types.get(0) : null;
         this.isInferred = kind == null;
-        this.numbers = new NumberCells(
-                name, settings.decimal(), delimiter == ',', isInferred ? MAX_INFERRED_DIGITS : Integer.MAX_VALUE);
+        this.takesJson = isInferred && allowed.equals(ANY);
+        this.rules = rules;
+        this.numbers =
+                new NumberCells(name, settings.decimal(), delimiter == ',', isInferred && !rules.quotesMarkText());
         this.times = times;
     }
 
     /** Adds the field to the object that {@code out} has begun. */
     void write(CsvRow row, int cell, JsonBuffer out) {
-        if (row.isBlank(cell)) {
+        if (rules.isInDoubt(row, cell)) {
+            noteDoubt(row, cell);
+        }
+        if (rules.isText(row, cell) && allowed.contains(FieldKind.TEXT)) {
+            writeQuoted(row, cell, out);
+        } else if (rules.hasNoValue(row, cell)) {
             writeBlank(out);
-            return;
-        }
-        writeLabel(out);
-        if (kind == null) {
-            infer(row, cell, out);
-        } else if (!writeAs(kind, row, cell, out)) {
-            misfit(row, cell);
-            writeText(row, cell, out);
-        } else if (probesLeft > 0) {
-            probesLeft--;
-            oddCell = numbers.write(row, cell, new JsonBuffer()) ? firstText : oddCell;
-        }
-        if (isSettled && kind == FieldKind.NUMBER) {
-            numbers.requireCertain();
+        } else {
+            writeTyped(row, cell, out);
         }
     }
 
     /** Fixes the type, because records are about to be written with it. */
     void settle(Consumer<String> warnings) {
         isSettled = true;
-        if (kind == FieldKind.NUMBER) {
+        if (hasLiterals()) {
             numbers.requireCertain();
+            Optional.ofNullable(doubtfulLiteral).ifPresent(rules::warnOfQuotes);
         } else if (oddCell != null) {
-            warnings.accept(oddCell + ", so the whole column is text");
+            warnings.accept(oddCell);
         }
+    }
+
+    private boolean hasLiterals() {
+        return kind == FieldKind.NUMBER || kind == FieldKind.BOOLEAN;
+    }
+
+    private void noteDoubt(CsvRow row, int cell) {
+        if (takesJson && (row.isBlank(cell) || isStructure(row, cell))) {
+            rules.warnOfQuotes(row.describe(cell, name));
+        } else if (isInferred && doubtfulLiteral == null && !rules.hasNoValue(row, cell)) {
+            doubtfulLiteral = row.describe(cell, name);
+        }
+    }
+
+    private void writeQuoted(CsvRow row, int cell, JsonBuffer out) {
+        if (hasBareCells && row.isBlank(cell)) { // Python and pandas write a missing number in this way
+            writeBlank(out);
+            return;
+        }
+        writeLabel(out);
+        if (takesJson && isStructure(row, cell)) {
+            out.add(row.text(cell));
+        } else {
+            takesJson &= isSettled;
+            writeText(row, cell, out);
+        }
+    }
+
+    private void writeTyped(CsvRow row, int cell, JsonBuffer out) {
+        hasBareCells = true;
+        writeLabel(out);
+        if (kind == null) {
+            infer(row, cell, out);
+        } else if (!writeAs(kind, row, cell, out) && !writeOtherLiteral(row, cell, out)) {
+            misfit(row, cell);
+            writeText(row, cell, out);
+        } else if (probesLeft > 0) {
+            probesLeft--;
+            oddCell = numbers.write(row, cell, new JsonBuffer()) ? firstText : oddCell;
+        }
+        if (isSettled && hasLiterals()) {
+            numbers.requireCertain();
+        }
+    }
+
+    private boolean writeOtherLiteral(CsvRow row, int cell, JsonBuffer out) {
+        FieldKind other = kind == FieldKind.NUMBER ? FieldKind.BOOLEAN : FieldKind.NUMBER;
+        return isInferred && rules.quotesMarkText() && allowed.contains(other) && writeAs(other, row, cell, out);
     }
 
     private void writeLabel(JsonBuffer out) {
@@ -139,9 +193,13 @@ final class CsvColumn {
         oddCell = asOdd(row, cell);
     }
 
-    /** Null for a code such as 01067, which is meant as text. */
+    /** The warning about a cell that makes the column text. Null for a code such as 01067, which is meant as text. */
     private String asOdd(CsvRow row, int cell) {
-        return row.text(cell).strip().matches("\\d+") ? null : row.describe(cell, name);
+        String text = row.text(cell).strip();
+        String advice = text.length() <= MAX_PLACEHOLDER_CHARS
+                ? "; if it stands for no value, add --null " + ShellWord.of(text)
+                : "";
+        return text.matches("\\d+") ? null : row.describe(cell, name) + ", so the whole column is text" + advice;
     }
 
     /** Returns false, and writes nothing, if the cell is not of this kind. */
@@ -174,14 +232,18 @@ final class CsvColumn {
         return fits;
     }
 
-    private static void writeText(CsvRow row, int cell, JsonBuffer out) {
-        if (row.isPlain(cell)) {
+    private void writeText(CsvRow row, int cell, JsonBuffer out) {
+        if (row.isPlain(cell) && row.firstByte(cell) != '\'') {
             out.add('"');
             out.add(row.bytes(), row.start(cell), row.end(cell));
             out.add('"');
         } else {
-            out.addString(row.text(cell));
+            out.addString(rules.text(row, cell, name));
         }
+    }
+
+    private static boolean isStructure(CsvRow row, int cell) {
+        return (row.firstByte(cell) == '{' || row.firstByte(cell) == '[') && isOneValue(row.text(cell));
     }
 
     private static boolean isOneValue(String json) {

@@ -22,7 +22,7 @@ import java.util.stream.IntStream;
 record CsvLayout(char delimiter, long firstLine, boolean hasTitle) {
     private static final List<Character> DELIMITERS = List.of(',', ';', '\t', '|');
     /** Excel reads the delimiter from such a first line. */
-    private static final Pattern DECLARATION = Pattern.compile("\"?sep=([,;\t|])\"?\n");
+    private static final Pattern DECLARATION = Pattern.compile("\"?sep=([,;\t|])\"?[\r\n]");
 
     private static final Comparator<Reading> BEST_FIRST = Comparator.comparingLong(Reading::fittingRows)
             .thenComparingInt(Reading::cells)

@@ -7,8 +7,9 @@ import java.util.regex.Pattern;
 
 /** Writes rows in which numbers are bare, and text is quoted and cannot be a formula. The console's csv.js has the same rule. */
 public final class CsvOutput {
+    /** Also after apostrophes, so that an import can tell the one that was added from those of the text. */
     private static final Pattern FORMULA =
-            Pattern.compile("(?!-\\d++(\\.\\d++)?\\z)([\t\r\n]|[\\p{Z}\\p{C}]*+[-=+@\uff0d\uff1d\uff0b\uff20])");
+            Pattern.compile("'*+(?!-\\d++(\\.\\d++)?\\z)([\t\r\n]|[\\p{Z}\\p{C}]*+[-=+@\uff0d\uff1d\uff0b\uff20])");
 
     /** Most likely an id, whose last digits a spreadsheet would replace with zeros. */
     private static final Pattern LONG_INTEGER = Pattern.compile("-?\\d{16,}");
@@ -38,6 +39,11 @@ public final class CsvOutput {
         this.start = isForSpreadsheet ? "\uFEFF" : "";
     }
 
+    /** Whether plain CSV puts an apostrophe before this text. The answer is the same for the text with that apostrophe. */
+    static boolean needsApostrophe(String text) {
+        return FORMULA.matcher(text).lookingAt();
+    }
+
     /** The cell for a number or a boolean of JSON. */
     public String literal(String json) {
         if (isForSpreadsheet && LONG_INTEGER.matcher(json).matches()) {
@@ -52,7 +58,7 @@ public final class CsvOutput {
         boolean isMarked = isForSpreadsheet
                 ? !STAYS.matcher(text).lookingAt()
                         || BOOLEAN_OR_DATE.matcher(text).lookingAt()
-                : FORMULA.matcher(text).lookingAt();
+                : needsApostrophe(text);
         String kept = isForSpreadsheet && text.length() > CELL_CHARS ? text.substring(0, CELL_CHARS) + "…" : text;
         return (isMarked ? "\"'" : "\"") + (out.isTerminal() ? SafeText.of(kept) : kept).replace("\"", "\"\"") + '"';
     }

@@ -20,9 +20,15 @@ final class CsvRow extends AbstractBaseCsvCallbackHandler<CsvRow> {
     private static final int MAX_CELLS = 16_384;
     private static final int SHOWN_CHARS = 60;
 
+    /** Has 1 for each byte that is not ASCII, or needs an escape in JSON. A lookup is faster than three comparisons. */
+    private static final int[] NOT_PLAIN = IntStream.range(0, 256)
+            .map(next -> next < ' ' || next > 0x7f || next == '"' || next == '\\' ? 1 : 0)
+            .toArray();
+
     private final CharsetDecoder decoder;
     private final int[] starts = new int[MAX_CELLS + 1];
     private final boolean[] plain = new boolean[MAX_CELLS];
+    private final boolean[] quoted = new boolean[MAX_CELLS];
     private byte[] bytes = new byte[1024];
     private int cells;
     private boolean isPadded;
@@ -40,6 +46,7 @@ final class CsvRow extends AbstractBaseCsvCallbackHandler<CsvRow> {
     protected void handleField(int cell, char[] chars, int offset, int length, boolean isQuoted) {
         int padding = isPadded && cell > 0 && !isQuoted && length > 0 && chars[offset] == ' ' ? 1 : 0;
         add(cell, chars, offset + padding, length - padding);
+        quoted[cell] = isQuoted;
     }
 
     private void add(int cell, char[] chars, int offset, int length) {
@@ -51,15 +58,13 @@ final class CsvRow extends AbstractBaseCsvCallbackHandler<CsvRow> {
             bytes = Arrays.copyOf(bytes, Math.min(MAX_BYTES, 2 * (start + length)));
         }
         byte[] into = bytes;
-        boolean isPlain = true;
+        int escapes = 0;
         for (int i = 0; i < length; i++) {
-            byte next = (byte) chars[offset + i];
-            into[start + i] = next;
-            if (next < ' ' || next == '"' || next == '\\') {
-                isPlain = false;
-            }
+            char next = chars[offset + i];
+            into[start + i] = (byte) next;
+            escapes |= NOT_PLAIN[next & 0xff];
         }
-        plain[cell] = isPlain;
+        plain[cell] = escapes == 0;
         starts[cell + 1] = start + length;
         cells = cell + 1;
     }
@@ -107,6 +112,15 @@ final class CsvRow extends AbstractBaseCsvCallbackHandler<CsvRow> {
     /** Whether the cell is ASCII that a JSON string can hold without escapes. */
     boolean isPlain(int cell) {
         return plain[cell];
+    }
+
+    /** Zero for an empty cell. */
+    byte firstByte(int cell) {
+        return start(cell) < end(cell) ? bytes[start(cell)] : 0;
+    }
+
+    boolean isQuoted(int cell) {
+        return quoted[cell];
     }
 
     boolean isBlank(int cell) {

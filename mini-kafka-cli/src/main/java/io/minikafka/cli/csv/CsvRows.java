@@ -19,9 +19,9 @@ final class CsvRows {
     private final CsvRow row;
     private final Iterator<CsvRow> parser;
 
-    /** @param text with line feeds as line ends */
+    /** LF, CRLF and CR end a row. Inside quotes they stay as they are. */
     CsvRows(InputStream text, char delimiter, Charset encoding) {
-        this.characters = new Characters(text);
+        this.characters = new Characters(text, delimiter);
         this.row = new CsvRow(encoding);
         this.parser = CsvReader.builder()
                 .fieldSeparator(delimiter)
@@ -67,12 +67,20 @@ final class CsvRows {
 
     /** One character for each byte, and a final line feed. So only a row with an open quote reaches the end. */
     private static final class Characters extends Reader {
+        /** Hides a CR inside quotes from the library, which would join the row with the next one. Its low byte is the CR. */
+        private static final char QUOTED_CR = 0x100 + '\r';
+
         private final InputStream in;
+        private final char delimiter;
         private final byte[] bytes = new byte[8192];
         private boolean hasLastLineFeed;
         private boolean hasEnded;
+        private char last = '\n'; // of the previous read
+        private boolean isInQuotes;
+        private boolean lastQuoteHasClosed;
 
-        Characters(InputStream in) {
+        Characters(InputStream in, char delimiter) {
+            this.delimiter = delimiter;
             this.in = in;
         }
 
@@ -91,7 +99,36 @@ final class CsvRows {
             for (int i = 0; i < count; i++) {
                 into[offset + i] = (char) (bytes[i] & 0xff);
             }
+            for (int i = nextQuoteOrCr(0, count); i < count; i = nextQuoteOrCr(i + 1, count)) {
+                if (bytes[i] == '"') {
+                    seeQuoteAfter(i == 0 ? last : into[offset + i - 1]);
+                } else if (isInQuotes) {
+                    into[offset + i] = QUOTED_CR;
+                }
+            }
+            last = count == 0 ? last : into[offset + count - 1];
             return count;
+        }
+
+        private int nextQuoteOrCr(int from, int to) {
+            byte[] all = bytes;
+            for (int at = from; at < to; at++) {
+                if (all[at] == '"' || all[at] == '\r') {
+                    return at;
+                }
+            }
+            return to;
+        }
+
+        /** A quote opens at the start of a cell, or as the second of a pair inside one. */
+        private void seeQuoteAfter(char previous) {
+            boolean opens = !isInQuotes
+                    && (previous == delimiter
+                            || previous == '\n'
+                            || previous == '\r'
+                            || (previous == '"' && lastQuoteHasClosed));
+            lastQuoteHasClosed = isInQuotes;
+            isInQuotes = opens;
         }
 
         @Override

@@ -11,6 +11,8 @@ import java.util.Optional;
  * @param headerLine empty to detect it
  * @param columns the names of the columns; empty to take them from the header
  * @param textColumns those that are never numbers or booleans; {@code *} stands for all
+ * @param placeholders the cells that stand for no value, besides blank ones
+ * @param quoted empty to detect it
  * @param decimal empty if each column has to show it
  * @param encoding one that includes ASCII
  */
@@ -19,6 +21,8 @@ public record CsvSettings(
         Optional<Long> headerLine,
         List<String> columns,
         List<String> textColumns,
+        List<String> placeholders,
+        Optional<Quoted> quoted,
         Optional<DecimalMark> decimal,
         Charset encoding) {
     boolean hasHeader() {

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.IntStream;
@@ -40,6 +41,7 @@ public final class CsvTable {
     private final Map<String, Integer> indexes = new LinkedHashMap<>();
 
     private CsvLayout layout; // null until the first pass
+    private CellRules rules; // null until the first pass
     private CsvColumn[] columns; // null until the header is read
     private byte[] header = {}; // its cells without delimiters
     private CsvRows rows;
@@ -72,6 +74,7 @@ public final class CsvTable {
         }
         byte[] head = head(text);
         layout = CsvLayout.of(head, settings);
+        rules = CellRules.of(head, text.hadMark(), layout, settings, warnings);
         if (layout.hasTitle()) {
             warnings.accept("line " + layout.firstLine()
                     + " is taken as the header, and the text above it is skipped; --header-line names another");
@@ -100,10 +103,10 @@ public final class CsvTable {
         return row.line();
     }
 
-    /** A cell of the last row as it is written. Empty if it is blank. */
+    /** A cell of the last row as text. Empty if it has no value. */
     public Optional<String> cell(String column) {
         int index = indexOf(column);
-        return row.isBlank(index) ? Optional.empty() : Optional.of(row.text(index));
+        return rules.hasNoValue(row, index) ? Optional.empty() : Optional.of(rules.text(row, index, column));
     }
 
     private int indexOf(String column) {
@@ -128,9 +131,10 @@ public final class CsvTable {
     private static byte[] head(InputStream text) throws IOException {
         ByteArrayOutputStream head = new ByteArrayOutputStream();
         int lines = 0;
-        for (int next = text.read(); next >= 0; next = text.read()) {
+        int previous = -1;
+        for (int next = text.read(); next >= 0; previous = next, next = text.read()) {
             head.write(next);
-            if (next == '\n'
+            if (next == '\r' || (next == '\n' && previous != '\r')
                     ? ++lines == HEAD_LINES || head.size() >= HEAD_BYTES
                     : head.size() > HEAD_BYTES + CsvRow.MAX_BYTES) {
                 break;
@@ -158,7 +162,7 @@ public final class CsvTable {
         rows = new CsvRows(text, layout.delimiter(), settings.encoding());
         row = rows.row();
         if (settings.hasHeader()) {
-            if (!toFilledRow()) {
+            if (!toRow(() -> row.width() > 0)) {
                 warnings.accept("the input has no header from line " + layout.firstLine() + " on");
                 return;
             }
@@ -172,7 +176,7 @@ public final class CsvTable {
 
     private List<String> namesInHeader() {
         List<String> names = IntStream.range(0, row.width())
-                .mapToObj(cell -> row.text(cell).strip())
+                .mapToObj(cell -> rules.text(row, cell, "column" + (cell + 1)).strip())
                 .toList();
         if (settings.headerLine().isEmpty() && names.stream().anyMatch(name -> name.matches("-?\\d[\\d.,]*"))) {
             warnings.accept(
@@ -193,15 +197,15 @@ public final class CsvTable {
                         "--columns with --header-line " + layout.firstLine() + " gives the columns other names");
             }
             Set<FieldKind> kinds = isUnnamed ? UNNAMED : schema.apply(name);
-            columns[i] =
-                    new CsvColumn(name, kinds.isEmpty() ? CsvColumn.ANY : kinds, settings, layout.delimiter(), times);
+            columns[i] = new CsvColumn(
+                    name, kinds.isEmpty() ? CsvColumn.ANY : kinds, settings, layout.delimiter(), rules, times);
         }
         settings.textColumns().stream().filter(name -> !name.equals("*")).forEach(this::indexOf);
     }
 
-    private boolean toFilledRow() throws IOException {
+    private boolean toRow(BooleanSupplier isWanted) throws IOException {
         while (rows.next()) {
-            if (row.line() >= layout.firstLine() && row.width() > 0) {
+            if (row.line() >= layout.firstLine() && isWanted.getAsBoolean()) {
                 return true;
             }
         }
@@ -210,7 +214,7 @@ public final class CsvTable {
 
     /** Joined files repeat their header. In a single column, that could be data. */
     private boolean toNextRow() throws IOException {
-        while (toFilledRow()) {
+        while (toRow(this::hasValues)) {
             int length = row.start(row.cells());
             if (length != header.length
                     || columns.length == 1
@@ -220,6 +224,14 @@ public final class CsvTable {
             warnings.accept("the input repeats its header, and such rows are skipped");
         }
         return false;
+    }
+
+    /** An empty text is a value too. */
+    private boolean hasValues() {
+        return row.width() > 0
+                || (columns != null
+                        && row.cells() == columns.length
+                        && IntStream.range(0, row.cells()).anyMatch(cell -> rules.isText(row, cell)));
     }
 
     private void convert() {

@@ -1,7 +1,7 @@
 package io.minikafka.cli.csv;
 
-import io.minikafka.common.text.UserText;
 import com.fasterxml.jackson.core.io.JsonStringEncoder;
+import io.minikafka.common.text.UserText;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 

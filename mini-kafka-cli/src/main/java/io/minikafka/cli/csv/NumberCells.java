@@ -5,6 +5,7 @@ import io.minikafka.cli.failure.ShellWord;
 import java.util.EnumSet;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /**
  * Reads the numbers of one column. They all have the same decimal mark. A cell such as {@code 1.234} or {@code 1,234} is in doubt until the
@@ -13,20 +14,28 @@ import java.util.Set;
 final class NumberCells {
     private static final int MAX_CHARS = 400;
 
+    /** Longer whole numbers are usually identifiers, and many readers of JSON would round them. */
+    private static final int MAX_INFERRED_DIGITS = 15;
+
+    /** Such as 12E3, which may be a code. */
+    private static final Pattern BARE_EXPONENT = Pattern.compile("-?(0|[1-9]\\d*)[eE]\\d{1,3}");
+
     private final String column;
     private final boolean isCommaDelimited;
+    private final boolean mayBeCodes;
     private final int maxDigits;
 
     private DecimalMark mark; // null until it is known
     private final Set<DecimalMark> possible = EnumSet.allOf(DecimalMark.class);
     private String doubtful; // describes the first cell whose value depends on the mark; null if there is none
 
-    /** @param maxDigits of a whole number */
-    NumberCells(String column, Optional<DecimalMark> given, boolean isCommaDelimited, int maxDigits) {
+    /** @param mayBeCodes whether neither a schema nor missing quotes show that the cells are meant as numbers */
+    NumberCells(String column, Optional<DecimalMark> given, boolean isCommaDelimited, boolean mayBeCodes) {
         this.column = column;
         this.mark = given.orElse(null);
         this.isCommaDelimited = isCommaDelimited;
-        this.maxDigits = maxDigits;
+        this.mayBeCodes = mayBeCodes;
+        this.maxDigits = mayBeCodes ? MAX_INFERRED_DIGITS : Integer.MAX_VALUE;
     }
 
     /** Returns false, and writes nothing, if the cell is no number like those before it. */
@@ -38,6 +47,10 @@ final class NumberCells {
             return true;
         }
         String text = row.text(cell).strip().replace('\u2212', '-');
+        if (!mayBeCodes && BARE_EXPONENT.matcher(text).matches()) {
+            out.add(text);
+            return true;
+        }
         Optional<String> json = (mark == null ? learn(text, row, cell) : mark.json(text)).filter(this::isShortEnough);
         json.ifPresent(out::add);
         return json.isPresent();

@@ -26,11 +26,10 @@ final class ConditionFields {
             .build();
 
     private static final String NAME = "[\\p{L}_][\\p{L}\\p{N}_]*+";
-    private static final Pattern STEP = Pattern.compile(
-            "\\s*+(?:\\.\\s*+(" + NAME + ")(?!\\s*+\\()|\\[\\s*+(?:\"([^\"\\\\]*+)\"|'([^'\\\\]*+)'|\\d++)\\s*+])");
-    private static final Pattern TEXT_OR_PATH =
-            Pattern.compile("\"(?:[^\"\\\\]++|\\\\.)*+\"|'(?:[^'\\\\]++|\\\\.)*+'|\\.\\s*+" + NAME + "|(?<root>" + NAME
-                    + ")(?<steps>(?:" + STEP + ")*+)(?:\\s*+\\.\\s*+exists\\s*+\\(\\s*+(?<variable>" + NAME + "))?");
+    private static final Pattern STEP =
+            Pattern.compile("\\s*+(?:\\.\\s*+(?<name>" + NAME + ")(?!\\s*+\\()|" + FieldPath.BRACKETS + ")");
+    private static final Pattern TEXT_OR_PATH = Pattern.compile(FieldPath.QUOTED + "|\\.\\s*+" + NAME + "|(?<root>"
+            + NAME + ")(?<steps>(?:" + STEP + ")*+)(?:\\s*+\\.\\s*+exists\\s*+\\(\\s*+(?<variable>" + NAME + "))?");
 
     private final Field record = new Field();
 
@@ -67,8 +66,9 @@ final class ConditionFields {
                 continue;
             }
             for (Matcher step = STEP.matcher(path.group("steps")); step.find(); ) {
-                for (int group = 1; group <= step.groupCount(); group++) {
-                    field = step.group(group) == null ? field : field.want(step.group(group));
+                String written = step.group("name") == null ? step.group().strip() : "." + step.group("name");
+                for (String name : FieldPath.parse(written).orElseThrow().names()) {
+                    field = field.want(name);
                 }
             }
             if (path.group("variable") != null) {
@@ -143,7 +143,7 @@ final class ConditionFields {
 
     private static void addMissing(String path, Field parent, List<String> missing) {
         parent.wanted.forEach((name, field) -> {
-            String inside = path + (name.matches(NAME) ? "." + name : "[\"" + name + "\"]");
+            String inside = path + (name.matches(NAME) ? "." + name : FieldPath.inBrackets(name));
             if (field.isSeen) {
                 addMissing(inside, field, missing);
             } else {

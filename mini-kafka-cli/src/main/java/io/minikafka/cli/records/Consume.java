@@ -10,6 +10,7 @@ import io.minikafka.cli.failure.CliException;
 import io.minikafka.cli.failure.ExitCode;
 import io.minikafka.cli.failure.Failures;
 import io.minikafka.cli.terminal.Amount;
+import io.minikafka.cli.terminal.Interrupts;
 import io.minikafka.cli.terminal.Progress;
 import io.minikafka.cli.terminal.Streams;
 import io.minikafka.common.TopicPartition;
@@ -26,6 +27,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -45,6 +47,7 @@ public final class Consume implements Callable<Integer> {
     private static final String EARLIEST = "earliest";
 
     private final Streams streams;
+    private final Map<TopicPartition, Long> starts = new HashMap<>(); // of the partitions that do not start at earliest
 
     @Mixin
     private CommonOptions common;
@@ -64,9 +67,9 @@ public final class Consume implements Callable<Integer> {
     @Option(
             names = "--from",
             paramLabel = "POSITION",
-            description =
-                    "Where to start: " + StartPlace.FORMS + ". With --group only earliest or latest, for partitions"
-                            + " without a committed offset. Default: earliest.")
+            description = "Where to start: " + StartPlace.FORMS
+                    + ". A list such as orders-0:120,orders-1:77 gives partitions their own offsets; the others start at earliest. With --group only earliest or latest, for partitions"
+                    + " without a committed offset. Default: earliest.")
     private String from;
 
     @Option(
@@ -78,9 +81,10 @@ public final class Consume implements Callable<Integer> {
     @Option(
             names = "--until",
             paramLabel = "POSITION",
-            description = "Stops before this position in each partition; accepts the same values as --from. With "
-                    + "--last, prints the last records before the position. With --follow, the position must be an "
-                    + "offset, and the command waits until it is reached.")
+            description =
+                    "Stops before this position in each partition; accepts the values of --from, except a list. With "
+                            + "--last, prints the last records before the position. With --follow, the position must be an "
+                            + "offset, and the command waits until it is reached.")
     private String until;
 
     @Option(
@@ -119,12 +123,23 @@ public final class Consume implements Callable<Integer> {
 
     @Override
     public Integer call() {
+        streams.interrupts().explain(Consume::stoppedBeforePrinting);
+        Optional<PartitionOffsets> listed =
+                Optional.ofNullable(from).flatMap(text -> PartitionOffsets.parse(text, topics));
         StartPlace place = StartPlace.parse(
-                "--from", from == null ? EARLIEST : from, InstantSource.system(), ZoneId.systemDefault());
+                "--from",
+                from == null || listed.isPresent() ? EARLIEST : from,
+                InstantSource.system(),
+                ZoneId.systemDefault());
         StartPlace end = until == null
                 ? StartPlace.LATEST
                 : StartPlace.parse("--until", until, InstantSource.system(), ZoneId.systemDefault());
         check(place, end);
+        if (listed.isPresent() && group != null) {
+            throw CliException.usage(
+                    "a group starts at its committed offsets, so --from can only be earliest or latest",
+                    "mini-kafka groups reset-offsets " + group + " changes them");
+        }
         Map<String, String> clientSettings = settings.over(common, ownSettings(place), ConsumerConfig.KEYS);
         if (print.isAnalysis()) {
             clientSettings.putIfAbsent("isolation.level", "read_committed");
@@ -132,35 +147,72 @@ public final class Consume implements Callable<Integer> {
         InputWarnings warnings = new InputWarnings(streams.err(), "consume");
         Decoder decoder = new Decoder(common, warnings, streams.out().isTerminal());
         RecordPrinter printer = print.printer(streams.out(), common.json(), decoder, warnings);
-        List<TopicPartition> chosen = choosePartitions();
         ByteArrayDeserializer bytes = new ByteArrayDeserializer();
         try (decoder;
                 MiniKafkaConsumer<byte[], byte[]> consumer = new MiniKafkaConsumer<>(clientSettings, bytes, bytes)) {
-            streams.interrupts().on(consumer::wakeup);
-            Source all = group == null
-                    ? assigned(consumer, chosen, place, end)
-                    : new GroupSource(
-                            consumer, topics, follow, Duration.ofMillis(common.timeoutMs()), filter.isInBroker());
+            List<TopicPartition> chosen;
+            Source all;
+            OpenTransactions open;
+            try (Session session = new Session(common, AclOperation.READ)) {
+                chosen = choosePartitions(session);
+                all = group == null ? assigned(consumer, chosen, place, listed, end) : asMember(consumer);
+                open = warnsOfTransactions(clientSettings)
+                        ? OpenTransactions.in(session, chosen)
+                        : OpenTransactions.NONE;
+            }
             boolean isCommitted = "read_committed".equals(clientSettings.get("isolation.level"));
             Source source = isCommitted ? new CommittedSource(streams, common, consumer, all) : all;
-            ConsumeLoop loop =
-                    new ConsumeLoop(streams, source, filter, printer, max == null ? Long.MAX_VALUE : max, follow);
-            int status = loop.run();
-            if (status == ExitCode.OK) {
-                printer.finish();
-                streams.out().flush();
-                tellOfCounters(consumer, clientSettings, warnings);
+            var mode = new ConsumeLoop.Mode(max == null ? Long.MAX_VALUE : max, follow, group != null);
+            ConsumeLoop loop = new ConsumeLoop(streams, source, filter, printer, mode);
+            streams.interrupts().explain("stopped while it waited, so the output may be incomplete", "");
+            streams.interrupts().on(consumer::wakeup);
+            if (loop.run() == ExitCode.INTERRUPTED) {
+                throw stopped(loop);
             }
+            printer.finish();
+            streams.out().flush();
+            tellOfCounters(consumer, clientSettings, warnings);
+            open.warn(warnings, loop.reached());
             String where = clientSettings.get("fetch.where");
-            if (where != null && status == ExitCode.OK && !follow && !loop.hasPrinted()) {
+            if (where != null && !follow && loop.printed() == 0) {
                 new MissingFields(common, where).tell(warnings, clientSettings, chosen);
             }
-            return status;
+            return ExitCode.OK;
         } catch (BrokerException e) {
             throw e.code() == ErrorCode.INVALID_PARAMS && filter.isInBroker()
                     ? new CliException(ExitCode.USAGE, e.getMessage(), "", e)
                     : Failures.of(e, AclOperation.READ);
         }
+    }
+
+    private static CliException stoppedBeforePrinting() {
+        return Interrupts.stopped("stopped before any record was printed", "");
+    }
+
+    private CliException stopped(ConsumeLoop loop) {
+        if (print.counts()) {
+            return Interrupts.stopped(
+                    "stopped before the end, so no count is printed", "the same command counts again");
+        }
+        if (loop.reached().isEmpty()) {
+            return stoppedBeforePrinting();
+        }
+        Map<TopicPartition, Long> next = new HashMap<>(starts);
+        next.putAll(loop.reached());
+        List<String> options =
+                new ArrayList<>(group == null ? List.of("--from " + new PartitionOffsets(next)) : List.of());
+        if (max != null) {
+            options.add("--max " + (max - loop.printed()));
+        }
+        return Interrupts.stopped(
+                "stopped after " + Amount.count(loop.printed(), "record") + ", so the output is incomplete",
+                "the same command " + (options.isEmpty() ? "" : "with " + String.join(" ", options) + " ")
+                        + "prints the rest");
+    }
+
+    /** Whether the output is an export, and the user has not chosen how transactions are treated. */
+    private boolean warnsOfTransactions(Map<String, String> clientSettings) {
+        return common.json() && !clientSettings.containsKey("isolation.level");
     }
 
     private void tellOfCounters(
@@ -171,9 +223,7 @@ public final class Consume implements Callable<Integer> {
             warnings.tellAlways("--where has left out " + Amount.count(incomparable, "record")
                     + " with a value that could not be compared, such as a text that is no time or no number");
         }
-        if (common.json()
-                && !clientSettings.containsKey("isolation.level")
-                && counter(consumer, "aborted-transactions-total") > 0) {
+        if (warnsOfTransactions(clientSettings) && counter(consumer, "aborted-transactions-total") > 0) {
             warnings.tellAlways("the output includes the records of aborted transactions, and does not mark them;"
                     + " --isolation-level read_committed and mini-kafka topics copy leave them out");
         }
@@ -186,11 +236,26 @@ public final class Consume implements Callable<Integer> {
                 .sum();
     }
 
+    private Source asMember(MiniKafkaConsumer<byte[], byte[]> consumer) {
+        return new GroupSource(consumer, topics, follow, Duration.ofMillis(common.timeoutMs()), filter.isInBroker());
+    }
+
     private Source assigned(
-            MiniKafkaConsumer<byte[], byte[]> consumer, List<TopicPartition> chosen, StartPlace place, StartPlace end) {
+            MiniKafkaConsumer<byte[], byte[]> consumer,
+            List<TopicPartition> chosen,
+            StartPlace place,
+            Optional<PartitionOffsets> listed,
+            StartPlace end) {
         consumer.assign(chosen);
-        StartOffsets offsets = new StartOffsets(consumer, consumer.endOffsets(chosen));
+        Map<TopicPartition, Long> latest = consumer.endOffsets(chosen);
+        StartOffsets offsets = new StartOffsets(consumer, latest);
         offsets.seek(last == null ? place : StartPlace.LATEST);
+        if (listed.isPresent()) {
+            listed.get().seek(consumer, latest);
+            starts.putAll(listed.get().offsets());
+        } else if (place.kind() != StartPlace.Kind.EARLIEST) {
+            chosen.forEach(partition -> starts.put(partition, consumer.position(partition)));
+        }
         Map<TopicPartition, Long> ends = offsets.of(end);
         Map<TopicPartition, Long> awaited = new HashMap<>();
         if (follow && until != null) {
@@ -257,20 +322,18 @@ public final class Consume implements Callable<Integer> {
     }
 
     /** Fails for an unknown topic. A consumer would wait for it, even if its name is only mistyped. */
-    private List<TopicPartition> choosePartitions() {
+    private List<TopicPartition> choosePartitions(Session session) {
         List<TopicPartition> all = new ArrayList<>();
-        try (Session session = new Session(common, AclOperation.READ)) {
-            for (String topic : topics) {
-                List<TopicPartitionInfo> known = session.getOfTopic(
-                                topic, session.admin().describeTopic(topic))
-                        .partitions();
-                partitions.forEach(partition -> PartitionNumber.check(topic, partition, known.size()));
-                List<TopicPartitionInfo> chosen = known.stream()
-                        .filter(partition -> partitions.isEmpty() || partitions.contains(partition.partition()))
-                        .toList();
-                StuckPartitions.requireReadable(session, topic, chosen);
-                chosen.forEach(partition -> all.add(new TopicPartition(topic, partition.partition())));
-            }
+        for (String topic : topics) {
+            List<TopicPartitionInfo> known = session.getOfTopic(
+                            topic, session.admin().describeTopic(topic))
+                    .partitions();
+            partitions.forEach(partition -> PartitionNumber.check(topic, partition, known.size()));
+            List<TopicPartitionInfo> chosen = known.stream()
+                    .filter(partition -> partitions.isEmpty() || partitions.contains(partition.partition()))
+                    .toList();
+            StuckPartitions.requireReadable(session, topic, chosen);
+            chosen.forEach(partition -> all.add(new TopicPartition(topic, partition.partition())));
         }
         return all;
     }

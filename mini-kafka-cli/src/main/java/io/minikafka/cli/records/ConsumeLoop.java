@@ -24,23 +24,32 @@ final class ConsumeLoop {
     private final RecordPrinter printer;
     private final long max;
     private final boolean follow;
+    private final boolean mayHoldBack;
+    private final Map<TopicPartition, Long> reached = new HashMap<>();
     private long printed;
     private long idleRemaining = -1; // the offsets that remained after the last empty poll
     private long idleSinceNanos;
     private boolean hasReportedStall;
     private long toSearch; // the most offsets that have remained
 
-    ConsumeLoop(Streams streams, Source source, FilterOptions filter, RecordPrinter printer, long max, boolean follow) {
+    /**
+     * @param max the most records to print
+     * @param commits whether the source commits the offsets of printed records
+     */
+    record Mode(long max, boolean follow, boolean commits) {}
+
+    ConsumeLoop(Streams streams, Source source, FilterOptions filter, RecordPrinter printer, Mode mode) {
         this.streams = streams;
         this.source = source;
         this.filter = filter.inThisProcess();
         this.showsProgress = (filter.isGiven() || !printer.printsEachRecord())
-                && !follow
+                && !mode.follow()
                 && streams.terminals().err();
         this.progress = new Progress(streams);
         this.printer = printer;
-        this.max = max;
-        this.follow = follow;
+        this.max = mode.max();
+        this.follow = mode.follow();
+        this.mayHoldBack = !mode.follow() && !mode.commits();
     }
 
     /** Returns the exit code. */
@@ -57,6 +66,7 @@ final class ConsumeLoop {
                 }
             }
         } catch (WakeupException e) {
+            printer.printHeld();
             return follow ? ExitCode.OK : ExitCode.INTERRUPTED; // Ctrl-C is the normal end of --follow
         } finally {
             progress.clear();
@@ -70,8 +80,13 @@ final class ConsumeLoop {
         return ExitCode.OK;
     }
 
-    boolean hasPrinted() {
-        return printed > 0;
+    long printed() {
+        return printed;
+    }
+
+    /** The offset after the last record that was printed or left out, for each partition that had one. */
+    Map<TopicPartition, Long> reached() {
+        return reached;
     }
 
     /** The consumer retries silently if the broker cannot read records, or waits for its bucket. */
@@ -117,6 +132,10 @@ final class ConsumeLoop {
         }
         if (last != null) {
             next.put(last.topicPartition(), last.offset() + 1);
+            if (!mayHoldBack) {
+                printer.printHeld();
+            }
+            reached.putAll(next);
             streams.out().flush(); // before the commit: a record that nobody has seen is not processed
             commit(next);
         }

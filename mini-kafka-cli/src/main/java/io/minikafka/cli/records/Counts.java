@@ -92,7 +92,7 @@ final class Counts implements RecordSink {
     private void printGroups(RecordPart part) {
         List<Group> sorted = new ArrayList<>(groups.values());
         sorted.sort(Comparator.<Group>comparingLong(group -> -group.count).thenComparing(group -> group.shown));
-        String title = CsvExport.title(part.name(), List.of(COUNT));
+        String title = CsvExport.title(part.plainName(), List.of(COUNT));
         if (json) {
             sorted.forEach(this::printJson);
         } else if (csv.isPresent()) {

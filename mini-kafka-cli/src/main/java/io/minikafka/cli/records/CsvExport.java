@@ -3,24 +3,31 @@ package io.minikafka.cli.records;
 import io.minikafka.cli.csv.CsvOutput;
 import io.minikafka.cli.failure.CliException;
 import io.minikafka.cli.failure.ExitCode;
+import io.minikafka.common.record.Header;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Prints a header, and a row for each record. */
+/** Prints a header, and a row for each record. It holds back the first records while their fields decide the columns. */
 final class CsvExport implements RecordSink {
     private static final String OF_VALUE = "value.";
+    private static final int SAMPLE_RECORDS = 1000;
+    private static final int SAMPLE_BYTES = 4 << 20;
+    private static final int MAX_COLUMNS = 16_384;
 
     private final CsvOutput csv;
     private final List<RecordPart> parts;
     private final boolean addsValue;
 
+    private final List<DecodedRecord> sample = new ArrayList<>();
+    private final Set<String> fields = new LinkedHashSet<>(); // of the sampled values, if they are columns
+    private long sampledBytes;
     private boolean hasHeader;
-    private Set<String> fields = Set.of(); // of the first value, if they are columns
 
-    /** @param addsValue whether the fields of the first value follow the parts, or else the whole value */
+    /** @param addsValue whether the fields of the values follow the parts; the whole value does if the first one has no fields */
     CsvExport(CsvOutput csv, List<RecordPart> parts, boolean addsValue) {
         this.csv = csv;
         this.parts = new ArrayList<>(parts);
@@ -34,12 +41,51 @@ final class CsvExport implements RecordSink {
 
     @Override
     public void add(DecodedRecord record) {
+        if (hasHeader) {
+            printRow(record);
+            return;
+        }
+        sample.add(record);
+        if (addsValue) {
+            Set<String> names =
+                    JsonField.allIn(record.value().text()).orElse(Map.of()).keySet();
+            if (fields.isEmpty() || fields.size() + names.size() <= MAX_COLUMNS) {
+                fields.addAll(names);
+            }
+            sampledBytes += bytesOf(record);
+        }
+        if (fields.isEmpty() || sample.size() == SAMPLE_RECORDS || sampledBytes >= SAMPLE_BYTES) {
+            printHeld();
+        }
+    }
+
+    @Override
+    public void printHeld() {
+        if (!sample.isEmpty()) {
+            printHeader();
+            sample.forEach(this::printRow);
+            sample.clear();
+        }
+    }
+
+    @Override
+    public void finish() {
+        printHeld();
         if (!hasHeader) {
-            fields = addsValue
-                    ? JsonField.allIn(record.value().text()).orElse(Map.of()).keySet()
-                    : Set.of();
             printHeader();
         }
+    }
+
+    private static long bytesOf(DecodedRecord record) {
+        long bytes = record.value().text().length()
+                + (record.stored().key() == null ? 0L : record.stored().key().length);
+        for (Header header : record.stored().headers()) {
+            bytes += header.key().length() + (header.value() == null ? 0L : header.value().length);
+        }
+        return bytes;
+    }
+
+    private void printRow(DecodedRecord record) {
         List<String> cells = new ArrayList<>();
         parts.forEach(part -> cells.add(part.of(record).in(csv)));
         if (!fields.isEmpty()) {
@@ -50,19 +96,12 @@ final class CsvExport implements RecordSink {
         csv.row(cells);
     }
 
-    @Override
-    public void finish() {
-        if (!hasHeader) {
-            printHeader();
-        }
-    }
-
     private void printHeader() {
         hasHeader = true;
         if (addsValue && fields.isEmpty()) {
             parts.add(RecordPart.named("value").orElseThrow());
         }
-        List<String> named = parts.stream().map(RecordPart::name).toList();
+        List<String> named = parts.stream().map(RecordPart::plainName).toList();
         csv.row(Stream.concat(named.stream(), fields.stream().map(field -> OF_VALUE + field))
                 .map(name -> csv.text(title(name, named)))
                 .toList());
@@ -94,7 +133,7 @@ final class CsvExport implements RecordSink {
                 ExitCode.FAILED,
                 "the value at " + record.stored().topicPartition() + ":"
                         + record.stored().offset() + " " + cause
-                        + ", unlike the first, which gave the columns; the output is incomplete",
+                        + ", unlike the first values, which gave the columns; the output is incomplete",
                 "--columns chooses them, as in --columns key,value or --columns value.id,value.total");
     }
 }

@@ -2,7 +2,9 @@ package io.minikafka.cli.records;
 
 import io.minikafka.cli.csv.CsvSettings;
 import io.minikafka.cli.csv.DecimalMark;
+import io.minikafka.cli.csv.Quoted;
 import io.minikafka.cli.failure.CliException;
+import io.minikafka.cli.terminal.Choice;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -46,6 +48,20 @@ final class CsvOptions {
     private List<String> textColumns = List.of();
 
     @Option(
+            names = "--null",
+            paramLabel = "TEXT",
+            description = "A cell with this text, such as NA, has no value, like a blank one. May be repeated.")
+    private List<String> placeholders = List.of();
+
+    @Option(
+            names = "--quoted",
+            paramLabel = "TYPE",
+            description =
+                    "The type of a cell in quotes: text, as consume --csv writes it, or any. Default: text if the table"
+                            + " quotes its header and all of its text, but has bare numbers or booleans.")
+    private String quoted;
+
+    @Option(
             names = "--decimal",
             paramLabel = "MARK",
             description =
@@ -61,11 +77,13 @@ final class CsvOptions {
     /** Empty unless the input is a table. */
     Optional<CsvSettings> settings() {
         if (!isGiven) {
-            if (Stream.of(delimiter, headerLine, decimal, encoding).anyMatch(Objects::nonNull)
+            if (Stream.of(delimiter, headerLine, quoted, decimal, encoding).anyMatch(Objects::nonNull)
                     || !columns.isEmpty()
-                    || !textColumns.isEmpty()) {
+                    || !textColumns.isEmpty()
+                    || !placeholders.isEmpty()) {
                 throw CliException.usage(
-                        "--delimiter, --header-line, --columns, --text, --decimal and --encoding need --csv", "");
+                        "--delimiter, --header-line, --columns, --text, --null, --quoted, --decimal and --encoding need --csv",
+                        "");
             }
             return Optional.empty();
         }
@@ -79,6 +97,8 @@ final class CsvOptions {
                 Optional.ofNullable(headerLine),
                 columns.stream().map(String::strip).toList(),
                 textColumns,
+                placeholders.stream().map(String::strip).toList(),
+                Optional.ofNullable(quoted).map(typed -> Choice.of("--quoted", typed, Quoted.class, "")),
                 Optional.ofNullable(decimal).map(DecimalMark::of),
                 encoding == null ? StandardCharsets.UTF_8 : charset()));
     }

@@ -1,8 +1,8 @@
 package io.minikafka.cli.records;
 
-import java.nio.charset.StandardCharsets;
 import io.minikafka.common.formats.WireFormat;
 import io.minikafka.consumer.ConsumerRecord;
+import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
 /** A record whose key and value are decoded when they are first needed. */

@@ -34,15 +34,22 @@ record FieldRecords(
     }
 
     static Lookup inJson() {
-        Map<String, JsonField> paths = new HashMap<>();
-        return (field, value, place) -> paths.computeIfAbsent(
-                        field, name -> new JsonField(name.startsWith("[") ? name : "." + name))
-                .in(new String(value, StandardCharsets.UTF_8))
+        Map<String, Optional<JsonField>> paths = new HashMap<>();
+        return (field, value, place) -> paths.computeIfAbsent(field, FieldRecords::named)
+                .flatMap(path -> path.in(new String(value, StandardCharsets.UTF_8)))
                 .orElseThrow(
                         () -> CliException.usage(
                                 place + " has no field " + field,
-                                "name a field of the value, such as id or customer.id; --csv reads a table, and --json-values an array"))
+                                "name a field of the value, such as id, customer.id or [\"a.b\"]; --csv reads a table, and --json-values an array"))
                 .text();
+    }
+
+    /** These options also accept a name in brackets without quotes. */
+    private static Optional<JsonField> named(String field) {
+        String steps = field.startsWith("[") ? field : "." + field;
+        return FieldPath.parse(steps)
+                .or(() -> FieldPath.parse(steps.replace('[', '.').replace("]", "")))
+                .map(JsonField::new);
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.minikafka.cli.records;
 import io.minikafka.cli.records.RecordSource.Place;
 import io.minikafka.cli.terminal.Amount;
 import io.minikafka.producer.ProducerRecord;
+import java.time.Instant;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -16,6 +17,7 @@ final class ImportWarnings {
     private Retention retention; // null until it is needed, because it costs a request
     private long oldestKeptMs = Long.MAX_VALUE;
     private boolean hasToldOfAge;
+    private boolean hasToldOfSeconds;
     private boolean hasToldOfPartitions;
 
     /** @param partitions among how many the records are spread */
@@ -30,6 +32,7 @@ final class ImportWarnings {
     void see(ProducerRecord<byte[], byte[]> record, Place place) {
         if (record.timestamp() != null) {
             warnsOfAge(place, record.timestamp());
+            warnOfSeconds(place, record.timestamp());
         }
         if (!hasToldOfPartitions && record.partition() == null && origin.mayMoveIn(partitions)) {
             hasToldOfPartitions = true;
@@ -44,6 +47,7 @@ final class ImportWarnings {
         if (!hasToldOfAge && timestampMs < oldestKeptMs) {
             oldestKeptMs = timestampMs;
             hasToldOfAge = tell(place.toString(), retention().ofTimestamp(timestampMs, System.currentTimeMillis()));
+            hasToldOfSeconds |= hasToldOfAge && looksLikeSeconds(timestampMs); // that warning says so too
         }
         return hasToldOfAge && retention().isKnown();
     }
@@ -52,6 +56,20 @@ final class ImportWarnings {
     boolean warnsOfSize(long bytes) {
         return tell("the input", retention().ofSize(bytes / partitions))
                 && retention().isExceededBySegment(bytes / partitions);
+    }
+
+    private void warnOfSeconds(Place place, long timestampMs) {
+        if (!hasToldOfSeconds && looksLikeSeconds(timestampMs)) {
+            hasToldOfSeconds = true;
+            warnings.tellAlways(
+                    place + " is from " + Instant.ofEpochMilli(timestampMs) + " (" + timestampMs
+                            + " looks like seconds, but timestamps are milliseconds); jq -c '.timestamp *= 1000' converts them");
+        }
+    }
+
+    /** Ten digits are the years 2001 to 2286 in seconds, and the first months of 1970 in milliseconds. */
+    private static boolean looksLikeSeconds(long timestamp) {
+        return timestamp >= 1_000_000_000L && timestamp < 10_000_000_000L;
     }
 
     private Retention retention() {

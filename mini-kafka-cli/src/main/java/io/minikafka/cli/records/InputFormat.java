@@ -127,7 +127,7 @@ final class InputFormat {
                     ProduceInput.isChecked(bytes) && !schemas.encodesValues(); // a schema checks the types
             return new CsvRecords(
                     table,
-                    new TextInput(name, bytes),
+                    TextInput.keepingCarriageReturns(name, bytes),
                     mayBeProvisional ? CsvTable.Typing.FIRST_PASS : CsvTable.Typing.FIRST_LINES,
                     template);
         };

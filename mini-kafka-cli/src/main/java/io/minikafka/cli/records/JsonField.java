@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** One field of a key or value in JSON. A string has no quotes, and all else is as it was written. What is not JSON has no fields. */
 final class JsonField {
@@ -19,12 +20,10 @@ final class JsonField {
 
     private final TokenFilter path;
 
-    /** @param steps such as {@code .items[0].price} */
-    JsonField(String steps) {
-        this.path = new JsonPointerBasedFilter(steps.replace("~", "~0")
-                .replace("/", "~1")
-                .replaceAll("[.\\[]", "/")
-                .replace("]", ""));
+    JsonField(FieldPath field) {
+        this.path = new JsonPointerBasedFilter(field.steps().stream()
+                .map(step -> "/" + step.name().replace("~", "~0").replace("/", "~1"))
+                .collect(Collectors.joining()));
     }
 
     /** Empty if there is no such field. */

@@ -35,6 +35,7 @@ final class JsonFields {
     private static final Set<String> OF_ORIGIN =
             Set.of("topic", "partition", "offset", "keyAsJson", "keySchemaId", "valueAsJson", "valueSchemaId");
 
+    private static final Set<String> OF_KCAT = Set.of("tstype", "ts", "broker", "payload");
     private static final int MAX_TOKENS = 2_000_000;
     private static final int SHOWN_CHARS = 80;
     private static final JsonFactory WRITERS = new JsonFactory();
@@ -45,6 +46,9 @@ final class JsonFields {
     private final long startByte;
     private final Set<String> givenAsJson = new HashSet<>(); // the paths that have null, an object or an array
     private int tokens;
+    private boolean hasKcatPayload;
+    private byte[] kcatPayload;
+    private Long kcatTimestamp;
 
     JsonFields(JsonParser parser, Place place, InputWarnings warnings) {
         this.parser = parser;
@@ -79,12 +83,18 @@ final class JsonFields {
                 case "key" -> key = bytes("key");
                 case "value" -> value = bytes("value");
                 case "timestamp" -> timestamp = timestamp();
-                case "headers" -> headers = headers();
+                case "headers" -> headers = headers(names.contains("tstype"));
                 case "partition" -> origin.seePartition(parser.skipChildren().getValueAsInt(-1));
                 case "keyAsJson" -> asJson.put("key", decodedForm(decoded, key));
                 case "valueAsJson" -> asJson.put("value", decodedForm(decoded, value));
-                default -> parser.skipChildren();
+                default -> readOther(names);
             }
+        }
+        if (hasKcatPayload && !names.contains("value") && !names.contains("valueAsJson")) {
+            value = kcatPayload;
+            timestamp = names.contains("timestamp") ? timestamp : kcatTimestamp;
+            names.removeAll(OF_KCAT);
+            names.add("value");
         }
         key = chosen("key", key, asJson.get("key"), names, decoded);
         value = chosen("value", value, asJson.get("value"), names, decoded);
@@ -95,6 +105,19 @@ final class JsonFields {
                     place + ".value is missing; allowed: " + BYTES + ", which deletes the key in a compacted topic");
         }
         return template.with(timestamp, key, value, headers);
+    }
+
+    /** {@code kcat -J} has other names for the value and the timestamp, which follow its field {@code tstype}. */
+    private void readOther(Set<String> names) throws IOException {
+        boolean isOfKcat = names.contains("tstype") && !names.contains("value");
+        if (isOfKcat && parser.currentName().equals("payload")) {
+            hasKcatPayload = true;
+            kcatPayload = bytes("payload");
+        } else if (isOfKcat && parser.currentName().equals("ts")) {
+            kcatTimestamp = timestamp();
+        } else {
+            parser.skipChildren();
+        }
     }
 
     /** Reads a field such as {@code valueAsJson}. Null if it is neither encoded nor comparable with the stored bytes. */
@@ -134,21 +157,31 @@ final class JsonFields {
         if (!parser.hasToken(JsonToken.VALUE_NUMBER_INT)
                 || parser.getNumberType() == JsonParser.NumberType.BIG_INTEGER
                 || parser.getLongValue() < -1) {
-            throw notAllowed("timestamp", "the milliseconds since 1970 as an integer, or -1 for now");
+            throw notAllowed(parser.currentName(), "the milliseconds since 1970 as an integer, or -1 for now");
         }
         return parser.getLongValue() < 0 ? null : parser.getLongValue();
     }
 
-    private List<Header> headers() throws IOException {
+    private List<Header> headers(boolean isOfKcat) throws IOException {
         List<Header> headers = new ArrayList<>();
         if (parser.hasToken(JsonToken.START_ARRAY)) {
             while (next() != JsonToken.END_ARRAY) {
-                headers.add(header("headers[" + headers.size() + "]"));
+                String path = "headers[" + headers.size() + "]";
+                headers.add(isOfKcat && parser.hasToken(JsonToken.VALUE_STRING) ? headerOfKcat(path) : header(path));
             }
         } else if (!parser.hasToken(JsonToken.VALUE_NULL)) {
             throw notAllowed("headers", "an array");
         }
         return headers;
+    }
+
+    /** kcat lists names and values in turn. */
+    private Header headerOfKcat(String path) throws IOException {
+        String key = parser.getText();
+        if (next() == JsonToken.END_ARRAY) {
+            throw wrong(place + "." + path + ".value is missing; allowed: a string or null");
+        }
+        return new Header(key, bytes(path + ".value"));
     }
 
     private Header header(String path) throws IOException {

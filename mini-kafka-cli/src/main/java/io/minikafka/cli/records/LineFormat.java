@@ -16,7 +16,8 @@ final class LineFormat implements RecordSink {
     static final String NAMES =
             "{topic}, {partition}, {offset}, {time} in UTC, {timestamp} in milliseconds, {key}, {value}, {headers}, {headers.NAME}, and fields of JSON such as {value.items[0].price}";
 
-    private static final Pattern SPECIAL = Pattern.compile("\\{(\\p{Alpha}[^{}\"]*)}|\\\\([tn{\\\\])");
+    private static final Pattern SPECIAL =
+            Pattern.compile("\\{(\\p{Alpha}(?:" + FieldPath.BRACKETS + "|[^{}\"])*+)}|\\\\([tn{\\\\])");
     private static final byte[] NULL = utf8("null");
 
     private final Output out;

@@ -1,10 +1,10 @@
 package io.minikafka.cli.records;
 
-import java.util.Arrays;
 import io.minikafka.cli.failure.CliException;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.Arrays;
 
 /** Reads lines as bytes, so that binary data stays unchanged. The last line may lack its line feed. */
 final class LineReader implements Lines {

@@ -71,8 +71,6 @@ final class PlainJson {
     /** Whether the bytes have this compact form. */
     static boolean isSame(byte[] bytes, byte[] compact) {
         return Arrays.equals(bytes, compact)
-                || compact(bytes)
-                        .filter(json -> Arrays.equals(json, compact))
-                        .isPresent();
+                || compact(bytes).filter(json -> Arrays.equals(json, compact)).isPresent();
     }
 }

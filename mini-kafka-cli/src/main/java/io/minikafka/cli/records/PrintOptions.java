@@ -63,9 +63,9 @@ final class PrintOptions {
 
     @Option(
             names = "--columns",
-            paramLabel = "PART",
-            split = ",",
-            description = "The columns of --csv: " + RecordPart.NAMES + ". Default: the fields of the first value.")
+            paramLabel = "PART[,PART...]",
+            description =
+                    "The columns of --csv: " + RecordPart.NAMES + ". Default: the fields of the first 1,000 values.")
     private List<String> columns = List.of();
 
     @Option(
@@ -108,6 +108,9 @@ final class PrintOptions {
     private void check(boolean json) {
         if (!csv && (!columns.isEmpty() || decimal != null || spreadsheet)) {
             throw CliException.usage("--columns, --decimal and --spreadsheet need --csv", "");
+        }
+        if (columns.stream().anyMatch(list -> FieldPath.split(list).isEmpty())) {
+            throw CliException.usage("--columns names no column", "allowed: " + RecordPart.NAMES);
         }
         if (csv && (json || template != null)) {
             throw CliException.usage(
@@ -153,7 +156,9 @@ final class PrintOptions {
                         positions ? List.of("topic", "partition", "offset") : List.of(),
                         key ? List.of("key") : List.of(),
                         headers ? List.of("headers") : List.of(),
-                        columns)
+                        columns.stream()
+                                .flatMap(list -> FieldPath.split(list).stream())
+                                .toList())
                 .flatMap(List::stream)
                 .map(name -> RecordPart.ofOption("--columns", name.strip()))
                 .toList();

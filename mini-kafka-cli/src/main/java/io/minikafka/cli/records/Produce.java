@@ -40,7 +40,7 @@ import picocli.CommandLine.Parameters;
         description = {
             "Writes each line of standard input or of a file to a topic, as a record.",
             "With --csv it writes each row of a table as a JSON object, and with --json-values each JSON value or element of an array.",
-            "With --json it reads objects as consume --json prints them, or an array of them. A key or value may be an object itself.",
+            "With --json it reads objects as consume --json or kcat -J prints them, or an array of them. A key or value may be an object itself.",
             "A file is checked before its first record is written; piped input is written as it arrives. The text of a record has at most 64 MiB."
         })
 public final class Produce implements Callable<Integer> {
@@ -82,6 +82,13 @@ public final class Produce implements Callable<Integer> {
             description = "Writes to this partition. Default: chosen by the hash of the key, as by Kafka's clients.")
     private Integer partition;
 
+    @Option(
+            names = "--skip",
+            paramLabel = "N",
+            description =
+                    "Does not write the first N records of the input. It continues an import that was interrupted.")
+    private long skip;
+
     @Option(names = "--create", description = "Creates the topic if it does not exist.")
     private boolean create;
 
@@ -96,6 +103,10 @@ public final class Produce implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
+        if (skip < 0) {
+            throw CliException.usage("--skip is " + skip, "allowed: 0 and above");
+        }
+        streams.interrupts().explain(ProduceLoop::stoppedBeforeWriting);
         RecordTemplate template = new RecordTemplate(
                 topic, partition, key == null ? null : key.getBytes(StandardCharsets.UTF_8), parsedHeaders());
         if (file != null && format.needsNoInput(template)) {
@@ -128,7 +139,8 @@ public final class Produce implements Callable<Integer> {
                     confirm();
                 }
             }
-            long batchSize = limits.orElse(new TopicLimits(topic, List.of())).batchSize(partition == null ? partitions : 1);
+            long batchSize =
+                    limits.orElse(new TopicLimits(topic, List.of())).batchSize(partition == null ? partitions : 1);
             producerSettings.putIfAbsent("batch.size", Long.toString(batchSize));
             ByteArraySerializer bytes = new ByteArraySerializer();
             try (MiniKafkaProducer<byte[], byte[]> producer = new MiniKafkaProducer<>(producerSettings, bytes, bytes)) {
@@ -136,7 +148,7 @@ public final class Produce implements Callable<Integer> {
                         .entrySet()
                         .containsAll(common.producerTimeouts().entrySet());
                 SentRecords records = new SentRecords(producer, Duration.ofMillis(common.timeoutMs()), usesWindow);
-                return new ProduceLoop(streams, new Prompt(streams, readsTypedLines), records, warnings, losses)
+                return new ProduceLoop(streams, new Prompt(streams, readsTypedLines), records, warnings, losses, skip)
                         .run(plainJson.watching(input.records(reader)), input);
             }
         }

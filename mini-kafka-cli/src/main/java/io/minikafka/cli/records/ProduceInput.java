@@ -13,12 +13,14 @@ import java.nio.file.Path;
 final class ProduceInput implements Closeable {
     private final String name;
     private final InputStream in;
+    private final StoppableInput pipe; // null for a regular file, whose reads do not wait
     private long bytesRead;
     private long length = Long.MAX_VALUE; // known after the first pass
 
     private ProduceInput(String name, InputStream in) {
         this.name = name;
         this.in = in;
+        this.pipe = in instanceof FileInputStream ? null : new StoppableInput(in);
     }
 
     /** @param in a {@link FileInputStream} only if it is a regular file */
@@ -37,7 +39,7 @@ final class ProduceInput implements Closeable {
     }
 
     boolean isRegularFile() {
-        return in instanceof FileInputStream;
+        return pipe == null;
     }
 
     /** Whether these bytes, which a reader has got, are those of a file, whose first pass writes no records. */
@@ -62,9 +64,16 @@ final class ProduceInput implements Closeable {
         return length == Long.MAX_VALUE ? text : Progress.bar(bytesRead, length) + "  " + text;
     }
 
+    /** Makes a read of a pipe or terminal throw an {@link java.io.InterruptedIOException}. Any thread may call it. */
+    void stop() {
+        if (pipe != null) {
+            pipe.stop();
+        }
+    }
+
     @Override
     public void close() throws IOException {
-        in.close();
+        (pipe == null ? in : pipe).close();
     }
 
     /** Counts the bytes, and leaves the input open. */
@@ -81,6 +90,9 @@ final class ProduceInput implements Closeable {
 
         @Override
         public int read(byte[] into, int offset, int most) throws IOException {
+            if (pipe != null) {
+                return pipe.read(into, offset, most);
+            }
             int count = bytesRead == length ? -1 : in.read(into, offset, (int) Math.min(most, length - bytesRead));
             bytesRead += Math.max(0, count);
             return count;

@@ -3,6 +3,7 @@ package io.minikafka.cli.records;
 import io.minikafka.cli.failure.CliException;
 import io.minikafka.cli.failure.ExitCode;
 import io.minikafka.cli.terminal.Amount;
+import io.minikafka.cli.terminal.Interrupts;
 import io.minikafka.cli.terminal.Progress;
 import io.minikafka.cli.terminal.Streams;
 import io.minikafka.common.QueueHeaders;
@@ -10,9 +11,10 @@ import io.minikafka.common.record.Header;
 import io.minikafka.common.text.TextException;
 import io.minikafka.producer.ProducerRecord;
 import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.util.Optional;
 
-/** Sends records until they end or one cannot be written. Shows the progress, or prompts a person. */
+/** Sends records until they end, one cannot be written, or the user stops the command. Shows the progress, or prompts a person. */
 final class ProduceLoop {
     private final Streams streams;
     private final Prompt prompt;
@@ -20,8 +22,18 @@ final class ProduceLoop {
     private final Progress progress;
     private final InputWarnings warnings;
     private final ImportWarnings losses;
+    private final long skip;
+    private long skipped;
 
-    ProduceLoop(Streams streams, Prompt prompt, SentRecords records, InputWarnings warnings, ImportWarnings losses) {
+    /** @param skip how many records at the start are not sent */
+    ProduceLoop(
+            Streams streams,
+            Prompt prompt,
+            SentRecords records,
+            InputWarnings warnings,
+            ImportWarnings losses,
+            long skip) {
+        this.skip = skip;
         this.losses = losses;
         this.warnings = warnings;
         this.streams = streams;
@@ -39,11 +51,19 @@ final class ProduceLoop {
     int run(RecordSource source, ProduceInput input) throws IOException {
         CliException badLine = null;
         boolean allRead = false;
+        streams.interrupts()
+                .explain(() -> Interrupts.stopped(
+                        "stopped with " + Amount.count(records.written(), "record")
+                                + " acknowledged; others may have been written too",
+                        ""));
+        streams.interrupts().on(input::stop);
         prompt.begin();
         try {
             allRead = sendAll(source, input);
         } catch (CliException e) {
             badLine = e;
+        } catch (InterruptedIOException e) {
+            allRead = false;
         } catch (TextException e) {
             badLine = new CliException(ExitCode.USAGE, e.getMessage(), InputFormat.RAW_HINT, e);
         }
@@ -58,17 +78,50 @@ final class ProduceLoop {
                     badLine.next(),
                     badLine);
         }
+        if (!allRead) {
+            throw stopped();
+        }
+        if (skipped < skip) {
+            throw CliException.usage(
+                    "--skip is " + skip + ", but the input has " + Amount.count(skipped, "record")
+                            + "; nothing was written",
+                    "");
+        }
         report();
         return ExitCode.OK;
     }
 
-    /** Returns whether all lines were read, because none failed before. */
+    /** All records that were sent are acknowledged, so their number says where the rest begins. */
+    private CliException stopped() {
+        long written = records.written();
+        return records.last()
+                .map(last -> Interrupts.stopped(
+                        "stopped after " + last + ": " + Amount.count(written, "record")
+                                + (written == 1 ? " was" : " were") + " written, and no later " + last.unit(),
+                        prompt.isInteractive()
+                                ? ""
+                                : "the same command and input with --skip " + (skip + written) + " writes the rest"))
+                .orElseGet(ProduceLoop::stoppedBeforeWriting);
+    }
+
+    static CliException stoppedBeforeWriting() {
+        return Interrupts.stopped("stopped before any record was written", "");
+    }
+
+    /** Returns whether all lines were read, because none failed before and the user has not stopped the command. */
     private boolean sendAll(RecordSource source, ProduceInput input) throws IOException {
         while (!records.hasFailed()) {
             prompt.next();
             Optional<ProducerRecord<byte[], byte[]>> record = source.next();
             if (record.isEmpty()) {
                 return true;
+            }
+            if (streams.interrupts().happened()) {
+                return false;
+            }
+            if (skipped < skip) {
+                skipped++;
+                continue;
             }
             checkTimes(record.get(), source);
             RecordSource.Place place = source.place();

@@ -10,14 +10,20 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
-/** A part of each record, as {@code --format}, {@code --columns} and {@code --count-by} name it. */
-record RecordPart(String name, Function<DecodedRecord, Cell> reader) {
+/**
+ * A part of each record, as {@code --format}, {@code --columns} and {@code --count-by} name it.
+ *
+ * @param path the names from the record down to the field, without the indexes of arrays
+ */
+record RecordPart(String name, List<String> path, Function<DecodedRecord, Cell> reader) {
     static final String NAMES =
-            "topic, partition, offset, time, timestamp, key, value, headers, headers.NAME, and fields of JSON such as value.items[0].price";
+            "topic, partition, offset, time, timestamp, key, value, headers, headers.NAME, and fields of JSON such as value.items[0].price or value[\"unit price\"]";
 
     private static final String HEADER = "headers.";
-    private static final Pattern FIELD = Pattern.compile("(key|value)((?:\\.[^.\\[\\]]+|\\[[0-9]+])+)");
+    private static final Pattern FIELD = Pattern.compile("(?s)(key|value|headers)(.+)");
+    private static final Pattern QUOTED_STEP = Pattern.compile("\\w+" + FieldPath.BRACKETS);
     private static final Pattern NUMBER = Pattern.compile("-?(0|[1-9]\\d*)(\\.\\d+([eE][+-]?\\d+)?)?");
     private static final int MAX_NUMBER_BYTES = 40;
 
@@ -32,9 +38,12 @@ record RecordPart(String name, Function<DecodedRecord, Cell> reader) {
             case "key" -> record -> whole(record.key());
             case "value" -> record -> whole(record.value());
             case "headers" -> record -> headers(record.stored().headers());
-            default -> name.startsWith(HEADER) ? header(name.substring(HEADER.length())) : field(name);
+            default -> null;
         };
-        return Optional.ofNullable(reader).map(found -> new RecordPart(name, found));
+        if (reader != null) {
+            return Optional.of(new RecordPart(name, List.of(name), reader));
+        }
+        return name.startsWith(HEADER) ? Optional.of(header(name, name.substring(HEADER.length()))) : field(name);
     }
 
     static RecordPart ofOption(String option, String name) {
@@ -45,11 +54,10 @@ record RecordPart(String name, Function<DecodedRecord, Cell> reader) {
         return reader.apply(record);
     }
 
-    /** The names from the record down to the field, without the indexes of arrays. */
-    List<String> path() {
-        return name.startsWith(HEADER)
-                ? List.of("headers", name.substring(HEADER.length()))
-                : List.of(name.replaceAll("\\[\\d+]|\\.\\d+(?=[.\\[]|$)", "").split("\\.", -1));
+    /** The name, in which {@code value["unit price"]} becomes {@code value.unit price}. */
+    String plainName() {
+        boolean isOneQuotedStep = path.size() == 2 && QUOTED_STEP.matcher(name).matches();
+        return isOneQuotedStep ? String.join(".", path) : name;
     }
 
     private static Cell time(long timestampMs) {
@@ -63,22 +71,37 @@ record RecordPart(String name, Function<DecodedRecord, Cell> reader) {
         return new Cell(shown, mayBeNumber && NUMBER.matcher(data.text()).matches());
     }
 
-    private static Function<DecodedRecord, Cell> header(String key) {
-        return record -> Optional.ofNullable(record.stored().headers().lastHeader(key))
-                .map(header -> new Cell(header.value(), false))
-                .orElse(Cell.NONE);
+    private static RecordPart header(String name, String key) {
+        return new RecordPart(
+                name,
+                List.of("headers", key),
+                record -> Optional.ofNullable(record.stored().headers().lastHeader(key))
+                        .map(header -> new Cell(header.value(), false))
+                        .orElse(Cell.NONE));
     }
 
-    /** Null if the name is no path. */
-    private static Function<DecodedRecord, Cell> field(String name) {
-        Matcher path = FIELD.matcher(name);
-        if (!path.matches()) {
-            return null;
+    private static Optional<RecordPart> field(String name) {
+        Matcher parts = FIELD.matcher(name);
+        return parts.matches()
+                ? FieldPath.parse(parts.group(2)).flatMap(steps -> field(name, parts.group(1), steps))
+                : Optional.empty();
+    }
+
+    private static Optional<RecordPart> field(String name, String root, FieldPath steps) {
+        List<String> path =
+                Stream.concat(Stream.of(root), steps.names().stream()).toList();
+        if (root.equals("headers")) {
+            return steps.steps().size() == 1 && path.size() == 2
+                    ? Optional.of(header(name, path.get(1)))
+                    : Optional.empty();
         }
-        JsonField field = new JsonField(path.group(2));
-        boolean isOfKey = path.group(1).equals("key");
-        return record ->
-                field.in((isOfKey ? record.key() : record.value()).text()).orElse(Cell.NONE);
+        JsonField field = new JsonField(steps);
+        boolean isOfKey = root.equals("key");
+        return Optional.of(new RecordPart(
+                name,
+                path,
+                record -> field.in((isOfKey ? record.key() : record.value()).text())
+                        .orElse(Cell.NONE)));
     }
 
     private static Cell headers(Iterable<Header> headers) {

@@ -45,6 +45,10 @@ final class RecordPrinter {
         }
     }
 
+    void printHeld() {
+        sink.printHeld();
+    }
+
     void finish() {
         sink.finish();
         if (sampled > 0 && sampled < SAMPLE_RECORDS) {

@@ -6,6 +6,9 @@ import java.util.List;
 interface RecordSink {
     void add(DecodedRecord record);
 
+    /** Prints the records that {@link #add} has held back, because the user or a commit cannot wait for more. */
+    default void printHeld() {}
+
     /** Called after the last record, unless the command has failed or was interrupted. */
     default void finish() {}
 

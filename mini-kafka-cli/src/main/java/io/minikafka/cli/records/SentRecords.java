@@ -8,6 +8,7 @@ import io.minikafka.common.acl.AclOperation;
 import io.minikafka.producer.MiniKafkaProducer;
 import io.minikafka.producer.ProducerRecord;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.LongStream;
 
@@ -83,6 +84,11 @@ final class SentRecords {
 
     long written() {
         return written.get();
+    }
+
+    /** Empty until a record is sent. */
+    Optional<Place> last() {
+        return Optional.ofNullable(last);
     }
 
     /** Waits until each record was written or has failed. */

@@ -1,6 +1,5 @@
 package io.minikafka.cli.records;
 
-import java.util.stream.LongStream;
 import io.minikafka.admin.ConfigEntry;
 import io.minikafka.cli.failure.CliException;
 import io.minikafka.cli.failure.ExitCode;
@@ -9,7 +8,7 @@ import io.minikafka.producer.ProducerConfig;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.stream.LongStream;
 
 /** The configs of a topic for which the broker refuses a record. A config that is not known refuses nothing. */
 final class TopicLimits {
@@ -34,9 +33,12 @@ final class TopicLimits {
      * buffer needs room for several in each partition. The producer splits a batch that exceeds a limit which is not known here.
      */
     long batchSize(int partitions) {
-        long wanted = Math.max(Long.parseLong(ProducerConfig.BATCH_SIZE.defaultText()), OPEN_BATCHES_BYTES / partitions);
+        long wanted =
+                Math.max(Long.parseLong(ProducerConfig.BATCH_SIZE.defaultText()), OPEN_BATCHES_BYTES / partitions);
         return configs.containsKey(MAX_BYTES)
-                ? LongStream.of(wanted, LARGEST_BATCH_BYTES, number(MAX_BYTES), number("segment.bytes")).min().orElseThrow()
+                ? LongStream.of(wanted, LARGEST_BATCH_BYTES, number(MAX_BYTES), number("segment.bytes"))
+                        .min()
+                        .orElseThrow()
                 : Math.min(wanted, LARGEST_UNCHECKED_BATCH_BYTES);
     }
 

@@ -15,6 +15,7 @@ final class ConditionFieldsTest {
             value.items.exists(i, i.Sku == 'a')     | value.items.Sku; did you mean sku?
             has(value["unit price"])                | value["unit price"]; value has invoice_id, items, note
             value.note == null && key == 'k'        | ``
+            value["a\\"b"] == 1                      | value["a\\"b"]; value has invoice_id, items, note
             key.id == 1                             | key.id; key has no fields
             headers['trace_id'] == 'a'              | headers.trace_id; did you mean trace-id?
             """)

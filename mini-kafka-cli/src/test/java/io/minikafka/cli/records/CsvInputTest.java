@@ -35,7 +35,7 @@ final class CsvInputTest {
                 "zip|total|note~75011|1219.06|a, é~zip|total|note~01067|12.50|'b~''c'~"
             })
     void aTableAsSpreadsheetsSaveItGivesTheResultOfACleanOne(String table) throws IOException {
-        String windows = "\uFEFF" + text(table).replace("\n", "\r\n");
+        String windows = "\uFEFF" + text(table).replace("\n", "\r\n").replace("b\r\n", "b\n"); // as Excel
         for (byte[] bytes : List.of(
                 text(table).getBytes(UTF_8), windows.getBytes(UTF_8), windows.getBytes(StandardCharsets.UTF_16LE))) {
             assertThat(values(bytes, ""))
@@ -84,6 +84,55 @@ final class CsvInputTest {
         assertThatThrownBy(() -> values(text(table).getBytes(UTF_8), options))
                 .isInstanceOf(CliException.class)
                 .hasMessageContaining(text(message));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            'a','b'~'75011',1 | | {'a':'75011','b':1}
+            'a','b'~'',1~'x','' | | {'a':'','b':1}{'a':'x','b':null}
+            'a','b'~'[1]',true~'[2',false | | {'a':'[1]','b':true}{'a':'[2','b':false}
+            'a','b'~'[1]',1 | --text a | {'a':'[1]','b':1}
+            'a','b'~'75011',1 | --quoted any | {'a':75011,'b':1}
+            'a','b'~'75011','1' | | {'a':75011,'b':1}
+            'a','b'~'75011','1' | --quoted text | {'a':'75011','b':'1'}
+            a,b~'75011',1 | | {'a':75011,'b':1}
+            'a','b','c'~'75011',1,x | | {'a':75011,'b':1,'c':'x'}
+            'a','b'~'1,234.5',1~7,2 | | {'a':1234.5,'b':1}{'a':7,'b':2}
+            'a','b'~'1,5',1 | --decimal , | {'a':1.5,'b':1}
+            a,b~NA,x~2,- | --null NA --null - | {'a':null,'b':'x'}{'a':2,'b':null}
+            'a','b'~'NA',NA~'7',2 | --null NA | {'a':'NA','b':null}{'a':'7','b':2}
+            """)
+    void quotesAndPlaceholdersShowTheType(String table, String options, String expected) throws IOException {
+        assertThat(values(text(table).getBytes(UTF_8), options)).isEqualTo(expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            "a"~"75011"           | --quoted text
+            "a"~"x"~"'+49 30"     | --quoted text
+            "a"~"[1]"             | --quoted text
+            \uFEFF"a","b"~"'01067",1 | --spreadsheet
+            a~1~NA                | --null NA
+            """)
+    void aCellThatMayNotBeWhatWasExportedIsReported(String table, String advice) throws IOException {
+        values(table.replace('~', '\n').getBytes(UTF_8), "");
+
+        assertThat(warnings.toString(UTF_8)).contains(advice).hasLineCount(1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"\n", "\r\n", "\r"})
+    void lineEndsInsideQuotesStayAsTheyAre(String end) throws IOException {
+        String table = "sep=;" + end + "a;b" + end + "\"1\r\n2\r3\n4\";x" + end + ("y;z" + end).repeat(1000);
+
+        assertThat(values(table.getBytes(UTF_8), ""))
+                .isEqualTo("{'a':'1\\r\\n2\\r3\\n4','b':'x'}" + "{'a':'y','b':'z'}".repeat(1000));
+    }
+
+    @Test
+    void aCarriageReturnInTheLastCellDoesNotJoinRows() throws IOException {
+        assertThat(values(text("a~'x\r'~12' pizza\r~'''\ry'~z").getBytes(UTF_8), ""))
+                .isEqualTo("{'a':'x\\r'}{'a':'12\\' pizza'}{'a':'\\'\\ry'}{'a':'z'}");
     }
 
     @Test

@@ -89,6 +89,23 @@ final class InputFormatTest {
     }
 
     @Test
+    void jsonMayComeFromKcat() throws IOException {
+        String start =
+                "{\"topic\":\"w\",\"partition\":0,\"offset\":0,\"tstype\":\"create\",\"ts\":1798939187354,\"broker\":1,";
+        String line = start + "\"headers\":[\"a\",\"b\",\"n\",null],\"key\":\"k\",\"payload\":\"v\"}\n";
+
+        assertThat(pairs(line + start + "\"key\":\"k\",\"payload\":null}", JSON))
+                .containsExactly("k|v", "k|null");
+        assertThat(first(line, JSON).timestamp()).isEqualTo(1798939187354L);
+        assertThat(first(line, JSON).headers())
+                .containsExactly(ALWAYS, new Header("a", "b".getBytes(UTF_8)), new Header("n", null));
+        assertThat(warnings.size()).isZero();
+        assertThatThrownBy(() -> pairs(line.replace(",null]", "]"), JSON)).hasMessageContaining("headers[1].value");
+        assertThat(pairs(start + "\"payload\":\"v\",\"value\":\"edited\"}", JSON))
+                .containsExactly("null|edited");
+    }
+
+    @Test
     void theFirstSeparatorEndsTheKey() throws IOException {
         assertThat(pairs("k::v::w", "-k", "::")).containsExactly("k|v::w");
     }

@@ -16,8 +16,10 @@ import org.junit.jupiter.api.Test;
 /** Compares the fast paths of {@code consume --json} with Jackson, byte for byte. */
 final class JsonOutputTest {
     private static final List<String> PIECES = List.of(
-            "a", " ", "é", "東", "😀", "\uFFFD", "\u007f", "\\\"", "\\\\", "\\n", "\\b", "\\f", "\\/", "\\u00e9", "\\u001f", "\\ud800");
-    private static final List<String> LITERALS = List.of("0", "-0", "12", "-1.50", "1e5", "1.5E-7", "true", "false", "null");
+            "a", " ", "é", "東", "😀", "\uFFFD", "\u007f", "\\\"", "\\\\", "\\n", "\\b", "\\f", "\\/", "\\u00e9",
+            "\\u001f", "\\ud800");
+    private static final List<String> LITERALS =
+            List.of("0", "-0", "12", "-1.50", "1e5", "1.5E-7", "true", "false", "null");
     private static final String DAMAGE = "{}[],:\"\\ 0.-+e\t\n\r\b\f\0\u001f\u0080\u00c0\u00ed\u00f0\u00ff";
 
     private final Random random = new Random(Seeds.one());
@@ -84,13 +86,21 @@ final class JsonOutputTest {
                 + switch (random.nextInt(levels == 0 ? 2 : 4)) {
                     case 0 -> string();
                     case 1 -> LITERALS.get(random.nextInt(LITERALS.size()));
-                    case 2 -> Stream.generate(() -> value(levels - 1)).limit(members).collect(Collectors.joining(",", "[", "]"));
-                    default -> Stream.generate(() -> string() + space + ":" + value(levels - 1)).limit(members).collect(Collectors.joining(",", "{", "}"));
+                    case 2 ->
+                        Stream.generate(() -> value(levels - 1))
+                                .limit(members)
+                                .collect(Collectors.joining(",", "[", "]"));
+                    default ->
+                        Stream.generate(() -> string() + space + ":" + value(levels - 1))
+                                .limit(members)
+                                .collect(Collectors.joining(",", "{", "}"));
                 }
                 + space;
     }
 
     private String string() {
-        return random.ints(random.nextInt(4), 0, PIECES.size()).mapToObj(PIECES::get).collect(Collectors.joining("", "\"", "\""));
+        return random.ints(random.nextInt(4), 0, PIECES.size())
+                .mapToObj(PIECES::get)
+                .collect(Collectors.joining("", "\"", "\""));
     }
 }

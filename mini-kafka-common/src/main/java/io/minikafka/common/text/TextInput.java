@@ -39,6 +39,7 @@ public final class TextInput extends InputStream {
     private boolean atLineStart = true;
     private boolean afterCarriageReturn;
     private int heldOfMark;
+    private boolean hadMark;
 
     private interface Chunks {
         /** Waits for some bytes. Returns none at the end. */
@@ -62,6 +63,11 @@ public final class TextInput extends InputStream {
     /** The same for text in which a CR may be data. Each CR stays as it is, and only a line feed begins a new line. */
     public static TextInput keepingCarriageReturns(String name, InputStream in) {
         return new TextInput(name, in, true);
+    }
+
+    /** Whether a byte-order mark was skipped so far. */
+    public boolean hadMark() {
+        return hadMark;
     }
 
     @Override
@@ -156,6 +162,7 @@ public final class TextInput extends InputStream {
         for (byte next : chunk) {
             if (atLineStart && next == MARK[heldOfMark]) {
                 heldOfMark = (heldOfMark + 1) % MARK.length;
+                hadMark |= heldOfMark == 0;
                 afterCarriageReturn = false;
                 continue;
             }

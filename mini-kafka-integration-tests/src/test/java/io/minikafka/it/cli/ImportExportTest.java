@@ -109,8 +109,8 @@ final class ImportExportTest extends CliTestBase {
         }
         ok(command("configs set old retention.ms=-1 retention.bytes=2"));
         assertThat(command("produce old --json -F " + path).err())
-                .contains("retention.bytes=-1")
-                .hasLineCount(1);
+                .contains("retention.bytes=-1", "looks like seconds")
+                .hasLineCount(2);
         assertThat(run("n\n", PERSON, "produce", "old", "-F", path).status()).isZero();
         ok(command("configs set old segment.bytes=1MiB"));
         String large = file("large.txt", ("x".repeat(1000) + "\n").repeat(1100));
@@ -153,7 +153,79 @@ final class ImportExportTest extends CliTestBase {
         assertThat(out("consume sheet --csv -n 3")).isEqualTo("`'=a`,`b`\n-32.5,`' =1+``1`\n,`01067`\ntrue,`'@x`\n");
         assertThat(out("consume sheet --csv -n 1 --spreadsheet --separator ; --decimal , --columns offset,value.=a"))
                 .isEqualTo("\uFEFF`offset`;`'=a`\n0;-32,5\n");
-        assertFails(command("consume sheet --csv"), 1, "consume: the value at sheet-0:3 has the field c");
+    }
+
+    @Test
+    void theFirstThousandValuesGiveTheColumns() {
+        ok(pipe("{`a`:1}\n" + "{`b`:2}\n".repeat(998) + "{`c`:3,`a`:4}\n{`late`:5}", "produce optional --create"));
+
+        assertThat(out("consume optional --csv -n 1000"))
+                .startsWith("`a`,`b`,`c`\n1,,\n,2,\n")
+                .endsWith("4,,3\n");
+        assertThat(out("consume optional --csv -n 2 -g sampling")).isEqualTo("`a`,`b`\n1,\n,2\n");
+        assertFails(command("consume optional --csv"), 1, "consume: the value at optional-0:1000 has the field late");
+    }
+
+    @Test
+    void allOptionsNameAFieldAsAConditionDoes() {
+        String value = "{\"unit price\":2,\"Sepal.Length\":5.1,\"a,b\":{\"c\\\"}]\":[7]}}";
+        produce("names", value, "--create", "--key-field", "[\"Sepal.Length\"]");
+        String nested = "value['a,b'][\"c\\\"}]\"][0]";
+
+        assertThat(ok(run(
+                                "consume",
+                                "names",
+                                "--csv",
+                                "--where",
+                                nested + " == 7",
+                                "--columns",
+                                "key,value[\"unit price\"],value['Sepal.Length']," + nested))
+                        .out())
+                .startsWith("\"key\",\"unit price\",\"Sepal.Length\",")
+                .endsWith("\n5.1,2,5.1,7\n");
+        assertThat(ok(run("consume", "names", "--count-by", "value[\"unit price\"]"))
+                        .out())
+                .isEqualTo("COUNT  UNIT PRICE\n    1  2\n");
+        assertThat(ok(run("consume", "names", "--format", "{\"n\":{" + nested + "},\"p\":{value.unit price}}"))
+                        .out())
+                .isEqualTo("{\"n\":7,\"p\":2}\n");
+        assertThat(run("consume", "names", "--count-by", "headers[\"trace-id\"]")
+                        .err())
+                .contains("no record has headers[\"trace-id\"]");
+    }
+
+    @Test
+    void timestampsInSecondsAreReportedEvenIfRetentionKeepsThem() throws IOException {
+        createWithoutRetention("seconds", 1);
+        String records = "{`timestamp`:5,`value`:`a`}\n" + "{`timestamp`:1700000000,`value`:`b`}\n".repeat(2);
+
+        for (Ran ran : List.of(
+                pipe(records, "produce seconds --json"),
+                command("produce seconds --json -F " + file("s.jsonl", records)))) {
+            assertThat(ran.status()).isZero();
+            assertThat(ran.err())
+                    .contains("line 2 ", "1700000000 looks like seconds")
+                    .hasLineCount(1);
+        }
+    }
+
+    @Test
+    void anExportWarnsOfRecordsThatMayStillBeAborted() {
+        produce("open", "plain", "--create");
+        StringSerializer text = new StringSerializer();
+        try (var producer = new MiniKafkaProducer<>(
+                Map.of("bootstrap.servers", address(), "transactional.id", "open"), text, text)) {
+            producer.initTransactions();
+            producer.beginTransaction();
+            producer.send(new ProducerRecord<>("open", "undecided")).join();
+
+            assertThat(command("consume open --json").err())
+                    .contains("open transaction", "open-0", "read_committed")
+                    .hasLineCount(1);
+            ok(command("consume open --json -n 1"));
+            ok(command("consume open --json --isolation-level read_uncommitted"));
+            producer.commitTransaction();
+        }
     }
 
     @Test

@@ -23,7 +23,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Tag("browser")
 final class ConsoleCsvTest extends ConsoleTestBase {
     private static final String TEXTS = "32.50|-1|-2.5|1e5|1.5e3|123456789012345|1234567890123456|true|null|[1]|01067|"
-            + "=1+1| =1|＝1|+1|-1+1|@a|'a|1-2|MARCH1|2027-01-01|2027-01-01T10:15:00Z|Zoë, 東京||" + "x".repeat(32_001);
+            + "=1+1| =1|＝1|+1|-1+1|@a|'a|'+1|'-5|1-2|MARCH1|2027-01-01|2027-01-01T10:15:00Z|Zoë, 東京||"
+            + "x".repeat(32_001);
 
     @ParameterizedTest
     @CsvSource({"plain,--csv", "comma,--csv --spreadsheet"})

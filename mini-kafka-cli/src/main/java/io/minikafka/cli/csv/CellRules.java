@@ -1,0 +1,142 @@
+package io.minikafka.cli.csv;
+
+import io.minikafka.cli.failure.CliException;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+
+/**
+ * What quotes and placeholders mean in one table. Quotes mark text if the header has them, and the first rows have bare numbers or booleans
+ * but no bare text. If all cells have quotes, they may mean nothing, and a cell whose value depends on that is reported.
+ */
+final class CellRules {
+    private static final Pattern NUMBER = Pattern.compile("-?\\d[\\d.,]*([eE][+-]?\\d+)?");
+    private static final Pattern NO_TEXT = Pattern.compile("(?i)-?\\d.*|true|false");
+
+    private final Optional<Quoted> quoted; // empty if the table does not show it
+    private final List<String> placeholders;
+    private final boolean mayBeForSpreadsheet;
+    private final Consumer<String> warnings;
+    private boolean hasWarned;
+
+    private CellRules(Optional<Quoted> quoted, List<String> placeholders, boolean hasMark, Consumer<String> warnings) {
+        this.quoted = quoted;
+        this.placeholders = placeholders;
+        this.mayBeForSpreadsheet = hasMark;
+        this.warnings = warnings;
+    }
+
+    /** @param hasMark whether the table begins with a byte-order mark */
+    static CellRules of(byte[] head, boolean hasMark, CsvLayout layout, CsvSettings settings, Consumer<String> warnings)
+            throws IOException {
+        Optional<Quoted> quoted = settings.quoted().isPresent() ? settings.quoted() : detect(head, layout, settings);
+        return new CellRules(quoted, settings.placeholders(), hasMark, warnings);
+    }
+
+    private static Optional<Quoted> detect(byte[] head, CsvLayout layout, CsvSettings settings) throws IOException {
+        CsvRows rows = new CsvRows(new ByteArrayInputStream(head), layout.delimiter(), StandardCharsets.ISO_8859_1);
+        CsvRow row = rows.row();
+        BitSet bare = new BitSet(); // the columns with bare numbers or booleans
+        BitSet delimited = new BitSet(); // those with numbers that need quotes, because they contain the delimiter
+        try {
+            if (!settings.hasHeader() || !hasQuotedHeader(rows, layout)) {
+                return Optional.of(Quoted.ANY);
+            }
+            while (rows.next()) {
+                for (int cell = 0; cell < row.cells(); cell++) {
+                    String text = row.text(cell).strip();
+                    if (row.isQuoted(cell)) {
+                        if (text.indexOf(layout.delimiter()) >= 0
+                                && NUMBER.matcher(text).matches()) {
+                            delimited.set(cell);
+                        }
+                    } else if (!text.isEmpty() && !settings.placeholders().contains(text)) {
+                        if (!NO_TEXT.matcher(text).matches()) {
+                            return Optional.of(Quoted.ANY);
+                        }
+                        bare.set(cell);
+                    }
+                }
+            }
+        } catch (CliException e) {
+            // The head may end inside a cell. A real mistake is reported when its row is read.
+        }
+        boolean markIsDelimiter = settings.decimal()
+                .filter(mark -> mark.sign == layout.delimiter())
+                .isPresent();
+        boolean quotesNumbers = markIsDelimiter ? !delimited.isEmpty() : delimited.intersects(bare);
+        return bare.isEmpty() || quotesNumbers ? Optional.empty() : Optional.of(Quoted.TEXT);
+    }
+
+    private static boolean hasQuotedHeader(CsvRows rows, CsvLayout layout) throws IOException {
+        CsvRow row = rows.row();
+        while (rows.next()) {
+            if (row.line() >= layout.firstLine() && row.width() > 0) {
+                return IntStream.range(0, row.width()).allMatch(cell -> row.isQuoted(cell) || row.isBlank(cell));
+            }
+        }
+        return false;
+    }
+
+    /** Whether quotes mark text, so that a bare cell is meant as a number or a boolean. */
+    boolean quotesMarkText() {
+        return quoted.isPresent() && quoted.get() == Quoted.TEXT;
+    }
+
+    /** Whether the quotes of this cell make it text. */
+    boolean isText(CsvRow row, int cell) {
+        return row.isQuoted(cell) && quotesMarkText();
+    }
+
+    /** Whether this cell has quotes of which the meaning is not known, and the user has not been told so. */
+    boolean isInDoubt(CsvRow row, int cell) {
+        return quoted.isEmpty() && !hasWarned && row.isQuoted(cell);
+    }
+
+    /** Whether the cell is blank or a placeholder. */
+    boolean hasNoValue(CsvRow row, int cell) {
+        return row.isBlank(cell)
+                || (!placeholders.isEmpty()
+                        && !isText(row, cell)
+                        && placeholders.contains(row.text(cell).strip()));
+    }
+
+    /** The text of a cell, without the apostrophe that an export has put before a formula. */
+    String text(CsvRow row, int cell, String column) {
+        String text = row.text(cell);
+        if (!text.startsWith("'")) {
+            return text;
+        }
+        boolean isGuarded = CsvOutput.needsApostrophe(text);
+        if (isText(row, cell) && isGuarded) {
+            return text.substring(1);
+        }
+        if (isText(row, cell) && mayBeForSpreadsheet) {
+            warnOnce(row.describe(cell, column)
+                    + ", which keeps its apostrophe; an export comes back unchanged only without --spreadsheet");
+        } else if (isInDoubt(row, cell) && (isGuarded || mayBeForSpreadsheet)) {
+            warnOfQuotes(row.describe(cell, column));
+        }
+        return text;
+    }
+
+    /** @param cell describes one that {@link #isInDoubt}, and that would have another value if its quotes marked text */
+    void warnOfQuotes(String cell) {
+        warnOnce(
+                cell
+                        + ", and its quotes are ignored; --quoted text reads cells as consume --csv writes them, and --quoted any ends this warning");
+    }
+
+    private void warnOnce(String warning) {
+        if (!hasWarned) {
+            hasWarned = true;
+            warnings.accept(warning);
+        }
+    }
+}
