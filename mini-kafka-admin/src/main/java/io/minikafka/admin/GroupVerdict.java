@@ -19,7 +19,7 @@ public final class GroupVerdict {
         EXPIRING,
         /** Members drop out of the group again and again. */
         EVICTED,
-        /** A consumer runs and a record waits, but the committed offset does not move. */
+        /** A record waits, and the consumers hang or keep crashing without getting past it. */
         STALLED,
         /** The lag grows. */
         FALLING_BEHIND,
@@ -82,7 +82,7 @@ public final class GroupVerdict {
         this.told = told;
     }
 
-    /** The most urgent verdict of any partition. */
+    /** The most urgent verdict of any member or partition. */
     public Kind kind() {
         return Kind.of(told.code);
     }

@@ -8,10 +8,15 @@ import java.util.SortedMap;
  *
  * @param memberId the member that caused it, if it was a single one
  * @param detail what happened, for people, with its numbers; cut if it is long
+ * @param pollIntervalMs the {@code max.poll.interval.ms} of a member that left without a reason, otherwise 0
  */
-public record Cause(Kind kind, Optional<String> memberId, String detail) {
+public record Cause(Kind kind, Optional<String> memberId, String detail, int pollIntervalMs) {
     public Cause {
         detail = RequestChecks.oneLine(detail);
+    }
+
+    Cause(Kind kind, Optional<String> memberId, String detail) {
+        this(kind, memberId, detail, 0);
     }
 
     /** The kinds of causes. Their words are part of the protocol: append only. */
@@ -75,6 +80,11 @@ public record Cause(Kind kind, Optional<String> memberId, String detail) {
 
     static Cause revoked(Member member) {
         return of(Kind.REVOKED, member.id(), member.name() + " revoked partitions");
+    }
+
+    /** For a member that gave no reason for leaving. Clients send {@code max.poll.interval.ms} as their rebalance timeout. */
+    Cause unexplained(int rebalanceTimeoutMs) {
+        return new Cause(kind, memberId, detail, rebalanceTimeoutMs);
     }
 
     @Override

@@ -45,7 +45,12 @@ final class ClassicCauses {
                 .filter(reason -> !reason.isEmpty())
                 .distinct()
                 .collect(Collectors.joining("; "));
-        return of(Cause.Kind.LEFT, memberIds, members, " left" + (reasons.isEmpty() ? "" : ": " + reasons));
+        Cause cause = of(Cause.Kind.LEFT, memberIds, members, " left" + (reasons.isEmpty() ? "" : ": " + reasons));
+        return cause.memberId()
+                .filter(id -> reasons.isEmpty())
+                .map(members.members()::get)
+                .map(member -> cause.unexplained(member.rebalanceTimeoutMs()))
+                .orElse(cause);
     }
 
     /** Without ids, members did not join or fetch their assignment in time. */

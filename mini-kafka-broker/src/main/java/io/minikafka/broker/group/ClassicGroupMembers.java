@@ -45,6 +45,7 @@ final class ClassicGroupMembers implements Members {
     private ClassicMembers members;
     private ClassicMembers stored;
     private Cause rebalanceCause = Cause.loaded();
+    private Map<String, Cause> departures = Map.of(); // of stored members, since the group was stored
 
     /** All members continue with what they are assigned, and their sessions begin now. */
     ClassicGroupMembers(String groupId, GroupContext context, GroupJournal journal, ClassicMembers members) {
@@ -290,10 +291,23 @@ final class ClassicGroupMembers implements Members {
         Cause reason = begins ? cause : rebalanceCause;
         long bytes = GroupMemory.bytesOf(next);
         memory.check(bytes, ErrorCode.GROUP_MAX_SIZE_REACHED);
-        store(next, reason);
+        Map<String, Cause> gone = departuresUntil(next, cause);
+        departures = store(next, reason, gone) ? Map.of() : gone;
         memory.set(bytes);
         members = next;
         rebalanceCause = reason;
+    }
+
+    private Map<String, Cause> departuresUntil(ClassicMembers next, Cause cause) {
+        boolean isReplaced = cause.kind() == Cause.Kind.TOOK_OVER;
+        if (next.members().size() >= members.members().size() && !isReplaced) {
+            return departures; // spares the joins of a large group the search
+        }
+        Map<String, Cause> gone = new HashMap<>(departures);
+        stored.members().keySet().stream()
+                .filter(id -> !next.members().containsKey(id))
+                .forEach(id -> gone.putIfAbsent(id, cause));
+        return gone;
     }
 
     /**
@@ -315,16 +329,16 @@ final class ClassicGroupMembers implements Members {
 
     /**
      * Stores the group when a rebalance completes or the last member leaves. A restart during a rebalance loads the previous
-     * generation.
+     * generation. Returns whether it has stored the group.
      */
-    private void store(ClassicMembers next, Cause cause) {
+    private boolean store(ClassicMembers next, Cause cause, Map<String, Cause> gone) {
         boolean ended = next.state() == State.EMPTY
                 && next.generation().id() != stored.generation().id();
         boolean completed = next.state() == State.STABLE
                 && !(next.generation().equals(stored.generation())
                         && next.members().equals(stored.members()));
         if (!ended && !completed) {
-            return;
+            return false;
         }
         long emptySinceMs = ended ? context.clock().epochMillis() : GroupMetadata.NOT_EMPTY;
         journal.write(
@@ -340,8 +354,10 @@ final class ClassicGroupMembers implements Members {
                 owners(next),
                 next.generation().id(),
                 cause,
+                gone,
                 id -> ClassicCauses.name(next.members().containsKey(id) ? next : before, id));
         stored = next;
+        return true;
     }
 
     private void setTimer() {

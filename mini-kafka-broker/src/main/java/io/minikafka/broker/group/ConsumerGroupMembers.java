@@ -390,6 +390,7 @@ public final class ConsumerGroupMembers implements Members {
                 MemberTable.ownersAmong(changes.after()),
                 next.epoch(),
                 reason,
+                Map.of(),
                 id -> next.member(id)
                         .or(() -> before.member(id))
                         .map(Member::name)

@@ -92,6 +92,7 @@ final class GroupJournal {
     /**
      * Partitions have new owners.
      *
+     * @param departures see {@link Rebalance}
      * @param nameOf the name of a member, for people, by the member ids of both maps
      */
     void rebalanced(
@@ -99,9 +100,10 @@ final class GroupJournal {
             Map<TopicPartition, String> owners,
             int epoch,
             Cause cause,
+            Map<String, Cause> departures,
             UnaryOperator<String> nameOf) {
         Rebalance.between(ownersBefore, owners, epoch, cause, context.clock().epochMillis())
-                .map(rebalance -> rebalance.withNames(nameOf))
+                .map(rebalance -> rebalance.withNames(nameOf).withDepartures(departures))
                 .ifPresent(rebalance -> {
                     history.add(rebalance);
                     log.ownershipChanged(rebalance);

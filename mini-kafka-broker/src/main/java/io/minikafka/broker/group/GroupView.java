@@ -1,5 +1,6 @@
 package io.minikafka.broker.group;
 
+import io.minikafka.broker.group.verdict.Departure;
 import io.minikafka.broker.group.verdict.GroupActivity;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.api.DescribeGroups;
@@ -147,13 +148,14 @@ public final class GroupView {
                 group.id(),
                 group.context().clock().epochMillis(),
                 members.size() > 0,
+                members.type() == GroupType.CONSUMER,
                 inUse,
                 commitTimesMs,
-                evictions());
+                departures());
     }
 
-    private Map<TopicPartition, List<GroupActivity.Eviction>> evictions() {
-        return Evictions.in(
+    private Map<TopicPartition, List<Departure>> departures() {
+        return Departures.in(
                 group.journal().history().latest(), group.context().clock().epochMillis());
     }
 
@@ -194,10 +196,9 @@ public final class GroupView {
         SortedSet<TopicPartition> partitions = group.offsets().partitions();
         partitions.addAll(owners.keySet());
         Set<String> wholeTopics = new TreeSet<>(subscribed);
-        if (partitions.isEmpty()) { // its consumers may be evicted before their first commit
-            evictions().forEach((partition, all) -> {
-                if (all.size() >= GroupActivity.REPEATED_EVICTIONS
-                        || all.stream().anyMatch(GroupActivity.Eviction::hangs)) {
+        if (partitions.isEmpty()) { // its consumers may get stuck before their first commit
+            departures().forEach((partition, all) -> {
+                if (Departure.areSuspicious(all)) {
                     wholeTopics.add(partition.topic());
                 }
             });

@@ -301,6 +301,9 @@ final class HeartbeatRules {
                 member.name()
                         + (reason.pollIntervalExceeded() ? " exceeded its max poll interval and left" : " left")
                         + (text.isEmpty() ? "" : ": " + text));
+        if (text.isEmpty()) {
+            cause = cause.unexplained(member.subscription().rebalanceTimeoutMs());
+        }
         Membership next = batching.retargeted(without(List.of(member.id()), now), topics, cause);
         return new Outcome(member.id(), next, cause, "member " + cause);
     }

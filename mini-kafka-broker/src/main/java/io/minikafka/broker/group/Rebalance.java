@@ -16,11 +16,32 @@ import java.util.stream.Stream;
  * @param epoch of the group after it
  * @param moves at least one, in the order of the partitions
  * @param names of the members in {@code moves}, for people, by member id
+ * @param departures by member id, why members went while the rebalance of a classic group was under way
  */
-record Rebalance(long timeMs, int epoch, Cause cause, List<Move> moves, Map<String, String> names) {
+record Rebalance(
+        long timeMs,
+        int epoch,
+        Cause cause,
+        List<Move> moves,
+        Map<String, String> names,
+        Map<String, Cause> departures) {
     Rebalance {
         moves = List.copyOf(moves);
         names = Map.copyOf(names);
+        departures = Map.copyOf(departures);
+    }
+
+    Rebalance(long timeMs, int epoch, Cause cause, List<Move> moves, Map<String, String> names) {
+        this(timeMs, epoch, cause, moves, names, Map.of());
+    }
+
+    /** Why the former owner has lost this partition. */
+    Cause causeOf(Move move) {
+        return move.from().map(departures::get).orElse(cause);
+    }
+
+    Rebalance withDepartures(Map<String, Cause> causes) {
+        return new Rebalance(timeMs, epoch, cause, moves, names, causes);
     }
 
     /** The name of an owner; empty for none. */
@@ -35,7 +56,7 @@ record Rebalance(long timeMs, int epoch, Cause cause, List<Move> moves, Map<Stri
             Stream.concat(move.from().stream(), move.to().stream())
                     .forEach(id -> known.computeIfAbsent(id, newId -> RequestChecks.oneLine(nameOf.apply(newId))));
         }
-        return new Rebalance(timeMs, epoch, cause, moves, known);
+        return new Rebalance(timeMs, epoch, cause, moves, known, departures);
     }
 
     /** A partition that changed its owner. An empty member id means that it had or has none. */

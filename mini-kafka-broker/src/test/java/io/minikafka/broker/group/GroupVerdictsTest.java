@@ -168,9 +168,10 @@ final class GroupVerdictsTest {
                     "billing",
                     nowMs,
                     hasMembers,
+                    false,
                     Set.of("orders"),
-                    Map.of(ORDERS, repeatsCommits ? nowMs : 0),
-                    Evictions.in(rebalances, nowMs));
+                    repeatsCommits ? Map.of(ORDERS, nowMs) : Map.of(),
+                    Departures.in(rebalances, nowMs));
             last = verdicts.judge(group, List.of(lag)).orElseThrow();
             if (codes.isEmpty() || !codes.get(codes.size() - 1).equals(last.code)) {
                 codes.add(last.code);

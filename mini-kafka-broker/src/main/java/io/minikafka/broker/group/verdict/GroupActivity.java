@@ -11,26 +11,17 @@ import java.util.Set;
  *
  * @param topics those that the members subscribe to, or that their topology names
  * @param commitTimesMs of the last commit in each partition; in an empty group, only of commits after its last member left
- * @param evictions oldest first
+ * @param departures oldest first
  */
 public record GroupActivity(
         String groupId,
         long timeMs,
         boolean hasMembers,
+        boolean usesConsumerProtocol,
         Set<String> topics,
         Map<TopicPartition, Long> commitTimesMs,
-        Map<TopicPartition, List<Eviction>> evictions) {
-    /** So many evictions from one partition are a problem. */
-    public static final int REPEATED_EVICTIONS = 3;
-
+        Map<TopicPartition, List<Departure>> departures) {
     private static final long RECENT_COMMIT_MS = 60_000;
-
-    /**
-     * The owner of a partition has dropped out of the group.
-     *
-     * @param hangs whether it stopped polling a while ago, and the partition has had no owner since
-     */
-    public record Eviction(long timeMs, String detail, boolean hangs) {}
 
     /** Consumers that assign partitions themselves are no members, and show only by their commits. */
     boolean hasConsumer(PartitionLag partition) {
@@ -42,7 +33,16 @@ public record GroupActivity(
         return !hasMembers || partition.owner.isPresent() || topics.contains(partition.partition.topic());
     }
 
+    /** Whether an offset was reset, or committed from outside, after the last member left. */
+    boolean hasOutsideCommit() {
+        return !hasMembers && !commitTimesMs.isEmpty();
+    }
+
     long commitTimeMs(PartitionLag partition) {
         return commitTimesMs.getOrDefault(partition.partition, 0L);
+    }
+
+    List<Departure> departuresFrom(PartitionLag partition) {
+        return departures.getOrDefault(partition.partition, List.of());
     }
 }

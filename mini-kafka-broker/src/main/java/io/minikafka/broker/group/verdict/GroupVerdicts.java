@@ -1,9 +1,7 @@
 package io.minikafka.broker.group.verdict;
 
-import io.minikafka.broker.group.verdict.PartitionVerdict.Finding;
 import io.minikafka.common.CopyGroup;
 import io.minikafka.common.Redrive;
-import io.minikafka.common.TopicPartition;
 import io.minikafka.common.api.DescribeGroups;
 import io.minikafka.common.api.PartitionLag;
 import java.util.ArrayList;
@@ -13,21 +11,23 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.ToDoubleFunction;
+import java.util.stream.Collectors;
 
 /**
- * Gives each group the most urgent verdict of its partitions. Every call is also a sample, so requests and metrics share one history.
+ * Gives each group the most urgent verdict of its members and partitions. Every call is also a sample, so requests and metrics share one history.
  * That is only in memory: a new coordinator cannot know whether the consumers were able to commit before.
  *
  * <p>Threads: any.
  */
 public final class GroupVerdicts {
-    /** Of all groups with consumers together. Each takes up to 700 bytes. */
+    /** Of all groups together. Each takes up to 1 KB. Idle groups give way when half of them are in use. */
     static final int MAX_PARTITIONS = 20_000;
 
-    private record Key(String groupId, TopicPartition partition) {}
+    private static final int MAX_NAMED_OFFSETS = 10;
 
     private final Object lock = new Object(); // guards the other fields
-    private final Map<Key, PartitionProgress> histories = new HashMap<>();
+    private final Map<String, GroupHistory> histories = new HashMap<>();
+    private int followed; // the partitions in all histories
     private long prunedMs;
 
     /** Returns empty if the group has nothing to keep up with. */
@@ -35,61 +35,89 @@ public final class GroupVerdicts {
         if (!group.hasMembers() && (group.groupId().endsWith(Redrive.SUFFIX) || CopyGroup.isId(group.groupId()))) {
             return Optional.empty();
         }
+        List<PartitionLag> read = partitions.stream().filter(group::reads).toList();
         List<Finding> findings = new ArrayList<>();
-        List<Trend> trends = new ArrayList<>();
+        Map<MemberProgress, MemberVerdict> members = new HashMap<>();
         synchronized (lock) {
-            prune(group.timeMs());
-            for (PartitionLag partition : partitions) {
-                if (group.reads(partition)) {
-                    Optional<PartitionProgress> progress = follow(group, partition);
-                    progress.flatMap(PartitionProgress::trend).ifPresent(trends::add);
-                    new PartitionVerdict(group, partition, progress).addTo(findings);
-                }
+            GroupHistory history = follow(group, read);
+            for (PartitionLag partition : read) {
+                history.of(partition)
+                        .ifPresent(one ->
+                                one.reader.ifPresent(reader -> members.computeIfAbsent(reader, MemberVerdict::new)
+                                        .add(one.progress)));
             }
+            for (PartitionLag partition : read) {
+                Optional<GroupHistory.Followed> known = history.of(partition);
+                new PartitionVerdict(
+                                group,
+                                partition,
+                                known,
+                                known.flatMap(one -> one.reader).map(members::get))
+                        .addTo(findings);
+            }
+            findings.sort(Comparator.comparing(Finding::code).thenComparingLong(finding -> -finding.weight()));
+            List<Trend> trends = members.values().stream()
+                    .flatMap(member -> member.rates().stream())
+                    .toList();
+            return findings.isEmpty() ? Optional.empty() : Optional.of(verdict(findings, trends));
         }
-        findings.sort(Comparator.comparing(Finding::code).thenComparingLong(finding -> -finding.weight()));
-        return findings.isEmpty() ? Optional.empty() : Optional.of(verdict(findings, trends, group.timeMs()));
+    }
+
+    private GroupHistory follow(GroupActivity group, List<PartitionLag> partitions) {
+        prune(group.timeMs());
+        GroupHistory history = histories.computeIfAbsent(group.groupId(), id -> new GroupHistory());
+        int others = followed - history.size();
+        history.add(group, partitions, MAX_PARTITIONS - others, MAX_PARTITIONS / 2 - others);
+        followed = others + history.size();
+        if (history.size() == 0) {
+            histories.remove(group.groupId());
+        }
+        return history;
     }
 
     private void prune(long nowMs) {
         if (Math.abs(nowMs - prunedMs) > PartitionProgress.MAX_GAP_MS) {
             prunedMs = nowMs;
-            histories.values().removeIf(progress -> progress.isOutdated(nowMs));
+            histories.values().removeIf(history -> history.isOutdated(nowMs));
+            followed = histories.values().stream().mapToInt(GroupHistory::size).sum();
         }
     }
 
-    private Optional<PartitionProgress> follow(GroupActivity group, PartitionLag partition) {
-        boolean isUnused = partition.committedOffset < 0 && partition.owner.isEmpty();
-        if (partition.isLagUnknown() || isUnused || !group.hasConsumer(partition)) {
-            return Optional.empty();
-        }
-        Key key = new Key(group.groupId(), partition.partition);
-        PartitionProgress progress = histories.get(key);
-        if (progress != null) {
-            progress.add(partition, group.timeMs());
-        } else if (histories.size() < MAX_PARTITIONS) {
-            progress = new PartitionProgress(partition, group.timeMs());
-            histories.put(key, progress);
-        }
-        return Optional.ofNullable(progress);
-    }
-
-    private static DescribeGroups.Verdict verdict(List<Finding> findings, List<Trend> trends, long nowMs) {
+    private static DescribeGroups.Verdict verdict(List<Finding> findings, List<Trend> trends) {
         Finding worst = findings.get(0);
         List<Finding> problems = findings.stream()
                 .filter(finding -> finding.code().advice().isPresent())
                 .toList();
-        long alike = problems.stream()
-                .filter(finding -> finding.code() == worst.code())
-                .count();
         return new DescribeGroups.Verdict(
                 worst.code().wireName(),
-                worst.detail().get() + (alike > 1 ? " (" + alike + " partitions are affected)" : ""),
+                worst.detail().get()
+                        + extent(problems.stream()
+                                .filter(finding -> finding.code() == worst.code())
+                                .toList()),
                 worst.code().advice(),
                 perMinute(trends, Trend::readPerMs),
                 perMinute(trends, Trend::writtenPerMs),
                 worst.code() == VerdictCode.CATCHING_UP ? worst.weight() : -1,
-                problems.stream().map(finding -> problem(finding, nowMs)).toList());
+                problems.stream().map(GroupVerdicts::problem).toList());
+    }
+
+    /** A consumer that is stuck at one record stops in all its partitions, and its commits do not show at which. */
+    private static String extent(List<Finding> alike) {
+        if (alike.size() < 2) {
+            return "";
+        }
+        if (alike.get(0).code() != VerdictCode.STALLED) {
+            return " (" + alike.size() + " partitions are affected)";
+        }
+        return alike.stream()
+                .limit(MAX_NAMED_OFFSETS)
+                .map(finding -> finding.partition().partition + ":" + offset(finding))
+                .collect(Collectors.joining(
+                        ", ",
+                        "; the cause is probably at or after one of these offsets: ",
+                        alike.size() > MAX_NAMED_OFFSETS
+                                ? " and " + (alike.size() - MAX_NAMED_OFFSETS) + " more"
+                                : ""));
     }
 
     private static long perMinute(List<Trend> trends, ToDoubleFunction<Trend> perMs) {
@@ -98,13 +126,12 @@ public final class GroupVerdicts {
                 : Math.round(trends.stream().mapToDouble(perMs).sum() * 60_000);
     }
 
-    private static DescribeGroups.Problem problem(Finding finding, long nowMs) {
+    private static DescribeGroups.Problem problem(Finding finding) {
         return new DescribeGroups.Problem(
-                finding.partition().partition,
-                finding.code().wireName(),
-                finding.partition().unread.map(unread -> unread.offset).orElse(-1L),
-                finding.code() == VerdictCode.STALLED || finding.code() == VerdictCode.NOT_COMMITTING
-                        ? nowMs - finding.weight()
-                        : -1);
+                finding.partition().partition, finding.code().wireName(), offset(finding), finding.sinceMs());
+    }
+
+    private static long offset(Finding finding) {
+        return finding.partition().unread.map(unread -> unread.offset).orElse(-1L);
     }
 }

@@ -1,36 +1,34 @@
 package io.minikafka.broker.group.verdict;
 
 import io.minikafka.common.api.PartitionLag;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Optional;
 
-/**
- * The recent history of one group in one partition. It marks the position only when the offset has just moved or no record waits, so
- * the lag that builds up between rare commits is no trend.
- */
+/** The latest sample of one group in one partition, and how it differs from the earlier ones. */
 final class PartitionProgress {
     /** After a longer time without a sample, nobody knows whether a consumer could read. */
     static final long MAX_GAP_MS = 60_000;
 
-    private static final long MARK_INTERVAL_MS = 30_000;
-    private static final int MAX_MARKS = 10;
-    private static final long MIN_PATIENCE_MS = 60_000;
-    private static final long MAX_PATIENCE_MS = 3_600_000;
+    /** A sample comes up to 5 seconds after a commit, which comes up to 5 seconds after the work. */
+    static final long DELAY_MS = 10_000;
 
-    /** A minute more than the default of {@code max.poll.interval.ms}, which limits the time for one batch. */
-    private static final long SILENT_PATIENCE_MS = 360_000;
-
-    private final List<Trend.Mark> marks = new ArrayList<>(); // oldest first
-    private Trend.Mark moved; // the latest sample in which the offset had moved or no record waited
-    private Trend.Mark latest;
-    private long committed;
-    private boolean isWaiting;
+    private final long firstEnd;
+    private PartitionLag lag;
+    private PartitionLag before;
+    private long timeMs;
     private long waitingSinceMs;
-    private long lastWaitMs; // how long a record waited before the offset last moved
+    private long waitedSinceMs; // the value of waitingSinceMs before the latest sample
+    private long goal; // an earlier end of the partition, which is renewed when the position has reached it
+    private long goalSinceMs;
+    private boolean hasStoppedMidway;
 
     PartitionProgress(PartitionLag first, long timeMs) {
-        begin(first, timeMs);
+        this.firstEnd = first.lastStableOffset;
+        this.lag = first;
+        this.before = first;
+        this.timeMs = timeMs;
+        this.waitingSinceMs = timeMs;
+        this.waitedSinceMs = timeMs;
+        this.goal = first.lastStableOffset;
+        this.goalSinceMs = timeMs;
     }
 
     /** Unlike the lag, this ignores offsets without a record that the consumer has to process. */
@@ -39,103 +37,94 @@ final class PartitionProgress {
                 && partition.unread.map(unread -> unread.offset >= 0).orElse(true);
     }
 
-    void add(PartitionLag sample, long timeMs) {
-        if (timeMs < latest.timeMs() && !isOutdated(timeMs)) {
-            return; // it has waited longer for a leader than a later sample
+    private static long positionIn(PartitionLag partition) {
+        long end = partition.lastStableOffset;
+        return hasUnread(partition)
+                ? partition.unread.map(unread -> unread.offset).orElse(end - partition.stableLag)
+                : end;
+    }
+
+    void add(PartitionLag sample, long nowMs) {
+        before = lag;
+        lag = sample;
+        timeMs = nowMs;
+        waitedSinceMs = wasWaiting() ? waitingSinceMs : nowMs;
+        if (hasMoved() || !wasWaiting()) {
+            waitingSinceMs = nowMs;
+            hasStoppedMidway = read() > 0 && position() < before.lastStableOffset;
         }
-        boolean isFirstCommit = committed < 0 && sample.committedOffset >= 0; // nobody knows where the consumer began
-        if (isOutdated(timeMs) || isFirstCommit || sample.committedOffset < committed) {
-            begin(sample, timeMs);
-            return;
-        }
-        boolean hasMoved = sample.committedOffset > committed;
-        if (hasMoved) {
-            lastWaitMs = isWaiting ? timeMs - waitingSinceMs : 0;
-        }
-        if (hasMoved || !isWaiting) {
-            waitingSinceMs = timeMs;
-        }
-        take(sample, timeMs);
-        if (hasMoved || !isWaiting) {
-            mark();
+        if (position() >= goal) {
+            goal = end();
+            goalSinceMs = nowMs;
         }
     }
 
     boolean isOutdated(long nowMs) {
-        return Math.abs(nowMs - latest.timeMs()) > MAX_GAP_MS;
+        return Math.abs(nowMs - timeMs) > MAX_GAP_MS;
     }
 
+    PartitionLag lag() {
+        return lag;
+    }
+
+    long timeMs() {
+        return timeMs;
+    }
+
+    long position() {
+        return positionIn(lag);
+    }
+
+    long end() {
+        return lag.lastStableOffset;
+    }
+
+    boolean isWaiting() {
+        return hasUnread(lag);
+    }
+
+    boolean wasWaiting() {
+        return hasUnread(before);
+    }
+
+    /** Since when the first unread record has been the first. */
     long waitingSinceMs() {
         return waitingSinceMs;
     }
 
-    /** Whether a record has waited for much longer than this consumer took last time. */
-    boolean isOverdue() {
-        return isWaiting && latest.timeMs() - waitingSinceMs > patienceMs();
+    /** The same before the latest sample, or the time of that sample if no record was waiting. */
+    long waitedSinceMs() {
+        return waitedSinceMs;
     }
 
-    /** A consumer that repeats its commit shows that it is stuck. One that is silent may only commit rarely. */
-    boolean isStalled(long commitTimeMs) {
-        return isOverdue()
-                && (commitTimeMs - waitingSinceMs > patienceMs()
-                        || latest.timeMs() - waitingSinceMs > SILENT_PATIENCE_MS);
+    /** Whether the committed offset has changed with the latest sample. */
+    boolean hasMoved() {
+        return lag.committedOffset != before.committedOffset;
     }
 
-    /** Whether the last commit has not reached the records that were there at least half a minute before it, or at the first sample. */
+    /** Whether that was a step back, or the first commit of a consumer that may have begun at the end. Neither shows its speed. */
+    boolean hasJumped() {
+        return hasMoved()
+                && (before.committedOffset < 0
+                        ? lag.committedOffset >= firstEnd
+                        : lag.committedOffset < before.committedOffset);
+    }
+
+    long read() {
+        return position() - positionIn(before);
+    }
+
+    long written() {
+        return end() - before.lastStableOffset;
+    }
+
+    /** Whether the position has not reached records that have been there for a while. */
     boolean isBehind() {
-        return moved.position() < marks.get(Math.max(0, lastOldMark())).end();
+        return timeMs - goalSinceMs >= DELAY_MS;
     }
 
-    /** The shortest recent trend that is conclusive, or else the longest. Empty while the history is too short. */
-    Optional<Trend> trend() {
-        if (isOverdue()) {
-            return Optional.of(new Trend(moved, new Trend.Mark(latest.timeMs(), moved.position(), latest.end(), 0)));
-        }
-        for (int i = lastOldMark(); i >= 0; i--) {
-            Trend trend = new Trend(marks.get(i), moved);
-            if (i == 0 || !isBehind() || trend.isSignificant()) {
-                return Optional.of(trend);
-            }
-        }
-        return Optional.empty();
-    }
-
-    /** The index of the latest mark that is old enough to compare with, or -1. */
-    private int lastOldMark() {
-        int last = marks.size() - 1;
-        return moved.timeMs() - marks.get(last).timeMs() >= MARK_INTERVAL_MS ? last : last - 1;
-    }
-
-    private long patienceMs() {
-        return Math.min(MAX_PATIENCE_MS, Math.max(MIN_PATIENCE_MS, 2 * lastWaitMs));
-    }
-
-    private void begin(PartitionLag sample, long timeMs) {
-        marks.clear();
-        waitingSinceMs = timeMs;
-        take(sample, timeMs);
-        mark();
-    }
-
-    private void take(PartitionLag sample, long timeMs) {
-        committed = sample.committedOffset;
-        isWaiting = hasUnread(sample);
-        long end = sample.lastStableOffset;
-        long position = isWaiting ? sample.unread.map(unread -> unread.offset).orElse(end - sample.stableLag) : end;
-        latest = new Trend.Mark(
-                timeMs,
-                position,
-                end,
-                sample.unread.map(unread -> unread.expiresInMs).orElse(0L));
-    }
-
-    private void mark() {
-        moved = latest;
-        if (marks.isEmpty() || moved.timeMs() - marks.get(marks.size() - 1).timeMs() >= MARK_INTERVAL_MS) {
-            if (marks.size() == MAX_MARKS) {
-                marks.remove(0);
-            }
-            marks.add(moved);
-        }
+    /** Whether the last move ended between waiting records. Such a partition is the likeliest to have blocked its consumer. */
+    boolean hasStoppedMidway() {
+        return hasStoppedMidway;
     }
 }

@@ -1,8 +1,9 @@
 package io.minikafka.broker.group.verdict;
 
+import static io.minikafka.broker.group.verdict.Finding.time;
+
 import io.minikafka.common.api.PartitionLag;
 import io.minikafka.common.api.UnreadRecord;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -11,29 +12,35 @@ import java.util.function.Supplier;
 final class PartitionVerdict {
     private static final long MIN_CALM_MS = 60_000;
 
-    /**
-     * @param weight the heaviest finding of a code speaks for the group; for STALLED and NOT_COMMITTING the time so far, for CATCHING_UP the time left
-     * @param detail lazy, because a group shows only one
-     */
-    record Finding(PartitionLag partition, VerdictCode code, long weight, Supplier<String> detail) {}
+    /** A consumer that has left at its poll timeout may only be slow, and return. */
+    private static final long RETURN_MS = 60_000;
+
+    /** Outweighs any time of waiting. */
+    private static final long LIKELY_CAUSE = 1L << 50;
 
     private final GroupActivity group;
     private final PartitionLag lag;
-    private final Optional<PartitionProgress> progress;
+    private final Optional<GroupHistory.Followed> history;
+    private final Optional<MemberVerdict> reader;
 
-    PartitionVerdict(GroupActivity group, PartitionLag lag, Optional<PartitionProgress> progress) {
+    PartitionVerdict(
+            GroupActivity group,
+            PartitionLag lag,
+            Optional<GroupHistory.Followed> history,
+            Optional<MemberVerdict> reader) {
         this.group = group;
         this.lag = lag;
-        this.progress = progress;
+        this.history = history;
+        this.reader = reader;
     }
 
     void addTo(List<Finding> findings) {
         Finding pace = pace();
         findings.add(pace);
-        evicted().ifPresent(findings::add);
+        evicted().filter(evicted -> pace.code() != VerdictCode.EVICTED).ifPresent(findings::add);
         lag.unread
                 .filter(unread ->
-                        unread.expiringBy.isPresent() && lag.committedOffset >= 0 && losesToRetention(pace.code))
+                        unread.expiringBy.isPresent() && lag.committedOffset >= 0 && losesToRetention(pace.code()))
                 .map(this::expiring)
                 .ifPresent(findings::add);
     }
@@ -42,9 +49,12 @@ final class PartitionVerdict {
         if (lag.isLagUnknown()) {
             return finding(VerdictCode.UNKNOWN, Long.MAX_VALUE, () -> "no leader reports the end of " + lag.partition);
         }
+        Optional<Finding> abandoned = history.filter(known -> isRecordKnown()).flatMap(this::abandoned);
+        if (abandoned.isPresent()) {
+            return abandoned.get();
+        }
         if (!group.hasConsumer(lag)) {
-            return hung().orElseGet(() ->
-                    finding(VerdictCode.IDLE, 0, () -> "the group has no members, and nobody commits offsets"));
+            return finding(VerdictCode.IDLE, 0, () -> "the group has no members, and nobody commits offsets");
         }
         if (!PartitionProgress.hasUnread(lag)) {
             return lag.lag > lag.stableLag
@@ -52,9 +62,13 @@ final class PartitionVerdict {
                     : finding(VerdictCode.KEEPING_UP, 0, () -> "all records are read");
         }
         if (lag.committedOffset < 0) {
-            return withoutCommit();
+            return reader.flatMap(this::withoutCommit)
+                    .orElseGet(() -> finding(
+                            VerdictCode.UNKNOWN,
+                            1,
+                            () -> "the group has never committed an offset in " + lag.partition));
         }
-        return progress.map(known -> known.isOverdue() ? overdue(known) : moving(known))
+        return reader.map(this::withCommit)
                 .orElseGet(() -> finding(
                         VerdictCode.UNKNOWN,
                         0,
@@ -62,89 +76,112 @@ final class PartitionVerdict {
                                 + " partitions"));
     }
 
-    /** A consumer that hangs in a record leaves at its poll timeout, which is no reason to call its group idle. */
-    private Optional<Finding> hung() {
-        if (lag.unread.isEmpty() || !PartitionProgress.hasUnread(lag)) {
-            return Optional.empty();
+    private boolean isRecordKnown() {
+        return lag.unread.isPresent() && PartitionProgress.hasUnread(lag);
+    }
+
+    /** A consumer that crashes or hangs at a record leaves its group, which is no reason to call the group idle. */
+    private Optional<Finding> abandoned(GroupHistory.Followed known) {
+        OwnerHistory owners = known.owners;
+        Supplier<String> attempts = () ->
+                standstill() + ", and " + owners.attempts() + " consumers in a row have stopped without passing it";
+        if (owners.failsRepeatedly()) {
+            return Optional.of(
+                    waiting(lag.committedOffset < 0 ? VerdictCode.NOT_COMMITTING : VerdictCode.STALLED, attempts));
         }
-        return group.evictions().getOrDefault(lag.partition, List.of()).stream()
-                .filter(eviction -> eviction.hangs() && group.commitTimeMs(lag) < eviction.timeMs())
-                .findAny()
-                .map(eviction -> group.timeMs() - eviction.timeMs())
-                .map(awayMs -> finding(
-                        VerdictCode.STALLED,
+        if (owners.isNeverReached() && !owners.isStuck()) {
+            return Optional.of(finding(VerdictCode.EVICTED, owners.attempts(), attempts));
+        }
+        long awayMs = group.timeMs() - owners.departedMs();
+        if (owners.exit() == OwnerHistory.Exit.STALLED) {
+            return Optional.of(waiting(
+                    VerdictCode.STALLED, () -> standstill() + ", and its consumer left " + time(awayMs) + " ago"));
+        }
+        if (owners.exit() == OwnerHistory.Exit.HUNG && awayMs > RETURN_MS) {
+            return Optional.of(waiting(
+                    VerdictCode.STALLED,
+                    Math.min(owners.departedMs(), known.progress.waitingSinceMs()),
+                    () -> lag.partition + (lag.committedOffset < 0 ? " has no commit" : " is at offset " + offset())
+                            + "; its consumer exceeded max.poll.interval.ms " + time(awayMs)
+                            + " ago, and has not returned"));
+        }
+        return owners.exit() == OwnerHistory.Exit.UNREMARKABLE || awayMs > Departure.RECENT_MS
+                ? Optional.empty()
+                : Optional.of(finding(
+                        VerdictCode.UNKNOWN,
                         awayMs,
-                        () -> lag.partition
-                                + (lag.committedOffset < 0
-                                        ? " has no commit"
-                                        : " is at offset " + lag.unread.get().offset)
-                                + "; its consumer exceeded max.poll.interval.ms " + time(awayMs)
-                                + " ago, and has not returned"));
+                        () -> "the consumer of " + lag.partition + " left " + time(awayMs)
+                                + " ago, when its commit was overdue"));
     }
 
     /** This is no stall, because a consumer that began at the end of a quiet partition looks the same. */
-    private Finding withoutCommit() {
-        return progress.filter(known -> known.isOverdue() && lag.unread.isPresent())
-                .map(known -> group.timeMs() - known.waitingSinceMs())
-                .map(waitedMs -> finding(
-                        VerdictCode.NOT_COMMITTING,
-                        waitedMs,
-                        () -> lag.partition + " has had a consumer and records for " + time(waitedMs)
-                                + ", but no commit; its first record is at offset " + lag.unread.get().offset))
-                .orElseGet(() -> finding(
-                        VerdictCode.UNKNOWN, 1, () -> "the group has never committed an offset in " + lag.partition));
-    }
-
-    private Finding overdue(PartitionProgress known) {
-        long waitedMs = group.timeMs() - known.waitingSinceMs();
-        return lag.unread.isPresent() && known.isStalled(group.commitTimeMs(lag))
-                ? finding(
-                        VerdictCode.STALLED,
-                        waitedMs,
-                        () -> lag.partition + " has been at offset " + lag.unread.get().offset + " for "
-                                + time(waitedMs))
-                : finding(
-                        VerdictCode.UNKNOWN,
-                        waitedMs,
-                        () -> "the offset in " + lag.partition + " has not moved for " + time(waitedMs)
-                                + ", but its consumer may only commit rarely");
-    }
-
-    private Finding moving(PartitionProgress known) {
-        Optional<Trend> measured = known.trend();
-        if (measured.isEmpty() && known.isBehind()) {
-            return finding(VerdictCode.UNKNOWN, 0, () -> "the coordinator has not followed the group for long enough");
+    private Optional<Finding> withoutCommit(MemberVerdict member) {
+        PartitionProgress partition = history.orElseThrow().progress;
+        MemberProgress progress = member.progress();
+        if (isRecordKnown() && (progress.owesFirstCommit(partition) || progress.passesOver(partition))) {
+            return Optional.of(waiting(
+                    VerdictCode.NOT_COMMITTING,
+                    () -> lag.partition + " has had a consumer and records for " + time(waitedMs())
+                            + ", but no commit; its first record is at offset " + offset()));
         }
-        return measured.filter(trend -> known.isBehind() && trend.isSignificant())
-                .map(this::behind)
-                .orElseGet(() -> finding(VerdictCode.KEEPING_UP, 2, () -> "the commits follow the writes"));
+        return progress.hasMoved() && !progress.isOverdue(partition) ? Optional.of(member.of(lag)) : Optional.empty();
     }
 
-    private Finding behind(Trend trend) {
-        return trend.growth() > 0
+    private Finding withCommit(MemberVerdict member) {
+        PartitionProgress partition = history.orElseThrow().progress;
+        MemberProgress progress = member.progress();
+        if (isRecordKnown() && progress.isStalled(partition)) {
+            return waiting(VerdictCode.STALLED, this::standstill);
+        }
+        if (isRecordKnown() && progress.passesOver(partition)) {
+            return waiting(
+                    VerdictCode.STALLED, () -> standstill() + ", while its consumer keeps up with other partitions");
+        }
+        Finding speed = member.of(lag);
+        // The batches of a consumer that falls behind get ever longer.
+        return progress.isOverdue(partition) && speed.code() != VerdictCode.FALLING_BEHIND
                 ? finding(
-                        VerdictCode.FALLING_BEHIND,
-                        lag.lag,
-                        () -> "the lag in " + lag.partition + " has grown from "
-                                + trend.from().backlog() + " to " + trend.to().backlog() + " in "
-                                + time(trend.spanMs()))
-                : finding(
-                        VerdictCode.CATCHING_UP,
-                        trend.caughtUpInMs(),
-                        () -> lag.partition + " will have caught up in about " + time(trend.caughtUpInMs()));
+                        VerdictCode.UNKNOWN,
+                        waitedMs(),
+                        () -> "the offset in " + lag.partition + " has not moved for " + time(waitedMs())
+                                + ", but its consumer may only commit rarely")
+                : speed;
+    }
+
+    private String standstill() {
+        return lag.partition + (lag.committedOffset < 0 ? " has had no commit of offset " : " has been at offset ")
+                + offset() + " for " + time(waitedMs());
+    }
+
+    private long offset() {
+        return lag.unread.orElseThrow().offset;
+    }
+
+    private long waitedMs() {
+        return group.timeMs() - history.orElseThrow().progress.waitingSinceMs();
+    }
+
+    private Finding waiting(VerdictCode code, Supplier<String> detail) {
+        return waiting(code, group.timeMs() - waitedMs(), detail);
+    }
+
+    private Finding waiting(VerdictCode code, long sinceMs, Supplier<String> detail) {
+        long bonus = history.orElseThrow().progress.hasStoppedMidway() ? LIKELY_CAUSE : 0;
+        return new Finding(lag, code, group.timeMs() - sinceMs + bonus, sinceMs, detail);
     }
 
     /** The verdict ends when the next eviction is long overdue. */
     private Optional<Finding> evicted() {
-        List<GroupActivity.Eviction> all = group.evictions().getOrDefault(lag.partition, List.of());
-        if (all.size() < GroupActivity.REPEATED_EVICTIONS) {
+        List<Departure> all = group.departuresFrom(lag).stream()
+                .filter(one -> one.kind() != Departure.Kind.LEFT)
+                .toList();
+        if (all.size() < Departure.REPEATED) {
             return Optional.empty();
         }
-        GroupActivity.Eviction last = all.get(all.size() - 1);
+        Departure last = all.get(all.size() - 1);
         long calmMs = Math.max(
                 MIN_CALM_MS,
-                last.timeMs()
-                        - all.get(all.size() - GroupActivity.REPEATED_EVICTIONS).timeMs());
+                last.timeMs() - all.get(all.size() - Departure.REPEATED).timeMs());
         return group.timeMs() - last.timeMs() > calmMs
                 ? Optional.empty()
                 : Optional.of(finding(
@@ -157,9 +194,8 @@ final class PartitionVerdict {
     /** A replay from the start of a log is always near the limit, and usually moves away from it. */
     private boolean losesToRetention(VerdictCode pace) {
         return switch (pace) {
-            case IDLE, STALLED, FALLING_BEHIND -> true;
-            case CATCHING_UP ->
-                progress.flatMap(PartitionProgress::trend).orElseThrow().losesToRetention();
+            case IDLE, EVICTED, STALLED, FALLING_BEHIND -> true;
+            case CATCHING_UP -> reader.orElseThrow().losesToRetention();
             default -> false;
         };
     }
@@ -175,13 +211,5 @@ final class PartitionVerdict {
 
     private Finding finding(VerdictCode code, long weight, Supplier<String> detail) {
         return new Finding(lag, code, weight, detail);
-    }
-
-    private static String time(long ms) {
-        Duration time = Duration.ofMillis(ms);
-        if (time.toHours() >= 2) {
-            return time.toDays() >= 2 ? time.toDays() + " days" : time.toHours() + " h";
-        }
-        return time.toMinutes() >= 2 ? time.toMinutes() + " min" : Math.max(1, time.toSeconds()) + " s";
     }
 }

@@ -1,23 +1,22 @@
 package io.minikafka.broker.group.verdict;
 
-/** How a group's position and the end of a partition have moved between two moments. */
+/** How the positions and the ends of a member's partitions have moved between two moments. */
 record Trend(Mark from, Mark to) {
     /** A sample comes up to 5 seconds after a commit, so the backlog varies by the writes of some seconds. */
     private static final long NOISE_MS = 10_000;
 
-    /** @param expiresInMs of the record at {@code position}; 0 unless it is near {@code retention.ms} */
-    record Mark(long timeMs, long position, long end, long expiresInMs) {
-        long backlog() {
-            return Math.max(0, end - position);
-        }
-    }
+    /**
+     * @param read like {@code written}, counts from the member's first sample, so that a change of its partitions is no trend
+     * @param expiresInMs of the first unread record to expire; 0 unless it is near {@code retention.ms}
+     */
+    record Mark(long timeMs, long read, long written, long backlog, long expiresInMs) {}
 
     long spanMs() {
         return Math.max(1, to.timeMs - from.timeMs);
     }
 
     long growth() {
-        return to.backlog() - from.backlog();
+        return (to.written - from.written) - (to.read - from.read);
     }
 
     boolean isSignificant() {
@@ -25,11 +24,11 @@ record Trend(Mark from, Mark to) {
     }
 
     double readPerMs() {
-        return (double) Math.max(0, to.position - from.position) / spanMs();
+        return (double) Math.max(0, to.read - from.read) / spanMs();
     }
 
     double writtenPerMs() {
-        return (double) Math.max(0, to.end - from.end) / spanMs();
+        return (double) Math.max(0, to.written - from.written) / spanMs();
     }
 
     /** For a shrinking backlog. */
