@@ -6,18 +6,23 @@ import { link } from '../router.js';
 import { refresh } from '../samples.js';
 import { confirmByName } from './form-dialog.js';
 import { notify } from './notices.js';
+import { needsAttention } from './verdict.js';
 
 /** What the pages about groups share. */
 
 const MOVING = ['reconciling', 'preparing', 'completing', 'assigning'];
 
 /**
+ * A stable membership is no good news while the group needs attention.
+ *
  * @param {any} badge
- * @param {string} state
+ * @param {{state: string, verdict?: import('./verdict.js').Verdict}} group
  */
-export function stateBadge(badge, state) {
-    setText(badge, state.replaceAll('_', ' '));
-    badge.dataset.kind = state === 'stable' ? 'good' : state === 'not_ready' ? 'bad' : MOVING.includes(state) ? 'warn' : 'plain';
+export function stateBadge(badge, group) {
+    const { state } = group;
+    setText(badge, state === 'dead' ? 'no such group' : state.replaceAll('_', ' '));
+    badge.dataset.kind = state === 'stable' && !needsAttention(group) ? 'good'
+        : state === 'not_ready' ? 'bad' : MOVING.includes(state) ? 'warn' : 'plain';
 }
 
 /** @param {{lag: number, lagUnknown?: boolean}[]} parts partitions or tasks */

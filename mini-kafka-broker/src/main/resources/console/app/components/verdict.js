@@ -22,6 +22,25 @@ export function verdictName(code) {
     return NAMES.get(code) ?? code.replaceAll('_', ' ');
 }
 
+/** @param {{verdict?: Verdict}} group */
+export function needsAttention({ verdict }) {
+    return verdict?.advice !== undefined;
+}
+
+/**
+ * The most urgent group has the lowest rank, and those that need no attention share the highest.
+ *
+ * @param {{verdict?: Verdict}} group
+ */
+export function attentionRank(group) {
+    return needsAttention(group) ? rank(group) : KINDS.size;
+}
+
+/** @param {{verdict?: Verdict}} group */
+function rank({ verdict }) {
+    return verdict ? [...KINDS.keys()].indexOf(verdict.code) : KINDS.size;
+}
+
 /**
  * @param {any} badge
  * @param {Verdict | undefined} verdict
@@ -39,5 +58,5 @@ export const VERDICT_COLUMN = {
     title: 'Verdict',
     create: () => h('span', { class: 'badge' }),
     update: (/** @type {HTMLElement} */ cell, /** @type {{verdict?: Verdict}} */ group) => verdictBadge(cell.firstElementChild, group.verdict),
-    sort: (/** @type {{verdict?: Verdict}} */ group) => group.verdict ? [...KINDS.keys()].indexOf(group.verdict.code) : KINDS.size,
+    sort: rank,
 };

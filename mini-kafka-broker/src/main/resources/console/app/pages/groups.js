@@ -31,7 +31,7 @@ function groupsPage({ root, signal, title }) {
                 create: (g) => h('span', {}, groupLink(g), h('small', {})),
                 update: (cell, g) => setText(/** @type {Node} */ (cell.querySelector('small')), streamsNote(g)),
             },
-            { title: 'State', create: () => h('span', { class: 'badge' }), update: (cell, g) => stateBadge(cell.firstElementChild, g.state) },
+            { title: 'State', create: () => h('span', { class: 'badge' }), update: (cell, g) => stateBadge(cell.firstElementChild, g) },
             VERDICT_COLUMN,
             { title: 'Members', numeric: true, text: (g) => count(g.members.length), sort: (g) => g.members.length },
             { title: 'Lag', numeric: true, text: (g) => totalLagText(g.partitions), sort: (g) => lagOf(g) },

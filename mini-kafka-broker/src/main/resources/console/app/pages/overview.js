@@ -9,7 +9,7 @@ import { mirrorsPanel } from '../components/mirrors-panel.js';
 import { figure, heading, panel } from '../components/panel.js';
 import { describeQueues, queuesTable, total } from '../components/queues.js';
 import { table } from '../components/table.js';
-import { VERDICT_COLUMN } from '../components/verdict.js';
+import { attentionRank, needsAttention, VERDICT_COLUMN } from '../components/verdict.js';
 import { isInternal, rateText } from '../components/topics.js';
 import { connection } from '../connection.js';
 import { fill, h, setText } from '../dom.js';
@@ -31,7 +31,7 @@ export function overviewPage({ root, signal, title }) {
     const health = figure('Health', 'health');
     const rate = figure('Written', 'written');
     const topics = figure('Topics');
-    const groups = figure('Groups');
+    const groups = figure('Groups', 'groups');
     const disk = figure('Disk');
     const gauge = h('meter', { min: 0, max: 1, low: 0.8, high: 0.95, optimum: 0, 'aria-label': 'Disk in use' });
     disk.root.append(gauge);
@@ -67,7 +67,7 @@ export function overviewPage({ root, signal, title }) {
         most: 8,
     });
     const behind = table({
-        caption: 'Groups by how far they are behind',
+        caption: 'Groups that need attention, and then by how far they are behind',
         columns: [
             { title: 'Group', wide: true, create: groupLink },
             { title: 'State', text: (g) => g.state },
@@ -129,7 +129,10 @@ export function overviewPage({ root, signal, title }) {
         const partitions = (s.cluster?.partitions ?? s.partitions).filter((p) => !isInternal(p.topic));
         setText(topics.note, counted(partitions.length, 'partition'));
         setText(groups.value, count(s.groups.length));
-        setText(groups.note, `${counted(s.groups.reduce((sum, g) => sum + g.members.length, 0), 'member')}, `
+        const inTrouble = s.groups.filter(needsAttention).length;
+        groups.root.dataset.state = inTrouble > 0 ? 'warn' : '';
+        setText(groups.note, (inTrouble > 0 ? `${count(inTrouble)} ${inTrouble === 1 ? 'needs' : 'need'} attention\n` : '')
+            + `${counted(s.groups.reduce((sum, g) => sum + g.members.length, 0), 'member')}, `
             + `lag ${totalLagText(s.groups.flatMap((g) => g.partitions))}`);
         const { totalBytes, usableBytes, owner } = fullestDisk(s);
         const isShown = totalBytes >= 0;
@@ -141,7 +144,7 @@ export function overviewPage({ root, signal, title }) {
         records.update(times, [samples.history.map((p) => p.recordsPerS), samples.history.map((p) => p.consumedPerS)]);
         size.update(times, [samples.history.map((p) => p.bytesPerS)]);
         busiest.update(own.sort((a, b) => b.recordsPerS - a.recordsPerS || b.records - a.records));
-        behind.update([...s.groups].sort((a, b) => lagOf(b) - lagOf(a)));
+        behind.update([...s.groups].sort((a, b) => attentionRank(a) - attentionRank(b) || lagOf(b) - lagOf(a)));
         queuesPanel.root.hidden = s.queues.length === 0;
         queues.update([...s.queues].sort((a, b) => total(b.partitions, 'lag') - total(a.partitions, 'lag')));
     }, recordsPanel.fail);

@@ -9,6 +9,15 @@ import { nameOf } from '../../session.js';
 
 export const ANY = '*';
 
+/** The operations whose names do not fit before a resource. */
+const VERBS = new Map([
+    ['ALL', 'do everything with'],
+    ['DESCRIBE_CONFIGS', 'describe the configs of'],
+    ['ALTER_CONFIGS', 'alter the configs of'],
+    ['IDEMPOTENT_WRITE', 'write idempotently to'],
+    ['CLUSTER_ACTION', 'act as a broker of'],
+]);
+
 /** @param {Acl} acl */
 export function who({ principal }) {
     return principal === 'User:*' ? 'everybody' : nameOf(principal);
@@ -20,7 +29,8 @@ export function what({ operation, type, pattern, name }) {
         : name === ANY && pattern === 'LITERAL' ? `every ${words(type)}`
         : pattern === 'PREFIXED' ? `every ${words(type)} ${name}…`
         : `${words(type)} ${name}`;
-    return operation === 'ALL' ? `do everything with ${resource}` : `${words(operation)} ${resource}`;
+    if (operation === 'CREATE' && type === 'CLUSTER') return 'create topics in the cluster';
+    return `${VERBS.get(operation) ?? words(operation)} ${resource}`;
 }
 
 /** @param {string} constant */

@@ -35,7 +35,7 @@ export function groupPage({ root, path, signal, title }) {
     const owners = board();
     const history = historyOf();
     const streams = streamsPanels(groupId, () => describe);
-    const verdict = verdictPanel(() => describe);
+    const verdict = verdictPanel(() => describe, (record) => group && resetDialog(group, reload, record));
     const lagChart = chart({
         label: `Records that ${name} has not committed yet`,
         series: [{ name: 'records behind', colour: '--series-1' }],
@@ -104,7 +104,7 @@ export function groupPage({ root, path, signal, title }) {
     function show(g) {
         names = memberNames(g.members);
         actions.hidden = g.state === 'dead';
-        stateBadge(badge, g.state === 'dead' ? 'no such group' : g.state);
+        stateBadge(badge, g);
         setText(members.value, count(g.members.length));
         setText(members.note, g.members.length === 0 ? 'nobody is there' : g.assignor === null ? 'no assignor yet' : `assignor ${g.assignor}${['classic', 'streams'].includes(g.type) ? `, ${g.type} protocol` : ''}`);
         setText(lag.value, totalLagText(g.partitions));

@@ -11,22 +11,29 @@ import { timeField } from '../../components/time-field.js';
 import { fill, h } from '../../dom.js';
 import { count, counted } from '../../format.js';
 
+/** @typedef {{topic: string, partition: number, offset: number}} Skipped a record that the group is to skip */
+
 /**
  * Moves what a group has committed, in two steps: the broker tells where offsets would go, and only what it told is done. The
  * second call names these very offsets, so that a shift which is sent twice does not shift twice.
  *
  * @param {import('../../samples.js').Group} group
  * @param {() => void} done
+ * @param {Skipped} [skipped] fills in the fields, and shows the preview
  */
-export function resetDialog(group, done) {
+export function resetDialog(group, done, skipped) {
     const topics = [...new Set(group.partitions.map((p) => p.topic))];
-    const topic = select([['', 'all topics'], .../** @type {[string, string][]} */ (topics.map((t) => [t, t]))], { name: 'topic', autofocus: true });
+    const topic = select([['', 'all topics'], .../** @type {[string, string][]} */ (topics.map((t) => [t, t]))], {
+        name: 'topic', autofocus: true, value: skipped?.topic ?? (topics.length === 1 ? topics[0] : ''), onchange: showPartitions,
+    });
+    const partition = select([], { name: 'partition' });
+    const partitionField = field('Partition', partition);
     const to = select([
         ['earliest', 'the first record'], ['latest', 'after the last record'], ['time', 'a time …'],
         ['offset', 'an offset …'], ['shift', 'so many records on or back …'],
-    ], { name: 'to', onchange: showFields });
+    ], { name: 'to', value: skipped && 'offset', onchange: showFields });
     const at = timeField('');
-    const number = h('input', { type: 'number', name: 'number', value: '0' });
+    const number = h('input', { type: 'number', name: 'number', value: String(skipped ? skipped.offset + 1 : 0) });
     const numberField = field('Number', number, 'For a shift: back with a minus.');
     const failure = h('div', {});
     const preview = table({
@@ -51,10 +58,13 @@ export function resetDialog(group, done) {
             run(previewed);
         },
     },
+        skipped && h('p', {}, `The group will never process the record at offset ${skipped.offset} of ${skipped.topic}-${skipped.partition}. `
+            + 'Its other partitions keep their offsets.'),
         group.members.length > 0 && h('p', { class: 'hint' },
             `The group has ${counted(group.members.length, 'member')}. They have to have left: stop them first.`),
         group.streams && h('p', { class: 'hint' }, 'A streams application keeps its state, so records that it reads again count twice.'),
         field('Of', topic),
+        partitionField,
         field('To', to),
         at.root,
         numberField,
@@ -66,6 +76,17 @@ export function resetDialog(group, done) {
             h('button', { type: 'button', onclick: () => dialog.close() }, 'Cancel'), look, apply));
     const dialog = showDialog(`Reset offsets of ${groupName(group.groupId)}`, form);
     showFields();
+    showPartitions();
+    if (skipped) {
+        partition.value = String(skipped.partition);
+        if (group.members.length === 0) run(previewed);
+    }
+
+    function showPartitions() {
+        partitionField.hidden = topic.value === '';
+        fill(partition, h('option', { value: '' }, 'all'),
+            group.partitions.filter((p) => p.topic === topic.value).map((p) => h('option', { value: String(p.partition) }, String(p.partition))));
+    }
 
     function showFields() {
         at.root.hidden = to.value !== 'time';
@@ -88,6 +109,7 @@ export function resetDialog(group, done) {
             : to.value;
         const partitions = group.partitions
             .filter((p) => topic.value === '' || p.topic === topic.value)
+            .filter((p) => partition.value === '' || String(p.partition) === partition.value)
             .map((p) => ({ topic: p.topic, partition: p.partition, to: target }));
         return { method: 'alterOffsets', params: { groupId: group.groupId, dryRun, partitions } };
     }

@@ -4,14 +4,15 @@ import { table } from '../../components/table.js';
 import { verdictBadge, verdictName } from '../../components/verdict.js';
 import { h, setText } from '../../dom.js';
 import { clock, count } from '../../format.js';
-import { recordLink } from '../queue/problems.js';
+import { link } from '../../router.js';
 
 /**
  * The verdict of a group with its reason, and the partitions that need attention.
  *
  * @param {() => import('../../api.js').Call} calls
+ * @param {(record: import('./reset.js').Skipped) => void} skip
  */
-export function verdictPanel(calls) {
+export function verdictPanel(calls, skip) {
     const badge = h('span', { class: 'badge' });
     const detail = h('span', {});
     const rates = h('small', {});
@@ -24,7 +25,15 @@ export function verdictPanel(calls) {
             { title: 'Since', text: (p) => p.sinceMs === undefined ? '–' : clock(p.sinceMs) },
             {
                 title: 'First unread',
-                create: (p) => p.offset === undefined ? h('span', {}, '–') : recordLink(p.topic, p.partition, p.offset, `record at offset ${p.offset}`),
+                create: (p) => p.offset === undefined ? h('span', {}, '–') : openedRecordLink(p),
+            },
+            {
+                // Without a commit, the consumer may have begun at the end, and would go back.
+                title: '',
+                create: (p) => p.code === 'stalled' && p.offset !== undefined && h('button', {
+                    type: 'button', 'aria-label': `Skip this record: offset ${p.offset} of ${p.topic}-${p.partition}`,
+                    onclick: () => skip(p),
+                }, 'Skip this record'),
             },
         ],
         key: (p) => `${p.code}/${p.topic}-${p.partition}/${p.offset}`,
@@ -49,4 +58,10 @@ export function verdictPanel(calls) {
         problems.update(verdict.problems);
     }
     return { root, update };
+}
+
+/** @param {import('../../components/verdict.js').Problem} problem */
+function openedRecordLink({ topic, partition, offset }) {
+    const query = { partition: String(partition), from: 'offset', offset: String(offset), open: `${partition}:${offset}` };
+    return h('a', { href: link(['topics', topic, 'records'], query) }, `record at offset ${offset}`);
 }

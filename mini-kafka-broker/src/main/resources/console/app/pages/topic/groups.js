@@ -24,7 +24,7 @@ export function groupsTab({ root, topic, signal }) {
                 title: 'Group', wide: true, sort: (g) => g.groupId,
                 create: groupLink,
             },
-            { title: 'State', create: () => h('span', { class: 'badge' }), update: (cell, g) => stateBadge(cell.firstElementChild, g.state) },
+            { title: 'State', create: () => h('span', { class: 'badge' }), update: (cell, g) => stateBadge(cell.firstElementChild, g) },
             VERDICT_COLUMN,
             { title: 'Members with partitions', numeric: true, text: (g) => count(owners(g)), sort: owners },
             { title: 'Lag', numeric: true, text: (g) => totalLagText(g.partitions), sort: lagOf },

@@ -73,6 +73,12 @@ export function recordTable(caption, most, actions) {
                 /** @type {StreamRecord} */ (shown.get(tr)).transaction = tr.dataset.transaction;
             }
         },
+        /** @param {string} id `PARTITION:OFFSET` of the record to mark and open, if it is shown */
+        open: (id) => {
+            const tr = [...body.children].find((each) => each.getAttribute('data-record') === id);
+            tr?.setAttribute('aria-current', 'true');
+            tr?.querySelector('button')?.click();
+        },
         count: () => rows(body),
     };
 }

@@ -62,6 +62,8 @@ export function recordsTab({ root, topic, partitions, isMirrored, query, signal 
     let searched = '';
     /** Shows the records of a stream that still wait. */
     let flush = () => {};
+    /** The record that a link has named, until the first page is shown. */
+    let linked = query.get('open') ?? '';
     let work = new AbortController();
     signal.addEventListener('abort', () => work.abort());
 
@@ -186,6 +188,8 @@ export function recordsTab({ root, topic, partitions, isMirrored, query, signal 
         fill(failure, undecoded && errorBox(undecoded));
         records.clear();
         records.append(page);
+        records.open(linked);
+        linked = '';
         setText(status, page.length === 0 ? 'No records here.' : `${counted(page.length, 'record')}, ${
             from.isNewest() ? 'newest first' : 'oldest first'}.`);
         more.hidden = !browser.hasMore;

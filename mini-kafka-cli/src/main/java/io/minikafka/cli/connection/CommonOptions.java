@@ -2,6 +2,7 @@ package io.minikafka.cli.connection;
 
 import io.minikafka.admin.AdminConfig;
 import io.minikafka.cli.failure.CliException;
+import io.minikafka.cli.failure.ShellWord;
 import io.minikafka.cli.terminal.SafeText;
 import io.minikafka.common.config.DurationText;
 import io.minikafka.common.config.Key;
@@ -101,6 +102,17 @@ public final class CommonOptions {
 
     public String bootstrap() {
         return context().bootstrap();
+    }
+
+    /** The options that chose the cluster and the login, for a suggested command. Each begins with a blank. */
+    public String connectionArguments() {
+        return argument("--bootstrap-server", address)
+                + argument("--context", contextName)
+                + argument("--command-config", configFile);
+    }
+
+    private static String argument(String option, Object valueOrNull) {
+        return valueOrNull == null ? "" : " " + option + " " + ShellWord.of(valueOrNull.toString());
     }
 
     public long timeoutMs() {

@@ -76,7 +76,7 @@ final class BrokerChecks {
             findings.addAll(new TransactionChecks(session).findings(logs));
         }
         findings.addAll(QueueChecks.findings(session, queues));
-        findings.addAll(GroupChecks.findings(session));
+        findings.addAll(GroupChecks.findings(session, common));
         findings.addAll(StreamsChecks.findings(session));
         if (topics.stream().anyMatch(topic -> topic.name().equals(ParsedSchemas.TOPIC))) {
             findings.addAll(SchemaChecks.findings(session));

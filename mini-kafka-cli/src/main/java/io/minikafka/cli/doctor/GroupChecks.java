@@ -1,6 +1,8 @@
 package io.minikafka.cli.doctor;
 
+import io.minikafka.cli.connection.CommonOptions;
 import io.minikafka.cli.connection.Session;
+import io.minikafka.cli.groups.RecordCommands;
 import io.minikafka.cli.groups.VerdictText;
 import io.minikafka.cli.terminal.Amount;
 import io.minikafka.common.api.DescribeGroups;
@@ -20,7 +22,7 @@ final class GroupChecks {
 
     private GroupChecks() {}
 
-    static List<Finding> findings(Session session) {
+    static List<Finding> findings(Session session, CommonOptions common) {
         List<String> ids = session.call(new ListGroups.Request()).groups.stream()
                 .filter(group -> !group.type.equals("share"))
                 .map(group -> group.groupId)
@@ -31,7 +33,7 @@ final class GroupChecks {
         for (int from = 0; from < ids.size(); from += AT_ONCE) {
             List<String> some = ids.subList(from, Math.min(ids.size(), from + AT_ONCE));
             for (DescribeGroups.Group group : session.call(new DescribeGroups.Request(some)).groups) {
-                Optional<Finding> problem = problem(group);
+                Optional<Finding> problem = problem(group, common);
                 if (problem.isPresent() && findings.size() < MOST_SHOWN) {
                     findings.add(problem.get());
                 } else {
@@ -47,9 +49,11 @@ final class GroupChecks {
         return findings;
     }
 
-    private static Optional<Finding> problem(DescribeGroups.Group group) {
-        return group.verdict.flatMap(verdict -> VerdictText.advice(verdict)
-                .map(advice -> Finding.warn(CHECK, group.groupId + " is " + VerdictText.of(verdict), advice)));
+    private static Optional<Finding> problem(DescribeGroups.Group group, CommonOptions common) {
+        return group.verdict.flatMap(verdict -> verdict.advice.map(advice -> Finding.warn(
+                CHECK,
+                group.groupId + " is " + VerdictText.of(verdict),
+                advice + new RecordCommands(group.groupId, verdict, common).brief())));
     }
 
     private static Optional<String> name(DescribeGroups.Group group) {

@@ -90,10 +90,10 @@ public final class GroupsDescribe implements Callable<Integer> {
         if (!group.rebalances.isEmpty()) {
             printRebalances(RebalanceSteps.merged(group.rebalances));
         }
-        group.verdict.ifPresent(this::printVerdict);
+        group.verdict.ifPresent(verdict -> printVerdict(group.groupId, verdict));
     }
 
-    private void printVerdict(DescribeGroups.Verdict verdict) {
+    private void printVerdict(String groupId, DescribeGroups.Verdict verdict) {
         if (!verdict.problems.isEmpty()) {
             TextTable table = new TextTable("PROBLEM", "PARTITION", ">FIRST UNREAD", "SINCE");
             verdict.problems.forEach(problem -> table.row(
@@ -104,7 +104,10 @@ public final class GroupsDescribe implements Callable<Integer> {
             table.printTo(streams.out());
         }
         streams.out().line("verdict: " + SafeText.of(VerdictText.of(verdict)));
-        VerdictText.advice(verdict).ifPresent(advice -> streams.out().line("  -> " + SafeText.of(advice)));
+        verdict.advice.ifPresent(advice -> streams.out().line("  -> " + SafeText.of(advice)));
+        new RecordCommands(groupId, verdict, common)
+                .lines()
+                .forEach(line -> streams.out().line("     " + SafeText.of(line)));
     }
 
     private static String time(long epochMs) {

@@ -24,7 +24,10 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code groups list}. */
-@Command(name = "list", description = "Lists consumer, share and streams groups with their members and lag.")
+@Command(
+        name = "list",
+        description =
+                "Lists consumer, share and streams groups with their members and lag, and on a terminal their verdicts.")
 public final class GroupsList implements Callable<Integer> {
     private final Streams streams;
     private final Map<String, DescribeQueues.Group> queues = new HashMap<>();
@@ -84,32 +87,32 @@ public final class GroupsList implements Callable<Integer> {
         return queue == null ? GroupQuery.lagMs(group) : QueueQuery.oldestMs(queue);
     }
 
+    /** Only a terminal gets the verdicts, because scripts may count the columns from the end. */
     private void printTable(List<DescribeGroups.Group> groups) {
-        TextTable table = new TextTable("GROUP", "STATE", ">MEMBERS", ">LAG", ">LAG TIME");
+        boolean isTerminal = streams.out().isTerminal();
+        TextTable table = new TextTable("GROUP", "STATE", ">MEMBERS", ">LAG", ">LAG TIME", isTerminal ? "VERDICT" : "");
         for (DescribeGroups.Group group : groups) {
-            if (streams.out().isTerminal() && GroupQuery.isRedrive(group)) {
-                table.row(group.groupId, "position of redrives", "-", "-", "-");
-            } else if (streams.out().isTerminal() && group.members.isEmpty() && CopyGroup.isId(group.groupId)) {
-                table.row(group.groupId, "position of a copy", "-", "-", "-");
-                continue;
+            if (isTerminal && GroupQuery.isRedrive(group)) {
+                table.row(group.groupId, "position of redrives", "-", "-", "-", "-");
+            } else if (isTerminal && group.members.isEmpty() && CopyGroup.isId(group.groupId)) {
+                table.row(group.groupId, "position of a copy", "-", "-", "-", "-");
+            } else {
+                OptionalLong lag = lag(group);
+                OptionalLong lagMs = lagMs(group);
+                table.row(
+                        GroupQuery.shown(group.groupId),
+                        state(group),
+                        group.members.size(),
+                        lag.isPresent() ? Amount.countOrUnknown(lag.getAsLong(), isLagUnknown(group)) : "-",
+                        lagMs.isPresent() ? Amount.time(lagMs.getAsLong()) : "-",
+                        isTerminal ? verdict(group) : "");
             }
-            OptionalLong lag = lag(group);
-            OptionalLong lagMs = lagMs(group);
-            table.row(
-                    GroupQuery.shown(group.groupId),
-                    state(group) + (streams.out().isTerminal() ? problem(group) : ""),
-                    group.members.size(),
-                    lag.isPresent() ? Amount.countOrUnknown(lag.getAsLong(), isLagUnknown(group)) : "-",
-                    lagMs.isPresent() ? Amount.time(lagMs.getAsLong()) : "-");
         }
         table.printTo(streams.out());
     }
 
-    private static String problem(DescribeGroups.Group group) {
-        return group.verdict
-                .filter(verdict -> verdict.advice.isPresent())
-                .map(verdict -> ", " + VerdictText.name(verdict.code))
-                .orElse("");
+    private static String verdict(DescribeGroups.Group group) {
+        return group.verdict.map(verdict -> VerdictText.name(verdict.code)).orElse("-");
     }
 
     private static String state(DescribeGroups.Group group) {

@@ -1,9 +1,7 @@
 package io.minikafka.cli.groups;
 
-import io.minikafka.cli.failure.ShellWord;
 import io.minikafka.cli.terminal.Amount;
 import io.minikafka.common.api.DescribeGroups;
-import java.util.Optional;
 
 /** The verdict of a group in words, for {@code groups} and {@code doctor}. */
 public final class VerdictText {
@@ -24,16 +22,5 @@ public final class VerdictText {
                 : "; read " + Amount.count(verdict.readPerMinute) + "/min, written "
                         + Amount.count(verdict.writtenPerMinute) + "/min";
         return name(verdict.code) + ": " + verdict.detail + rates;
-    }
-
-    /** Empty unless the group needs attention. */
-    public static Optional<String> advice(DescribeGroups.Verdict verdict) {
-        String record = verdict.problems.stream()
-                .filter(problem -> problem.code.equals("stalled") || problem.code.equals("not_committing"))
-                .findFirst()
-                .map(stall -> ". To see the record, run: mini-kafka consume " + ShellWord.of(stall.partition.topic())
-                        + " -p " + stall.partition.partition() + " --from " + stall.offset + " -n 1")
-                .orElse("");
-        return verdict.advice.map(advice -> advice + record);
     }
 }

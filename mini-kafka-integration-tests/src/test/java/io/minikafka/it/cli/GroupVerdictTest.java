@@ -196,6 +196,46 @@ final class GroupVerdictTest {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"billing", "-billing"})
+    void thePrintedCommandSkipsOnlyItsRecord(String groupId) throws Exception {
+        try (Broker broker = start()) {
+            rpc(broker, "createTopics", "{topics:[{name:'orders',partitions:2}]}");
+            produce(broker, 0, "{value:'a'},{value:'harmless'}");
+            produce(broker, 1, "{value:'a'},{value:'poison'},{value:'next'}");
+            String described = "";
+            for (int i = 0; i < 9; i++) {
+                clock.moveWallClock(Duration.ofSeconds(10));
+                rpc(
+                        broker,
+                        "offsetCommit",
+                        "{groupId:'" + groupId + "',partitions:[{topic:'orders',partition:0,offset:1},"
+                                + "{topic:'orders',partition:1,offset:1}]}");
+                described =
+                        run(Terminals.NONE, "groups describe -b " + TestBroker.addressOf(broker) + " -- " + groupId);
+            }
+            assertThat(described).contains("at or after one of these offsets: orders-0:1, orders-1:1");
+            assertThat(run(CliTestBase.PERSON, "groups list -b " + TestBroker.addressOf(broker)))
+                    .containsPattern("LAG TIME +VERDICT\\n.*billing +empty +0 +3 .* stalled\\n");
+            assertThat(ask(broker, "doctor")).contains("show and skip it, run: mini-kafka groups describe");
+
+            assertThat(run(Terminals.NONE, printed(described, "-p 1"))).isEqualTo("poison\n");
+            run(Terminals.NONE, printed(described, "--topic orders:1").replace(" --to ", " --yes --to "));
+
+            assertThat(rpc(broker, "offsetFetch", "{groupId:'" + groupId + "'}").findValuesAsText("offset"))
+                    .containsExactly("1", "2");
+        }
+    }
+
+    /** The arguments of the suggested command that contains this text. */
+    private static String printed(String output, String text) {
+        return output.lines()
+                .filter(line -> line.contains(text))
+                .findFirst()
+                .orElseThrow()
+                .replaceFirst(" *mini-kafka ", "");
+    }
+
     private static KafkaConsumer<String, String> consumer(Broker broker, String protocol, int maxPollMs) {
         Map<String, Object> config = Map.of(
                 "bootstrap.servers",
@@ -299,8 +339,11 @@ final class GroupVerdictTest {
     }
 
     private static String ask(Broker broker, String command) {
-        String line = command + " --bootstrap-server " + TestBroker.addressOf(broker);
-        return CliTestBase.runAsIs("", Terminals.NONE, new Interrupts(), line.split(" ", -1))
+        return run(Terminals.NONE, command + " --bootstrap-server " + TestBroker.addressOf(broker));
+    }
+
+    private static String run(Terminals terminals, String line) {
+        return CliTestBase.runAsIs("", terminals, new Interrupts(), line.split(" ", -1))
                 .out();
     }
 }

@@ -25,6 +25,7 @@ final class ConsoleAclNamesTest extends ConsoleTestBase {
             admin.rpc("createAcls", """
                     {"acls":[{"type":"TOPIC","name":"*","principal":"User:*","operation":"DESCRIBE"},
                     {"type":"TOPIC","name":"acme/b.proto","principal":"User:ann","operation":"WRITE","permission":"DENY"},
+                    {"type":"TOPIC","name":"orders","principal":"User:bob","operation":"DESCRIBE_CONFIGS"},
                     {"type":"TOPIC","name":"a*-secret","principal":"User:ann","operation":"READ","permission":"DENY"}]}""").join();
             for (String subject : List.of("a,b", "acme/common.proto", "Order Event")) {
                 assertThat(admin.rpc("deleteSchemas", "{\"subject\":\"" + subject + "\"}")
@@ -36,6 +37,9 @@ final class ConsoleAclNamesTest extends ConsoleTestBase {
 
             browser.awaitText("#acls", "deny: matches no topic");
             browser.awaitText("#acls", "must not");
+            browser.click("#acls button[aria-label='Remove: bob may describe the configs of topic orders']");
+            browser.clickText("dialog", "Remove");
+            browser.awaitGone("#acls button[aria-label$='topic orders']");
             browser.click("#acls button[aria-label$='a*-secret']");
             browser.clickText("dialog", "Remove");
             browser.awaitGone("#acls button[aria-label$='a*-secret']");

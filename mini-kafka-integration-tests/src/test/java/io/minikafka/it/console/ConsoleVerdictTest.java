@@ -22,7 +22,7 @@ final class ConsoleVerdictTest {
     static final SharedChromium CHROMIUM = new SharedChromium();
 
     @Test
-    void oneClickLeadsFromAStalledPartitionToItsRecord(@TempDir Path folder) throws Exception {
+    void aStalledPartitionLeadsToItsRecordWhichCanBeSkipped(@TempDir Path folder) throws Exception {
         TestClock clock = TestClock.ticking();
         try (Browser browser = CHROMIUM.openTab();
                 Broker broker = TestBroker.start(FileSystem.local(), clock, folder)) {
@@ -30,7 +30,9 @@ final class ConsoleVerdictTest {
             rpc.createTopic("orders", 2);
             rpc.produce("orders", 0, "[{'value':'harmless'},{'value':'poison'},{'value':'later'}]");
             rpc.produce("orders", 1, "[{'value':'first'}]");
-            rpc.commit("nightly", "orders", 0, 0);
+            for (int i = 0; i < 8; i++) {
+                rpc.commit("nightly" + (i == 0 ? "" : i), "orders", 1, 0);
+            }
             Rpc.Member member = rpc.settle("billing", "orders", "worker").get(0);
             String console = "http://" + TestBroker.addressOf(broker) + "/#/";
             browser.open(console + "groups");
@@ -43,7 +45,11 @@ final class ConsoleVerdictTest {
             }
 
             browser.awaitText("tr[data-key=billing] [data-title=Verdict] [data-kind=bad]", "stalled");
+            browser.awaitText("tr[data-key=billing] [data-title=State] [data-kind=plain]", "stable");
             browser.awaitText("tr[data-key=nightly] [data-title=Verdict]", "idle");
+            browser.click("a.brand");
+            browser.awaitText("#groups + small", "1 needs attention");
+            browser.awaitText("tr[data-key=billing]:first-child", "stalled");
             browser.click("tr[data-key=billing] a");
             browser.awaitText("#verdict", "orders-0 has been at offset 1");
             browser.awaitText(".tile[data-state=behind]", "2 behind, stalled");
@@ -51,8 +57,26 @@ final class ConsoleVerdictTest {
             browser.assertFitsAPhone();
             browser.usualScreen();
             browser.click("#verdict td a");
-            browser.awaitText("#records tbody tr", "poison");
+            browser.awaitText("#records tr[aria-current] + .details", "poison");
             assertThat(browser.textOf("#records")).doesNotContain("harmless");
+
+            rpc.heartbeat("billing", "worker", -1, "orders", "[]");
+            browser.visit(console + "groups/billing");
+            browser.awaitText("#verdict", "its consumer left");
+            browser.click("#verdict td button");
+            browser.awaitText("dialog tr[data-key=orders-0]", "+1");
+            assertThat(browser.all("dialog tbody tr")).hasSize(1);
+            browser.click("#apply-reset");
+            browser.awaitText("#notices", "1 offset of billing is reset");
+            assertThat(rpc.committed("billing", "orders", 0)).isEqualTo(2);
+            assertThat(rpc.committed("billing", "orders", 1)).isEqualTo(9);
+            browser.awaitGone("#verdict td button");
+
+            browser.click("#reset");
+            browser.choose("dialog select[name=partition]", "1");
+            browser.click("#preview-reset");
+            browser.awaitText("dialog tr[data-key=orders-1]", "−9");
+            assertThat(browser.all("dialog tbody tr")).hasSize(1);
             browser.assertNoComplaints();
         }
     }
