@@ -3,11 +3,14 @@ package io.minikafka.producer;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.client.Cluster;
 import io.minikafka.common.client.DraftingSerializer.Draft;
+import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.record.Header;
 import io.minikafka.common.record.RecordBatchBuilder;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
 /**
@@ -20,6 +23,8 @@ final class DeferredRecord {
     final List<Header> headers;
     final PartitionChooser.Choice partition;
     final SendFuture future;
+    /** Why the registry has not given the id of its schema. */
+    final Supplier<Optional<BrokerException>> schemaFailure;
 
     byte[] key;
     byte[] value;
@@ -47,6 +52,7 @@ final class DeferredRecord {
         this.value = value.bytes == null ? null : value.bytes.clone();
         this.keyFinisher = key.finisher;
         this.valueFinisher = value.finisher;
+        this.schemaFailure = value.finisher != null ? value.lastFailure : key.lastFailure;
         this.headers = headers;
         this.partition = partition;
         this.future = new SendFuture(

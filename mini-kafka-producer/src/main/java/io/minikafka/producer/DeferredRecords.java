@@ -222,7 +222,11 @@ final class DeferredRecords {
     private boolean awaitSchema(String topic, DeferredRecord record, CompletableFuture<?> schema) {
         if (untilExpiryNanos(record) == 0) {
             String message = "the schema registry did not answer for a record of topic " + topic + " within "
-                    + deliveryTimeoutMs + " ms (delivery.timeout.ms)";
+                    + deliveryTimeoutMs + " ms (delivery.timeout.ms)"
+                    + record.schemaFailure
+                            .get()
+                            .map(last -> "; last error: " + last.getMessage())
+                            .orElse("");
             fail(topic, record, new BrokerException(ErrorCode.REQUEST_TIMED_OUT, message));
             return true;
         }

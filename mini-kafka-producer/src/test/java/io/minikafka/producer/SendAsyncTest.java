@@ -101,7 +101,7 @@ final class SendAsyncTest extends ProducerTestBase {
 
             @Override
             public Draft draft(String topic, String data) {
-                return new Draft(new byte[1], schema);
+                return new Draft(new byte[1], schema, Optional::empty);
             }
         }
         Map<String, Object> settings = Map.of(

@@ -1,6 +1,7 @@
 package io.minikafka.serializers;
 
 import io.minikafka.common.error.BrokerException;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
@@ -19,6 +20,8 @@ final class BackgroundCalls implements AutoCloseable {
     private final ThreadPoolExecutor thread = new ThreadPoolExecutor(
             0, 1, 1, TimeUnit.SECONDS, new LinkedBlockingQueue<>(MAX_WAITING), BackgroundCalls::newThread);
 
+    private volatile BrokerException lastFailure; // written by the thread; null after a success
+
     private static Thread newThread(Runnable work) {
         Thread thread = new Thread(work, "mini-kafka-schemas");
         thread.setDaemon(true);
@@ -29,6 +32,11 @@ final class BackgroundCalls implements AutoCloseable {
         CompletableFuture<T> result = new CompletableFuture<>();
         enqueue(call, result);
         return result;
+    }
+
+    /** The error after which a call was last repeated, unless one has succeeded since. */
+    Optional<BrokerException> lastFailure() {
+        return Optional.ofNullable(lastFailure);
     }
 
     private <T> void enqueue(Supplier<T> call, CompletableFuture<T> result) {
@@ -44,9 +52,12 @@ final class BackgroundCalls implements AutoCloseable {
 
     private <T> void attempt(Supplier<T> call, CompletableFuture<T> result) {
         try {
-            result.complete(call.get());
+            T answer = call.get();
+            lastFailure = null;
+            result.complete(answer);
         } catch (RuntimeException | Error e) {
             if (e instanceof BrokerException && ((BrokerException) e).retriable()) {
+                lastFailure = (BrokerException) e;
                 enqueue(call, result);
             } else {
                 result.completeExceptionally(e);

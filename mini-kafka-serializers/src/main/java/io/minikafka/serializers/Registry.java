@@ -81,6 +81,10 @@ final class Registry implements AutoCloseable {
         return background.start(calls);
     }
 
+    Optional<BrokerException> lastFailureInBackground() {
+        return background.lastFailure();
+    }
+
     /** The version of the subject that has this schema. It is added if the settings allow that. */
     SchemaVersion versionOf(String subject, Schema schema, SchemaOption... options) {
         return await(

@@ -75,7 +75,7 @@ public abstract class SchemaSerializer<T> implements Serializer<T>, DraftingSeri
             Writer writer = writersOf(topic).get(schemaOf(data));
             byte[] encoded = encode(data);
             return writer == null
-                    ? new Draft(encoded, lookUp(known, topic, data))
+                    ? new Draft(encoded, lookUp(known, topic, data), known::lastFailureInBackground)
                     : Draft.finished(writer.write(encoded));
         } catch (IOException | RuntimeException e) {
             throw failure(known, topic, e);

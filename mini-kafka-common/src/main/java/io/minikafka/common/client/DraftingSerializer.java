@@ -1,6 +1,9 @@
 package io.minikafka.common.client;
 
+import io.minikafka.common.error.BrokerException;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
 /** A serializer that may need an answer of the schema registry, and can get it without making the caller wait. */
@@ -18,13 +21,20 @@ public interface DraftingSerializer<T> {
          */
         public final CompletableFuture<UnaryOperator<byte[]>> finisher;
 
-        public Draft(byte[] bytes, CompletableFuture<UnaryOperator<byte[]>> finisher) {
+        /** Why the last attempt to ask the registry has failed; empty if it has not. Any thread may call it. */
+        public final Supplier<Optional<BrokerException>> lastFailure;
+
+        public Draft(
+                byte[] bytes,
+                CompletableFuture<UnaryOperator<byte[]>> finisher,
+                Supplier<Optional<BrokerException>> lastFailure) {
+            this.lastFailure = lastFailure;
             this.bytes = bytes;
             this.finisher = finisher;
         }
 
         public static Draft finished(byte[] bytes) {
-            return new Draft(bytes, null);
+            return new Draft(bytes, null, Optional::empty);
         }
     }
 }

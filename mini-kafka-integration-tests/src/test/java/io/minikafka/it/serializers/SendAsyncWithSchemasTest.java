@@ -156,6 +156,22 @@ final class SendAsyncWithSchemasTest {
     }
 
     @Test
+    void aRecordThatExpiresSaysWhyItsSchemaWasNotRegistered() {
+        var producer = producer(
+                AvroSerializer.class,
+                "default.api.timeout.ms",
+                100,
+                "request.timeout.ms",
+                100,
+                "delivery.timeout.ms",
+                300);
+
+        await().atMost(Duration.ofSeconds(10))
+                .untilAsserted(() -> assertThatThrownBy(producer.sendAsync(new ProducerRecord<>("orders", "tea"))::join)
+                        .hasMessageContaining("last error: registering a schema for orders-value took too long"));
+    }
+
+    @Test
     void closeDoesNotWaitForTheRegistry() {
         var producer = producer(AvroSerializer.class);
         var sent = producer.sendAsync(new ProducerRecord<>("orders", "tea"));
