@@ -23,6 +23,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The steps in which a command lists, retries or discards the dead letters of one queue. */
 final class LetterSteps implements AutoCloseable {
@@ -94,8 +96,9 @@ final class LetterSteps implements AutoCloseable {
         String again = "run the command again for the dead letters that still wait; it repeats none"
                 + (selection.hasMax() ? ", but lower --max by those that are done" : "")
                 + (selection.hasPlaces() ? ", but --at must name only those that queues dead-letters shows" : "");
-        Supplier<String> progress = () -> "stopped after " + (isCountUncertain ? "at least " : "")
-                + Amount.count(done.records()) + " of " + Amount.count(plan.records(), "dead letter") + " were " + verb;
+        Supplier<String> progress = () ->
+                "stopped after " + Amount.count(done.records()) + " of " + Amount.count(plan.records(), "dead letter")
+                        + " were " + verb + (isCountUncertain ? ", or more if a response was lost" : "");
         places.clear();
         streams.interrupts().defer();
         while (done.next().isPresent()) {
@@ -143,7 +146,8 @@ final class LetterSteps implements AutoCloseable {
             return failure;
         }
         String message = failure.getMessage();
-        String advice = failure.next().isEmpty() ? next : failure.next();
+        String advice =
+                Stream.of(failure.next(), next).filter(text -> !text.isEmpty()).collect(Collectors.joining("; then "));
         if (message.startsWith(OtherReaders.UNKNOWN)) {
             advice = (advice.isEmpty() ? "try again" : advice) + "; --force skips this check";
         } else if (refusal.code() == ErrorCode.RESOURCE_NOT_FOUND) {

@@ -56,7 +56,9 @@ final class QueueUpgradeTest {
                     .until(() -> redrive.isDone()
                             || cluster.ok(2, "transactions list").matches("(?is).*ongoing.*"));
             cluster.kill(1);
-            System.out.println("the redrive whose broker was killed: " + redrive.join());
+            Ran killed = redrive.join();
+            assertThat(killed.status() == 0 ? killed.out() : killed.err())
+                    .containsPattern("^40 dead letters copied|stopped after [0-9]+ of 40 .* run the command again");
             ProcessCluster.eventually().untilAsserted(() -> cluster.ok(2, "queues redrive mailers"));
 
             awaitCounts(cluster, 47, 0);
