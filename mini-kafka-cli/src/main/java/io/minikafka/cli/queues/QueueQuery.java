@@ -12,6 +12,7 @@ import io.minikafka.common.api.ApiRequest;
 import io.minikafka.common.api.DescribeQueues;
 import io.minikafka.common.config.Nearest;
 import io.minikafka.common.error.ErrorCode;
+import io.minikafka.common.queue.QueueDefaults;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -21,8 +22,8 @@ import java.util.TreeSet;
 
 /** Finds and describes share groups. */
 public final class QueueQuery {
-    public static final String DEAD_LETTER_TOPIC = io.minikafka.common.queue.QueueDefaults.DEAD_LETTER_TOPIC;
-    public static final String CONSUMED_BY = io.minikafka.common.queue.QueueDefaults.CONSUMED_BY;
+    public static final String DEAD_LETTER_TOPIC = QueueDefaults.DEAD_LETTER_TOPIC;
+    public static final String CONSUMED_BY = QueueDefaults.CONSUMED_BY;
 
     /** Why a partition delivers nothing, if {@link #isRefusedLoad}. */
     public static final String NO_MEMORY = "its leader has no memory left for this queue (queue.memory.max.bytes)";

@@ -1,20 +1,16 @@
 package io.minikafka.cli.queues;
 
-import io.minikafka.admin.Execution;
-import io.minikafka.admin.OffsetSpec;
 import io.minikafka.cli.connection.CommonOptions;
 import io.minikafka.cli.connection.Session;
 import io.minikafka.cli.failure.CliException;
 import io.minikafka.cli.failure.ExitCode;
 import io.minikafka.cli.terminal.SafeText;
 import io.minikafka.cli.terminal.Streams;
-import io.minikafka.common.TopicPartition;
 import io.minikafka.common.api.CreateQueue;
 import io.minikafka.common.config.SettingText;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import io.minikafka.common.queue.QueueCreation;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
@@ -100,17 +96,6 @@ public final class QueuesCreate implements Callable<Integer> {
             }
             throw e;
         }
-    }
-
-    /** Creates the group, so that it can be seen before its first worker comes. */
-    public static void begin(Session session, String groupId, String topic, OffsetSpec start) {
-        Map<TopicPartition, OffsetSpec> starts = new HashMap<>();
-        session.getOfTopic(topic, session.admin().describeTopic(topic))
-                .partitions()
-                .forEach(one -> starts.put(new TopicPartition(topic, one.partition()), start));
-        session.get(session.admin()
-                .alterShareGroupOffsets(groupId, starts, Execution.APPLY)
-                .all());
     }
 
     private void report(CreateQueue.Result result) {

@@ -157,10 +157,7 @@ public final class QueueFeature implements Feature, Supplier<Queues> {
                 () -> new QueueRuleHandlers(broker, () -> Optional.ofNullable(cluster), changes, counts));
         broker.dispatcher()
                 .withOnDemand(
-                        rules::get,
-                        ApiMethod.CREATE_QUEUE,
-                        ApiMethod.SETTLE_DEAD_LETTERS,
-                        ApiMethod.COUNT_DEAD_LETTERS);
+                        rules, ApiMethod.CREATE_QUEUE, ApiMethod.SETTLE_DEAD_LETTERS, ApiMethod.COUNT_DEAD_LETTERS);
     }
 
     private CompletableFuture<List<DescribeQueues.Group>> describeAll() {
