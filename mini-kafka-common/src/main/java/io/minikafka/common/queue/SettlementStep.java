@@ -61,7 +61,7 @@ public final class SettlementStep {
         this.topic = findTopic();
     }
 
-    /** @param nowMs the timestamp of the copies */
+    /** Makes one step. Its copies get the timestamp {@code nowMs}. */
     public static SettleDeadLetters.Result run(QueueCalls calls, SettleDeadLetters.Request request, long nowMs) {
         if (!List.of(SettleDeadLetters.RETRY, SettleDeadLetters.DISCARD, SettleDeadLetters.LIST)
                 .contains(request.action)) {
