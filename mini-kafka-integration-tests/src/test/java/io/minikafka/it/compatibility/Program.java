@@ -71,6 +71,10 @@ final class Program {
             process = builder.start();
         }
 
+        boolean isAlive() {
+            return process.isAlive();
+        }
+
         /** Gives it this input, and the end of it. Returns the lines that it has printed when it has ended well. */
         List<String> end(String input) throws IOException, InterruptedException {
             Ran ran = await(input);
