@@ -104,8 +104,19 @@ final class MemberVerdictsTest {
     }
 
     @Test
-    void shortRunsThatNeverReachAPartitionNeedAttentionButAreNoStall() {
+    void shortRunsThatReduceTheBacklogNeedNoAttention() {
         PlayedConsumer consumer = consumer(Client.RDKAFKA, 5000, 0);
+        consumer.pausedIn = 2;
+
+        for (int run = 0; run < 20; run++) {
+            assertThat(consumer.play(123)).isSubsetOf("idle", "unknown", "keeping_up", "catching_up");
+            consumer.restartAfter(60);
+        }
+    }
+
+    @Test
+    void shortRunsThatNeitherReachAPartitionNorReduceTheBacklogNeedAttentionButAreNoStall() {
+        PlayedConsumer consumer = consumer(Client.RDKAFKA, 5000, 2);
         consumer.pausedIn = 2;
 
         for (int run = 0; run < 20; run++) {

@@ -86,7 +86,9 @@ final class GroupHistory {
     private static void addDepartures(GroupActivity group, List<Followed> sampled) {
         Set<Departure> advanced = new HashSet<>();
         Set<Departure> busy = new HashSet<>();
+        long backlog = 0;
         for (Followed one : sampled) {
+            backlog += one.progress.backlog();
             if (one.progress.hasMoved()) {
                 advanced.addAll(one.owners.newDepartures(group));
             }
@@ -96,7 +98,7 @@ final class GroupHistory {
         }
         for (Followed one : sampled) {
             for (Departure departure : one.owners.newDepartures(group)) {
-                one.owners.departed(departure, advanced.contains(departure), busy.contains(departure));
+                one.owners.departed(departure, advanced.contains(departure), busy.contains(departure), backlog);
             }
         }
     }

@@ -44,6 +44,8 @@ final class OwnerHistory {
     private Exit exit = Exit.UNREMARKABLE;
     private int attempts; // owners in a row that have gone without getting past the committed offset
     private int failures; // the last of them that were not busy with a backlog in other partitions
+    private int futileAttempts; // those of them that did not reduce the group's backlog either
+    private long attemptedBacklog;
     private long attemptedMs;
     private long longestAttemptMs;
 
@@ -66,13 +68,18 @@ final class OwnerHistory {
     /**
      * @param hasJustAdvanced whether the owner's last commit has moved any of its partitions
      * @param wasBusy whether any of them {@link #hasUnfinishedBacklog}
+     * @param backlog the unread records of the whole group
      */
-    void departed(Departure departure, boolean hasJustAdvanced, boolean wasBusy) {
+    void departed(Departure departure, boolean hasJustAdvanced, boolean wasBusy, long backlog) {
         departedMs = departure.timeMs();
         exit = exitOf(departure, hasJustAdvanced);
         // Members that shut down one after another pass the partition on, and are no new attempts.
         boolean isNewAttempt = attempts == 0 || departure.joinedMs() >= attemptedMs;
         if (partition.isWaiting() && (isStuck() || (hadRecord && !hasMoved && isNewAttempt))) {
+            if (attempts == 0 || !wasBusy || backlog >= attemptedBacklog) {
+                futileAttempts++;
+            }
+            attemptedBacklog = backlog;
             attempts++;
             failures = wasBusy && !isStuck() ? 0 : failures + 1;
             attemptedMs = departedMs;
@@ -172,6 +179,7 @@ final class OwnerHistory {
 
     private void forgetAttempts() {
         attempts = 0;
+        futileAttempts = 0;
         failures = 0;
         longestAttemptMs = 0;
     }
@@ -197,9 +205,9 @@ final class OwnerHistory {
         return failures >= REPEATED_FAILURES && hasWaitedLong();
     }
 
-    /** Its owners advance elsewhere, but all of them end before or at this partition's record. */
+    /** Its owners advance elsewhere, but all of them end before or at this partition's record. Those that reduce the backlog will get here. */
     boolean isNeverReached() {
-        return attempts >= REPEATED_ATTEMPTS && hasWaitedLong();
+        return futileAttempts >= REPEATED_ATTEMPTS && hasWaitedLong();
     }
 
     private boolean hasWaitedLong() {

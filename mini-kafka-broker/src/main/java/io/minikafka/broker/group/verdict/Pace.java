@@ -23,9 +23,7 @@ final class Pace {
                         + owned.stream().mapToLong(PartitionProgress::read).sum(),
                 latest.written()
                         + owned.stream().mapToLong(PartitionProgress::written).sum(),
-                owned.stream()
-                        .mapToLong(one -> Math.max(0, one.end() - one.position()))
-                        .sum(),
+                owned.stream().mapToLong(PartitionProgress::backlog).sum(),
                 owned.stream()
                         .flatMap(one -> one.lag().unread.stream())
                         .mapToLong(unread -> unread.expiresInMs)

@@ -79,6 +79,10 @@ final class PartitionProgress {
         return lag.lastStableOffset;
     }
 
+    long backlog() {
+        return Math.max(0, end() - position());
+    }
+
     boolean isWaiting() {
         return hasUnread(lag);
     }
