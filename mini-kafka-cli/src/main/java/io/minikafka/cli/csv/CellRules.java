@@ -18,16 +18,19 @@ import java.util.stream.IntStream;
 final class CellRules {
     private static final Pattern NUMBER = Pattern.compile("-?\\d[\\d.,]*([eE][+-]?\\d+)?");
     private static final Pattern NO_TEXT = Pattern.compile("(?i)-?\\d.*|true|false");
+    private static final String AS_EXPORT = "; --quoted export reads cells as consume --csv writes them, and ";
 
     private final Optional<Quoted> quoted; // empty if the table does not show it
+    private final boolean isDetected;
     private final List<String> placeholders;
     private final boolean mayBeForSpreadsheet;
     private final Consumer<String> warnings;
     private boolean hasWarned;
 
-    private CellRules(Optional<Quoted> quoted, List<String> placeholders, boolean hasMark, Consumer<String> warnings) {
+    private CellRules(Optional<Quoted> quoted, CsvSettings settings, boolean hasMark, Consumer<String> warnings) {
         this.quoted = quoted;
-        this.placeholders = placeholders;
+        this.isDetected = settings.quoted().isEmpty();
+        this.placeholders = settings.placeholders();
         this.mayBeForSpreadsheet = hasMark;
         this.warnings = warnings;
     }
@@ -36,7 +39,7 @@ final class CellRules {
     static CellRules of(byte[] head, boolean hasMark, CsvLayout layout, CsvSettings settings, Consumer<String> warnings)
             throws IOException {
         Optional<Quoted> quoted = settings.quoted().isPresent() ? settings.quoted() : detect(head, layout, settings);
-        return new CellRules(quoted, settings.placeholders(), hasMark, warnings);
+        return new CellRules(quoted, settings, hasMark, warnings);
     }
 
     private static Optional<Quoted> detect(byte[] head, CsvLayout layout, CsvSettings settings) throws IOException {
@@ -84,9 +87,18 @@ final class CellRules {
         return false;
     }
 
-    /** Whether quotes mark text, so that a bare cell is meant as a number or a boolean. */
-    boolean quotesMarkText() {
-        return quoted.isPresent() && quoted.get() == Quoted.TEXT;
+    /** Whether the user has said that the table is an export, so that a bare cell is meant as a number or a boolean. */
+    boolean isExport() {
+        return quoted.isPresent() && quoted.get() == Quoted.EXPORT;
+    }
+
+    /** Whether the table looks like an export, and the user has neither chosen how to read it nor been warned. */
+    boolean mayBeExport() {
+        return isDetected && !hasWarned && quotesMarkText();
+    }
+
+    private boolean quotesMarkText() {
+        return quoted.isPresent() && quoted.get() != Quoted.ANY;
     }
 
     /** Whether the quotes of this cell make it text. */
@@ -128,9 +140,12 @@ final class CellRules {
 
     /** @param cell describes one that {@link #isInDoubt}, and that would have another value if its quotes marked text */
     void warnOfQuotes(String cell) {
-        warnOnce(
-                cell
-                        + ", and its quotes are ignored; --quoted text reads cells as consume --csv writes them, and --quoted any ends this warning");
+        warnOnce(cell + ", and its quotes are ignored" + AS_EXPORT + "--quoted any ends this warning");
+    }
+
+    /** @param cell describes one that becomes text, but would have another type if the table {@link #mayBeExport is an export} */
+    void warnOfText(String cell) {
+        warnOnce(cell + ", which is written as text" + AS_EXPORT + "--quoted text ends this warning");
     }
 
     private void warnOnce(String warning) {

@@ -13,11 +13,12 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 
 /**
  * Writes the cells of one column as a field of JSON. All get the same type: that of the schema, or else the one that fits every cell. Until
- * the column is {@linkplain #settle settled}, a cell that does not fit makes it a column of text. Where {@linkplain CellRules quotes
- * mark text}, each cell has the type that it shows.
+ * the column is {@linkplain #settle settled}, a cell that does not fit makes it a column of text. In an {@linkplain Quoted#EXPORT
+ * export}, each cell has the type that it shows.
  */
 final class CsvColumn {
     /** What a field takes if there is no schema. */
@@ -27,6 +28,7 @@ final class CsvColumn {
     private static final int PROBED_CELLS = 10;
 
     private static final int MAX_PLACEHOLDER_CHARS = 12;
+    private static final Pattern LITERAL = Pattern.compile("-?(0|[1-9]\\d*+)(\\.\\d++)?([eE][+-]?\\d++)?|true|false");
     private static final JsonFactory JSON = new JsonFactory();
     private static final byte[] NULL = "null".getBytes(StandardCharsets.UTF_8);
 
@@ -44,7 +46,8 @@ final class CsvColumn {
     private String firstText; // the same for a first cell that is text
     private int probesLeft;
     private boolean hasBareCells; // with a value
-    private boolean takesJson; // whether quoted objects and arrays are JSON, because no other quoted text has occurred
+    private boolean
+            takesJson; // whether quoted objects and arrays may be JSON, because no other quoted text has occurred
     private String doubtfulLiteral; // describes a number or boolean whose quotes may mark text; null if there is none
 
     CsvColumn(
@@ -67,8 +70,7 @@ final class CsvColumn {
         this.isInferred = kind == null;
         this.takesJson = isInferred && allowed.equals(ANY);
         this.rules = rules;
-        this.numbers =
-                new NumberCells(name, settings.decimal(), delimiter == ',', isInferred && !rules.quotesMarkText());
+        this.numbers = new NumberCells(name, settings.decimal(), delimiter == ',', isInferred && !rules.isExport());
         this.times = times;
     }
 
@@ -115,12 +117,18 @@ final class CsvColumn {
             return;
         }
         writeLabel(out);
-        if (takesJson && isStructure(row, cell)) {
+        boolean isJson = takesJson && isStructure(row, cell);
+        if (isJson && rules.isExport()) {
             out.add(row.text(cell));
-        } else {
-            takesJson &= isSettled;
-            writeText(row, cell, out);
+            return;
         }
+        if (!isSettled) {
+            takesJson = isJson;
+            kind = rules.isExport() || row.isBlank(cell) ? kind : FieldKind.TEXT;
+        } else if (isJson && rules.mayBeExport()) {
+            rules.warnOfText(row.describe(cell, name));
+        }
+        writeText(row, cell, out);
     }
 
     private void writeTyped(CsvRow row, int cell, JsonBuffer out) {
@@ -137,12 +145,17 @@ final class CsvColumn {
         }
         if (isSettled && hasLiterals()) {
             numbers.requireCertain();
+        } else if (isSettled
+                && isInferred
+                && rules.mayBeExport()
+                && LITERAL.matcher(row.text(cell)).matches()) {
+            rules.warnOfText(row.describe(cell, name));
         }
     }
 
     private boolean writeOtherLiteral(CsvRow row, int cell, JsonBuffer out) {
         FieldKind other = kind == FieldKind.NUMBER ? FieldKind.BOOLEAN : FieldKind.NUMBER;
-        return isInferred && rules.quotesMarkText() && allowed.contains(other) && writeAs(other, row, cell, out);
+        return isInferred && rules.isExport() && allowed.contains(other) && writeAs(other, row, cell, out);
     }
 
     private void writeLabel(JsonBuffer out) {

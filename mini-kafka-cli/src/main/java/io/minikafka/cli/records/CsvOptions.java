@@ -57,8 +57,8 @@ final class CsvOptions {
             names = "--quoted",
             paramLabel = "TYPE",
             description =
-                    "The type of a cell in quotes: text, as consume --csv writes it, or any. Default: text if the table"
-                            + " quotes its header and all of its text, but has bare numbers or booleans.")
+                    "The type of a cell in quotes: text or any. With export, all cells get back the types that they had before"
+                            + " consume --csv. Default: text if the table quotes its header and all of its text, but has bare numbers or booleans.")
     private String quoted;
 
     @Option(

@@ -90,8 +90,12 @@ final class CsvInputTest {
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
             'a','b'~'75011',1 | | {'a':'75011','b':1}
             'a','b'~'',1~'x','' | | {'a':'','b':1}{'a':'x','b':null}
-            'a','b'~'[1]',true~'[2',false | | {'a':'[1]','b':true}{'a':'[2','b':false}
-            'a','b'~'[1]',1 | --text a | {'a':'[1]','b':1}
+            'a','b'~'[1]',1~'{}',2 | | {'a':'[1]','b':1}{'a':'{}','b':2}
+            'a','b','c'~1234567890123456,12E3,1 | | {'a':'1234567890123456','b':'12E3','c':1}
+            'a','b'~75011,1~'01067',true~7,2 | | {'a':'75011','b':'1'}{'a':'01067','b':'true'}{'a':'7','b':'2'}
+            'a','b'~'[1]',1234567890123456~'{}','x' | --quoted export | {'a':[1],'b':1234567890123456}{'a':{},'b':'x'}
+            'a','b'~'[1]',1~'[2',2 | --quoted export | {'a':'[1]','b':1}{'a':'[2','b':2}
+            'a','b'~'[1]',1 | --quoted export --text a | {'a':'[1]','b':1}
             'a','b'~'75011',1 | --quoted any | {'a':75011,'b':1}
             'a','b'~'75011','1' | | {'a':75011,'b':1}
             'a','b'~'75011','1' | --quoted text | {'a':'75011','b':'1'}
@@ -108,9 +112,12 @@ final class CsvInputTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
-            "a"~"75011"           | --quoted text
-            "a"~"x"~"'+49 30"     | --quoted text
-            "a"~"[1]"             | --quoted text
+            "a"~"75011"           | --quoted export
+            "a"~"x"~"'+49 30"     | --quoted export
+            "a"~"[1]"             | --quoted export
+            "a","b"~"[1]",1       | --quoted export
+            "a"~1234567890123456  | --quoted export
+            "a"~1~"x"             | --quoted export
             \uFEFF"a","b"~"'01067",1 | --spreadsheet
             a~1~NA                | --null NA
             """)

@@ -39,7 +39,16 @@ final class RoundTripTest extends CliTestBase {
                 "{\"id\":\"4711\",\"phone\":\"+49 30 1234\",\"handle\":\"@shop\",\"zip\":\"75011\",\"note\":\"\","
                         + "\"tags\":[\"a\"],\"big\":9007199254740993,\"flag\":\"true\"}\n";
 
-        assertThat(throughCsv("customer", value, List.of(), List.of())).isEqualTo(value);
+        assertThat(throughCsv("customer", value, List.of(), List.of("--quoted", "export")))
+                .isEqualTo(value);
+    }
+
+    @Test
+    void textComesBackFromCsvWithoutAnOption() throws IOException {
+        String value =
+                "{\"phone\":\"+49 30 1234\",\"zip\":\"75011\",\"note\":\"\",\"flag\":\"true\",\"total\":12.50}\n";
+
+        assertThat(throughCsv("text", value, List.of(), List.of())).isEqualTo(value);
     }
 
     @Test
@@ -49,7 +58,7 @@ final class RoundTripTest extends CliTestBase {
             boolean hasNumbers = random.nextBoolean();
             String values = table(random, hasNumbers);
             List<String> export = new ArrayList<>(List.of("--separator", pick(random, List.of(",", ";", "\\t", "|"))));
-            List<String> load = new ArrayList<>(hasNumbers ? List.of() : List.of("--quoted", "text"));
+            List<String> load = new ArrayList<>(List.of("--quoted", "export"));
             if (!export.contains(",")) {
                 List<String> decimal = List.of("--decimal", pick(random, List.of(".", ",")));
                 export.addAll(decimal);
