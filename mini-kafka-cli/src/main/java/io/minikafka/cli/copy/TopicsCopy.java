@@ -132,7 +132,10 @@ public final class TopicsCopy implements Callable<Integer> {
             if (consent.isDryRun()) {
                 preview.count(ranges, tally);
             } else {
-                begin(target, warnings, tally);
+                if (warnings.hasWarned() || (stored.isEmpty() && canRepeat(isFurther))) {
+                    consent.askIfTerminal(streams, "Copy the records anyway?");
+                }
+                begin(target, tally);
                 TargetLog log = new TargetLog(session, job, leaders, target.topicId());
                 CopyWriter writer = new CopyWriter(checkpoints, log, encoder, tally, log.newProducerId());
                 skipped = new CopyRun(plan, reader, target, checkpoints, log, writer).copy(warnings::check);
@@ -159,7 +162,7 @@ public final class TopicsCopy implements Callable<Integer> {
                             : ""));
             return;
         }
-        if (isFurther && options.appends) {
+        if (canRepeat(isFurther)) {
             note("an earlier copy to " + targetName + " had another --from or another condition, so this one starts"
                     + " anew, and repeats the records that both select");
         }
@@ -169,10 +172,12 @@ public final class TopicsCopy implements Callable<Integer> {
         }
     }
 
-    private void begin(TargetTopic target, CopyWarnings warnings, Tally tally) {
-        if (warnings.hasWarned()) {
-            consent.askIfTerminal(streams, "Copy the records anyway?");
-        }
+    /** Without {@code --append}, the target of a further copy must be empty. */
+    private boolean canRepeat(boolean isFurther) {
+        return isFurther && options.appends;
+    }
+
+    private void begin(TargetTopic target, Tally tally) {
         if (!target.exists()) {
             target.create();
         }

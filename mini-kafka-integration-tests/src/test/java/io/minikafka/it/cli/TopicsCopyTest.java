@@ -265,6 +265,7 @@ final class TopicsCopyTest extends CliTestBase {
         String[] six = {"--append", "--where", "key == \"o-6\""};
         ok(copy("replay", five));
 
+        assertThat(run("n\n", PERSON, arguments("replay", six)).status()).isEqualTo(ExitCode.DECLINED);
         Ran second = copy("replay", six);
         produce("replay", "o-5:d\no-6:e\n", "-k", ":");
         continued(copy("replay", five));
