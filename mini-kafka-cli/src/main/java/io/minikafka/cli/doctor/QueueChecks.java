@@ -64,8 +64,21 @@ final class QueueChecks {
                 (partition, offset) -> key(session, partition, offset),
                 topic -> known.computeIfAbsent(topic, name -> configs(session, name)));
         List<Finding> findings = new ArrayList<>(checks.of(queues));
-        queues.forEach(queue -> findings.addAll(checks.ofExpiry(queue)));
+        for (DescribeQueues.Group queue : queues) {
+            List<Finding> risks = checks.ofExpiry(queue);
+            if (!risks.isEmpty() && isJobQueue(session, queue.groupId)) {
+                findings.addAll(risks);
+            }
+        }
         return findings;
+    }
+
+    /** Whether it has dead letters or delays, as after {@code queues create}. For a plain share group, a retention is normal. */
+    private static boolean isJobQueue(Session session, String id) {
+        List<ConfigEntry> configs =
+                session.getIfAllowed(session.admin().describeGroupConfigs(id)).orElse(List.of());
+        return !BrokerChecks.value(configs, QueueQuery.DEAD_LETTER_TOPIC).isEmpty()
+                || Boolean.parseBoolean(BrokerChecks.value(configs, "share.delay.enable"));
     }
 
     /** A risk, even while nothing is held up. */

@@ -37,7 +37,7 @@ final class PlanRun {
             say("no differences");
             return ExitCode.OK;
         }
-        say(cluster());
+        nameCluster();
         changes.forEach(change -> change.lines().forEach(this::say));
         if (consent.isDryRun()) {
             changes.forEach(this::printJson);
@@ -50,6 +50,15 @@ final class PlanRun {
         changes.forEach(this::apply);
         say(Amount.count(changes.size(), "change") + " applied");
         return ExitCode.OK;
+    }
+
+    /** Scripts may compare standard output with an earlier plan. In JSON, each change names the cluster. */
+    private void nameCluster() {
+        if (streams.out().isTerminal()) {
+            say(cluster());
+        } else if (!common.json()) {
+            streams.err().println(cluster());
+        }
     }
 
     private String cluster() {

@@ -46,6 +46,11 @@ public final class UsersRemove implements Callable<Integer> {
                     .findFirst()
                     .orElseThrow(() -> notStored(all.users, namesake));
             namesake.ifPresent(found -> found.warn(streams));
+            if (user.admin && all.users.stream().filter(each -> each.admin).count() == 1) {
+                streams.err()
+                        .println(SafeText.of("warning: " + name + " is the last administrator; afterwards, only"
+                                + " super.users and users with ALTER on the cluster can manage users and ACLs"));
+            }
             String what = "user " + name + " with " + Amount.count(user.tokens.size(), "token");
             if (consent.isDryRun()) {
                 streams.out().line(what + " would be removed; nothing was changed");

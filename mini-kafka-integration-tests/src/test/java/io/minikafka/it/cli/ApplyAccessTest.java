@@ -61,7 +61,7 @@ final class ApplyAccessTest {
         Path login = Files.writeString(folder.resolve("login"), "user=" + user + "\npassword=" + PASSWORD);
         List<String> all = new ArrayList<>(List.of(args));
         all.addAll(List.of("--command-config", login.toString(), "--bootstrap-server", TestBroker.addressOf(broker)));
-        return CliTestBase.run(input, Terminals.NONE, all.toArray(new String[0]));
+        return ApplyRuns.withoutCluster(CliTestBase.run(input, Terminals.NONE, all.toArray(new String[0])));
     }
 
     @Test
@@ -71,7 +71,7 @@ final class ApplyAccessTest {
         Ran ran = as("admin", file, "apply", "-");
 
         String effect = "clients that use the current password lose access\n";
-        assertThat(ran.out()).endsWith("\nupdate user ann\n  password: (new)\n  ! " + effect + "1 change applied\n");
+        assertThat(ran.out()).isEqualTo("update user ann\n  password: (new)\n  ! " + effect + "1 change applied\n");
         assertThat(ran).returns(0, Ran::status).returns("warning: update user ann: " + effect, Ran::err);
 
         ok(as("admin", file, "apply", "-", "--dry-run"));

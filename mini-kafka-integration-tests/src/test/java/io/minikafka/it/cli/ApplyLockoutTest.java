@@ -78,7 +78,7 @@ final class ApplyLockoutTest {
         Path login = Files.writeString(folder.resolve("login"), "user=" + user + "\npassword=" + PASSWORD);
         List<String> all = new ArrayList<>(args);
         all.addAll(List.of("--command-config", login.toString(), "--bootstrap-server", TestBroker.addressOf(broker)));
-        return CliTestBase.run("n\n", terminals, all.toArray(new String[0]));
+        return ApplyRuns.withoutCluster(CliTestBase.run("n\n", terminals, all.toArray(new String[0])));
     }
 
     private Ran apply(String user, Terminals terminals, String file, String... options) throws IOException {
@@ -161,6 +161,17 @@ final class ApplyLockoutTest {
         assertThat(ok(apply("deploy", others + "  boss: {admin: true, " + password + "}", "--prune", "--yes"))
                         .out())
                 .contains("! boss gains all access", "delete user admin\n  ! admin loses all access");
+    }
+
+    @Test
+    void removingTheLastAdministratorByHandGetsAWarning() throws IOException {
+        start();
+        List<String> remove = List.of("users", "remove", "admin", "--dry-run");
+
+        assertThat(as("deploy", Terminals.NONE, remove).err()).startsWith("warning: admin is the last administrator");
+
+        ok(apply("admin", "users: {boss: {admin: true, " + password + "}}"));
+        ok(as("deploy", Terminals.NONE, remove));
     }
 
     @Test

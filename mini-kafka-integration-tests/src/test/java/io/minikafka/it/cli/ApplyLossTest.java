@@ -4,6 +4,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.minikafka.admin.Admin;
+import io.minikafka.admin.Execution;
+import io.minikafka.admin.MiniKafkaAdmin;
+import io.minikafka.admin.OffsetSpec;
 import io.minikafka.cli.Program;
 import io.minikafka.cli.demo.JavaProgram;
 import io.minikafka.cli.failure.ExitCode;
@@ -11,6 +15,7 @@ import io.minikafka.cli.terminal.Interrupts;
 import io.minikafka.cli.terminal.Output;
 import io.minikafka.cli.terminal.Streams;
 import io.minikafka.cli.terminal.Terminals;
+import io.minikafka.common.TopicPartition;
 import io.minikafka.common.serialization.ByteArrayDeserializer;
 import io.minikafka.consumer.MiniKafkaConsumer;
 import java.io.ByteArrayInputStream;
@@ -32,10 +37,10 @@ final class ApplyLossTest extends CliTestBase {
     private static final String THREE_TOPICS = "topics: {a: {}, b: {}, c: {}}";
 
     private static Ran apply(String file, String... options) {
-        return run(
+        return ApplyRuns.withoutCluster(run(
                 file,
                 Terminals.NONE,
-                Stream.concat(Stream.of("apply", "-"), Stream.of(options)).toArray(String[]::new));
+                Stream.concat(Stream.of("apply", "-"), Stream.of(options)).toArray(String[]::new)));
     }
 
     private static Ran declined(String file) throws IOException {
@@ -98,7 +103,6 @@ final class ApplyLossTest extends CliTestBase {
 
             assertThat(apply("topics: {}\nqueues: {}", "--prune", "--dry-run").out())
                     .isEqualTo("""
-                            cluster %s at %s
                             delete queue mailers
                               ! this abandons 2 unfinished jobs
                             delete topic dlq.jobs
@@ -110,8 +114,12 @@ final class ApplyLossTest extends CliTestBase {
                               ! this deletes all its records (3)
                               ! group billing is reading it with 1 member
                             4 differences; nothing was changed
-                            """.formatted(clusterId, address()));
+                            """);
         }
+        String cluster = "cluster " + clusterId + " at " + address() + "\n";
+        assertThat(run(THREE_TOPICS, Terminals.NONE, "apply", "-", "--dry-run").err())
+                .isEqualTo(cluster);
+        assertThat(run(THREE_TOPICS, PERSON, "apply", "-", "--dry-run").out()).startsWith(cluster);
         assertThat(apply("queues: {mailers: {topics: other}}", "--prune", "--dry-run", "--json")
                         .out())
                 .contains("\"this abandons 2 unfinished jobs\"", "\"clusterId\":\"" + clusterId + "\"");
@@ -150,6 +158,19 @@ final class ApplyLossTest extends CliTestBase {
                         topics: {dlq.new: {configs: {errors.deadletterqueue.group.enable: true}}}
                         queues: {third: {topics: new}}
                         """).err()).contains("topic dlq.new has retention.ms=7d, which can delete dead letters");
+    }
+
+    @Test
+    void aPlainShareGroupMayReadATopicWithARetention() {
+        create("clicks", 1);
+        try (Admin admin = new MiniKafkaAdmin(Map.of("bootstrap.servers", address()))) {
+            Map<TopicPartition, OffsetSpec> start = Map.of(new TopicPartition("clicks", 0), OffsetSpec.earliest());
+            admin.alterShareGroupOffsets("plain", start, Execution.APPLY).all().join();
+        }
+
+        assertThat(run("doctor", "--timeout", "60").out())
+                .containsPattern("(?m)^ok +queues ")
+                .doesNotContain("can delete unfinished");
     }
 
     @Test

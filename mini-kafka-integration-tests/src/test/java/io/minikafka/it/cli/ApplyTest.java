@@ -25,10 +25,10 @@ final class ApplyTest extends CliTestBase {
     private static final String NOTHING = "topics: {}\nqueues: {}\nquotas: []\n";
 
     private static Ran apply(String file, String... options) {
-        return run(
+        return ApplyRuns.withoutCluster(run(
                 file,
                 Terminals.NONE,
-                Stream.concat(Stream.of("apply", "-"), Stream.of(options)).toArray(String[]::new));
+                Stream.concat(Stream.of("apply", "-"), Stream.of(options)).toArray(String[]::new)));
     }
 
     private static String export() {
@@ -46,15 +46,13 @@ final class ApplyTest extends CliTestBase {
         create("shop", 3);
         String file = "topics: {shop: {partitions: 6, configs: {retention.ms: 30d}}}";
 
-        Ran drift = apply(file, "--dry-run");
-        assertThat(drift).returns(ExitCode.DRIFT, Ran::status).returns("", Ran::err);
-        assertThat(drift.out()).hasLineCount(6).startsWith("cluster ").endsWith("""
+        assertThat(apply(file, "--dry-run")).isEqualTo(new Ran(ExitCode.DRIFT, """
                 update topic shop
                   partitions: 3 -> 6
                 update topic shop
                   retention.ms: 7d (default) -> 30d
                 2 differences; nothing was changed
-                """);
+                """, ""));
         assertThat(ok(apply(file, "--json")).out())
                 .hasLineCount(2)
                 .contains("\"partitions\":{\"before\":\"3\",\"after\":\"6\"}");

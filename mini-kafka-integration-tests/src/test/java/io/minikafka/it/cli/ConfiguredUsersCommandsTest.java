@@ -84,7 +84,7 @@ final class ConfiguredUsersCommandsTest extends CliTestBase {
                 "inter.broker.listener.name=SASL_PLAINTEXT",
                 "sasl.enabled.mechanisms=PLAIN",
                 "listener.name.sasl_plaintext.user.cy=secret")) {
-            ok(as("cy", other, "users remove admin --yes"));
+            assertThat(as("cy", other, "users remove admin --yes").status()).isZero();
 
             Ran listed = as("cy", other, "users list");
 
