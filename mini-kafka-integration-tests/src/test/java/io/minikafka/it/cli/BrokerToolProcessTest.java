@@ -34,8 +34,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 @EnabledOnOs(OS.LINUX)
 final class BrokerToolProcessTest extends CliTestBase {
     private static final int TERMINATED = 143;
-    private static final Consumer<ProcessBuilder> FULL_OUTPUT =
-            builder -> builder.redirectOutput(new File("/dev/full"));
 
     private static Path stopped; // the data directory of a broker that has saved its records
     private static String bucket;
@@ -76,6 +74,10 @@ final class BrokerToolProcessTest extends CliTestBase {
         };
         String words = line.replace("BUCKET", bucket).replace("FOLDER", folder.toString());
         return CliProcess.start(folder, address(), fromJar.andThen(adjust), words.split(" ", -1));
+    }
+
+    private static void toFullDisk(ProcessBuilder builder) {
+        builder.redirectOutput(new File("/dev/full"));
     }
 
     private static Ran finish(Consumer<ProcessBuilder> adjust, String line) throws Exception {
@@ -135,7 +137,7 @@ final class BrokerToolProcessTest extends CliTestBase {
     @ParameterizedTest
     @ValueSource(strings = {"bucket verify BUCKET", "broker reset-admin --data-dir FOLDER/stopped"})
     void outputThatCannotBeWrittenIsAFailure(String line) throws Exception {
-        Ran ran = finish(FULL_OUTPUT, line);
+        Ran ran = finish(BrokerToolProcessTest::toFullDisk, line);
 
         assertThat(ran.err()).contains("standard output cannot be written");
         assertThat(ran.status()).isEqualTo(ExitCode.FAILED);
@@ -187,7 +189,7 @@ final class BrokerToolProcessTest extends CliTestBase {
 
     @Test
     void aLocalClusterThatCannotPrintLeavesNoBroker() throws Exception {
-        Ran ran = finish(FULL_OUTPUT, cluster("silent"));
+        Ran ran = finish(BrokerToolProcessTest::toFullDisk, cluster("silent"));
 
         List<ProcessHandle> left = ProcessHandle.allProcesses()
                 .filter(one -> one.info()

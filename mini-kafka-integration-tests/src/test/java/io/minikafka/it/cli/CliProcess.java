@@ -29,12 +29,12 @@ public final class CliProcess implements AutoCloseable {
         this.err = err;
     }
 
-    /** @param folder gets the files for standard output and standard error */
+    /** Standard output and standard error go to files in {@code folder}. */
     public static CliProcess start(Path folder, String bootstrap, String... args) throws IOException {
         return start(folder, bootstrap, builder -> {}, args);
     }
 
-    /** @param adjust may redirect standard input and output, or change the environment */
+    /** Lets {@code adjust} redirect standard input and output, or change the environment. */
     public static CliProcess start(Path folder, String bootstrap, Consumer<ProcessBuilder> adjust, String... args)
             throws IOException {
         List<String> command = new ArrayList<>();
