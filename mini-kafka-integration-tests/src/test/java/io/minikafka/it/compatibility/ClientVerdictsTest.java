@@ -88,9 +88,8 @@ final class ClientVerdictsTest {
                     assertProgress(softly, group("backlog", client), Kind.CATCHING_UP);
                 }
                 assertProgress(softly, group("busy", client), Kind.FALLING_BEHIND);
-                if (client
-                        == Client.JAVA_CONSUMER) { // it may commit each batch before processing it, and then shows no
-                    // lag
+                if (client == Client.JAVA_CONSUMER) {
+                    // It may commit each batch before processing it, and then shows no lag.
                     softly.assertThat(verdicts.get(group("slow", client)))
                             .noneMatch(verdict -> verdict.kind() == Kind.STALLED);
                 } else {
