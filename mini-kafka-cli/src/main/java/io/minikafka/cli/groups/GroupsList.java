@@ -91,11 +91,12 @@ public final class GroupsList implements Callable<Integer> {
     private void printTable(List<DescribeGroups.Group> groups) {
         boolean isTerminal = streams.out().isTerminal();
         TextTable table = new TextTable("GROUP", "STATE", ">MEMBERS", ">LAG", ">LAG TIME", isTerminal ? "VERDICT" : "");
+        int copies = 0;
         for (DescribeGroups.Group group : groups) {
             if (isTerminal && GroupQuery.isRedrive(group)) {
                 table.row(group.groupId, "position of redrives", "-", "-", "-", "-");
             } else if (isTerminal && group.members.isEmpty() && CopyGroup.isId(group.groupId)) {
-                table.row(group.groupId, "position of a copy", "-", "-", "-", "-");
+                copies++;
             } else {
                 OptionalLong lag = lag(group);
                 OptionalLong lagMs = lagMs(group);
@@ -109,6 +110,9 @@ public final class GroupsList implements Callable<Integer> {
             }
         }
         table.printTo(streams.out());
+        if (copies > 0) {
+            streams.out().line("not shown: " + Amount.count(copies, "position") + " of topics copy; see --names");
+        }
     }
 
     private static String verdict(DescribeGroups.Group group) {

@@ -225,7 +225,10 @@ final class TopicsCopyTest extends CliTestBase {
         ok(copy("gaps", "--append"));
 
         assertThat(values("gaps2")).isEqualTo("a\nc\nc\n");
-        assertThat(run("", PERSON, "groups", "list").out()).containsPattern("copy-of.gaps +position of a copy");
+        assertThat(run("", PERSON, "groups", "list").out())
+                .contains("not shown: ")
+                .doesNotContain("copy-of");
+        assertThat(ok(run("groups", "list")).out()).contains("gaps2.copy-of.gaps");
         assertThat(ok(run("groups", "describe", "gaps2.copy-of.gaps", "--json")).out())
                 .doesNotContain("verdict");
     }
