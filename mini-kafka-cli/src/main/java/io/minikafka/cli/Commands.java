@@ -146,12 +146,21 @@ final class Commands {
             "demo-consumer",
             "demo-worker");
 
+    private static final List<String> ENDING_WITH_READER =
+            List.of("consume", "export", "meta watch", "queues dead-letters", "queues work");
+
     private final Streams streams;
     private final JavaProgram self;
 
     Commands(Streams streams, JavaProgram self) {
         this.streams = streams;
         this.self = self;
+    }
+
+    /** Whether a closed pipe ends the command. All others go on, because their exit status is a verdict or says that a change was made. */
+    static boolean endsWithItsReader(String... args) {
+        return (args.length > 0 && ENDING_WITH_READER.contains(args[0]))
+                || (args.length > 1 && ENDING_WITH_READER.contains(args[0] + " " + args[1]));
     }
 
     void addTo(CommandLine root, String name) {

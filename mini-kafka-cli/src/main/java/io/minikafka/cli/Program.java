@@ -65,6 +65,9 @@ public final class Program {
 
     /** Returns the exit status, one of {@link ExitCode}. */
     public int run(String... args) {
+        if (!Commands.endsWithItsReader(args)) {
+            streams.out().continueWithoutReader();
+        }
         try {
             CommandLine root = args.length > 0 && Commands.NAMES.contains(args[0]) ? with(List.of(args[0])) : all();
             int status = args.length == 0 ? help(root) : root.execute(args);

@@ -4,7 +4,6 @@ import io.minikafka.cli.connection.CommonOptions;
 import io.minikafka.cli.failure.CliException;
 import io.minikafka.cli.failure.ExitCode;
 import io.minikafka.cli.terminal.Amount;
-import io.minikafka.cli.terminal.BrokenPipe;
 import io.minikafka.cli.terminal.Confirmation;
 import io.minikafka.cli.terminal.Interrupts;
 import io.minikafka.cli.terminal.Output;
@@ -131,13 +130,10 @@ final class PlanRun {
         }
     }
 
-    /** A closed pipe ends other commands with success, which here would mean that the cluster matches the file. */
     private void print(Consumer<Output> writer) {
         try {
             writer.accept(streams.out());
             streams.out().flush();
-        } catch (BrokenPipe e) {
-            streams.out().discard();
         } catch (CliException e) {
             throw new CliException(e.exitCode(), e.getMessage(), applied == 0 ? "nothing was changed" : progress(), e);
         }

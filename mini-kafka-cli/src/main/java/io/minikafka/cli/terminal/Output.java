@@ -20,6 +20,7 @@ public final class Output {
     private final boolean terminal;
     private OutputStream stream;
     private RuntimeException failure; // null until a write fails
+    private boolean needsReader = true;
 
     public Output(OutputStream stream, boolean terminal) {
         this.stream = new BufferedOutputStream(stream, BUFFER_BYTES);
@@ -61,7 +62,7 @@ public final class Output {
         try {
             stream.write(bytes);
         } catch (IOException e) {
-            throw failed(e);
+            fail(e);
         }
     }
 
@@ -71,12 +72,17 @@ public final class Output {
         failure = null;
     }
 
+    /** From now on, a closed pipe only drops all further output, and throws no {@link BrokenPipe}. */
+    public void continueWithoutReader() {
+        needsReader = false;
+    }
+
     public void flush() {
         requireIntact();
         try {
             stream.flush();
         } catch (IOException e) {
-            throw failed(e);
+            fail(e);
         }
     }
 
@@ -86,14 +92,19 @@ public final class Output {
         }
     }
 
-    private RuntimeException failed(IOException cause) {
-        failure = StandardStreams.isClosedPipe(cause)
+    private void fail(IOException cause) {
+        boolean isClosed = StandardStreams.isClosedPipe(cause);
+        if (isClosed && !needsReader) {
+            discard();
+            return;
+        }
+        failure = isClosed
                 ? new BrokenPipe(cause)
                 : new CliException(
                         ExitCode.FAILED,
                         "standard output cannot be written (" + cause.getMessage() + "), so the output is incomplete",
                         "",
                         cause);
-        return failure;
+        throw failure;
     }
 }
