@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -140,6 +141,38 @@ final class TieredTopicTest {
             topic.offload();
 
             assertThat(broker.read(NAME)).containsExactly("1:b");
+        }
+    }
+
+    @Test
+    void theCountOfJobsDoesNotLookForMarkersInTheBucket() throws Exception {
+        try (TieredTopic topic = TieredTopic.start(folder);
+                KafkaProducer<String, String> producer = new KafkaProducer<>(
+                        Map.of("bootstrap.servers", topic.address(), "transactional.id", "t"),
+                        new StringSerializer(),
+                        new StringSerializer())) {
+            BackedUpBroker broker = topic.broker();
+            producer.initTransactions();
+            producer.beginTransaction();
+            producer.send(new ProducerRecord<>(NAME, "old"));
+            producer.commitTransaction();
+            topic.offload();
+            topic.configure("'local.retention.ms':'-2'");
+            producer.beginTransaction();
+            producer.send(new ProducerRecord<>(NAME, "new"));
+            producer.commitTransaction();
+            broker.call("createQueue", "{groupId:'workers',topic:'" + NAME + "',configs:{}}");
+
+            JsonNode counts = ClusterNodes.eventually()
+                    .until(
+                            () -> broker.call("describeQueues", "{groups:['workers']}")
+                                    .at("/groups/0/partitions/0"),
+                            found -> found.get("endOffset").asInt() == 4
+                                    && found.get("ready").asInt() < 4);
+
+            assertThat(counts.get("ready").asInt())
+                    .as("two jobs, and the marker in the bucket")
+                    .isEqualTo(3);
         }
     }
 

@@ -21,7 +21,7 @@ import java.util.TreeMap;
 
 /**
  * Finds the offsets of a backlog that are no jobs: transaction markers, gaps, and aborted records that the queue will skip. It reads
- * only batch headers, each about once, and only in partitions with a transactional producer.
+ * each batch about once, without decoding its records, and only in partitions with a transactional producer.
  *
  * <p>Threads: one at a time.
  */
@@ -82,7 +82,8 @@ final class BacklogScans {
             Partition partition = registry.partition(Access.BROKER, AclOperation.READ, backlog.partition);
             IsolationLevel isolation =
                     backlog.readCommitted ? IsolationLevel.READ_COMMITTED : IsolationLevel.READ_UNCOMMITTED;
-            long from = Math.max(backlog.from, partition.logStartOffset());
+            // Only the local log: the samples for the metrics would download from the bucket again and again.
+            long from = Math.max(backlog.from, partition.log().logStartOffset());
             long to = Math.min(backlog.to, partition.readableOffset(isolation));
             if (from < to && (scans.containsKey(key) || hasTransactions(partition))) {
                 Log log = new Log(partition.topicId(), partition.leaderEpoch(), isolation);
