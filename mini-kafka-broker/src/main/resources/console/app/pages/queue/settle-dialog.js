@@ -90,9 +90,10 @@ export function settleDialog(groupId, action, letter) {
 
     async function run() {
         if (!plan) return;
-        const { topicId, chosen, records } = plan;
+        const { topicId, chosen, targets, records } = plan;
+        const cursor = { topicId, ranges: chosen, checkedTopics: targets };
         try {
-            const done = await allSteps({ ...basic, force: true, cursor: { topicId, ranges: chosen } }, closed.signal, (soFar) => {
+            const done = await allSteps({ ...basic, force: true, cursor }, closed.signal, (soFar) => {
                 progress.hidden = false;
                 setText(progress, `${count(soFar.records)} of ${count(records)} are done.`);
             });

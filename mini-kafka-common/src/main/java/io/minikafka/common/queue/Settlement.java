@@ -75,8 +75,8 @@ public final class Settlement {
         Settlement application = new Settlement(applied);
         application.requests.clear();
         chosen.values()
-                .forEach(ranges -> application.requests.add(
-                        applied.withCursor(Optional.of(new SettleDeadLetters.Cursor(topicId, ranges)))));
+                .forEach(ranges -> application.requests.add(applied.withCursor(
+                        Optional.of(new SettleDeadLetters.Cursor(topicId, ranges, 0, List.copyOf(targets), -1, "")))));
         return application;
     }
 }

@@ -98,6 +98,9 @@ public final class SettlementStep {
         if (!isRetry && !isList) {
             requireNotMirrored(topic.metadata);
         }
+        if (isRetry) {
+            request.cursor.ifPresent(cursor -> cursor.checkedTopics.forEach(this::requireStillRead));
+        }
         Map<TopicPartition, RedrivePosition> positions = topic.positions();
         List<LetterRange> ranges = request.cursor.isPresent() ? request.cursor.get().ranges : pending(positions);
         StepRanges all = newRanges(ranges);
@@ -121,8 +124,38 @@ public final class SettlementStep {
                     ErrorCode.UNKNOWN_TOPIC_OR_PARTITION,
                     "topic " + topic.name + " has no partition " + all.partition());
         }
+        if (request.cursor.isPresent()) {
+            requireInLog(topic.partition(all.partition()), all.end());
+        }
         Plan plan = plan(all, position);
         return result(isApplied && plan.changes ? apply(plan, position, ranges) : plan);
+    }
+
+    /** The caller expects copies in this topic, but its dead letters would now be skipped for good. */
+    private void requireStillRead(String target) {
+        if (queue.partitions.stream().noneMatch(one -> one.partition.topic().equals(target))) {
+            throw new BrokerException(
+                    ErrorCode.POLICY_VIOLATION,
+                    "queue " + request.groupId + " no longer reads topic " + target
+                            + ", so the dead letters from there cannot be copied");
+        }
+    }
+
+    /** The step would otherwise wait for records that do not exist, and delay those of all other queues. */
+    private void requireInLog(TopicPartition partition, long rangeEnd) {
+        long end = Retries.patiently(() -> offset(partition, ListOffsets.LATEST));
+        if (rangeEnd > end) {
+            throw new BrokerException(
+                    ErrorCode.OFFSET_OUT_OF_RANGE,
+                    "a range of the cursor ends at offset " + rangeEnd + " of " + partition + "; allowed: at most "
+                            + end);
+        }
+    }
+
+    private long offset(TopicPartition partition, long timestamp) {
+        ListOffsets.Found found = lookups.offsets(List.of(partition), timestamp).get(partition);
+        Lookups.check(found.error);
+        return found.offset;
     }
 
     private StepRanges newRanges(List<LetterRange> ranges) {
@@ -172,16 +205,14 @@ public final class SettlementStep {
         Plan plan = new Plan();
         plan.partition = ranges.partition();
         TopicPartition id = topic.partition(plan.partition);
-        ListOffsets.Found start =
-                lookups.offsets(List.of(id), ListOffsets.EARLIEST).get(id);
-        Lookups.check(start.error);
+        long start = offset(id, ListOffsets.EARLIEST);
         Optional<Set<TopicPartition>> targets = isRetry
                 ? Optional.of(
                         queue.partitions.stream().map(one -> one.partition).collect(Collectors.toSet()))
                 : Optional.empty();
         plan.scan = new LetterScan(
                 topic, plan.partition, request.selection.map(some -> new LetterFilter(calls, topic, some)), targets);
-        plan.scan.read(position, Math.max(start.offset, ranges.first()), ranges.end(), ranges::isWanted, allowed());
+        plan.scan.read(position, Math.max(start, ranges.first()), ranges.end(), ranges::isWanted, allowed());
         ranges.pass(plan.scan);
         ranges.requirePlacesPending();
         plan.left = ranges;
@@ -189,7 +220,7 @@ public final class SettlementStep {
                 .filter(cursor -> request.dryRun && cursor.plannedOffset >= 0)
                 .flatMap(cursor -> RedrivePosition.parse(cursor.plannedOffset, cursor.plannedMetadata))
                 .orElse(position);
-        plan.goal = plan.scan.goal(before, start.offset);
+        plan.goal = plan.scan.goal(before, start);
         // Records of other queues are passed too if more steps follow, or the position could never move past them.
         plan.changes = !isList
                 && (!plan.scan.chosen.isEmpty() || (ranges.continuesIn(plan.partition) && !plan.goal.equals(before)));

@@ -1,5 +1,6 @@
 package io.minikafka.it.console;
 
+import static java.util.stream.Collectors.toList;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -15,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -227,10 +229,7 @@ final class ConsoleDeadLettersTest {
     @Test
     void aRedriveThatIsInterruptedOrOvertakenCopiesEachLetterOnce() {
         createQueues(this::call, "mails", ",'configs':{'max.message.bytes':'2000'}", "mailers");
-        List<String> values = new ArrayList<>();
-        for (int i = 0; i < 120; i++) {
-            values.add("mail " + i);
-        }
+        List<String> values = IntStream.range(0, 120).mapToObj(i -> "mail " + i).collect(toList());
         write(
                 "dlq.mails",
                 values.stream().map(v -> letter("mailers", "mails", 0, v)).toArray(String[]::new));
@@ -240,8 +239,7 @@ final class ConsoleDeadLettersTest {
         browser.press("#redrive");
         browser.awaitText("#effect", "120 dead letters will be copied");
 
-        commit("mailers", "mails", "settled:1");
-        // The page is closed before it has seen the result.
+        commit("mailers", "mails", "settled:1"); // and the page is closed before it has seen the result
         browser.script("""
                 const real = fetch;
                 window.methods = [];
@@ -290,6 +288,21 @@ final class ConsoleDeadLettersTest {
 
         assertThat(position("coders", "videos")).isEqualTo("24 settled:");
         awaitExactly("#dead", "0");
+    }
+
+    @Test
+    void aRedriveSkipsNoLetterWhoseTopicIsDeletedAfterThePreview() {
+        createQueues(this::call, "scans", "", "ocr");
+        call("createQueue", "{'groupId':'ocr','topic':'photos','partitions':1,'configs':{}}");
+        write("dlq.scans", letter("ocr", "scans", 0, "first"));
+        open(2, "queues/ocr");
+        browser.press("#redrive");
+        browser.awaitText("#effect", "1 dead letter will be copied");
+        command("topics delete scans --yes");
+        browser.await().until(d -> !command("queues describe ocr --json").contains("\"scans\""));
+        browser.click("dialog [type=submit]");
+        browser.awaitText("dialog .error", "queue ocr no longer reads topic scans");
+        assertThat(position("ocr", "scans")).startsWith("-1");
     }
 
     @Test

@@ -18,9 +18,11 @@ import io.minikafka.broker.request.RequestHook;
 import io.minikafka.broker.request.Responder;
 import io.minikafka.cli.terminal.Interrupts;
 import io.minikafka.cli.terminal.Terminals;
+import io.minikafka.common.api.CreateQueue;
 import io.minikafka.common.api.EndTxn;
 import io.minikafka.common.api.InitProducerId;
 import io.minikafka.common.api.Produce;
+import io.minikafka.common.api.SettleDeadLetters;
 import io.minikafka.common.api.TxnOffsetCommit;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
@@ -30,14 +32,17 @@ import io.minikafka.it.cli.Ran;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
@@ -53,13 +58,17 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class QueueMethodsTest {
     private static final Duration LONG = Duration.ofSeconds(60);
 
-    /** Takes the next request of a class, on whichever broker. */
+    /** Takes the next request of a kind, on whichever broker. */
     private static final AtomicReference<Trap> TRAP = new AtomicReference<>();
 
     private static TestCluster cluster;
     private static MiniKafkaAdmin admin;
 
-    private record Trap(Class<?> request, RequestHook action) {}
+    private record Trap(Predicate<Object> takes, RequestHook action) {
+        Trap(Class<?> request, RequestHook action) {
+            this(request::isInstance, action);
+        }
+    }
 
     @BeforeAll
     static void startsTheCluster(@TempDir Path folder) {
@@ -70,7 +79,7 @@ final class QueueMethodsTest {
             public <R> void serve(
                     String clientId, Object request, Exchange<R> exchange, Consumer<Exchange<R>> handler) {
                 Trap trap = TRAP.get();
-                if (trap != null && trap.request.isInstance(request) && TRAP.compareAndSet(trap, null)) {
+                if (trap != null && trap.takes.test(request) && TRAP.compareAndSet(trap, null)) {
                     trap.action.serve(clientId, request, exchange, handler);
                 } else {
                     handler.accept(exchange);
@@ -165,14 +174,7 @@ final class QueueMethodsTest {
         String queue = "gone-" + request.getEnclosingClass().getSimpleName();
         create(queue);
         die(queue, 6, 0);
-        CompletableFuture<Runnable> held = new CompletableFuture<>();
-        TRAP.set(new Trap(request, new RequestHook() {
-            @Override
-            public <R> void serve(
-                    String clientId, Object request, Exchange<R> exchange, Consumer<Exchange<R>> handler) {
-                held.complete(() -> exchange.client().later(() -> handler.accept(exchange)));
-            }
-        }));
+        CompletableFuture<Runnable> held = hold(request::isInstance);
 
         try (RawClient client = new RawClient(cluster.broker(1).address())) {
             client.send("settleDeadLetters", "{groupId:'" + queue + "',action:'retry'}");
@@ -261,6 +263,92 @@ final class QueueMethodsTest {
                                     "{groupId:'shared',deadLetterTopic:'dlq.shared',pending:1,exact:true,"
                                             + "settled:[{partition:0,from:0,to:10501},{partition:0,from:10502,to:10503}],oldest:[{partition:0,offset:10501}]}"));
         }
+    }
+
+    @Test
+    void aRedriveSkipsNoLetterWhoseTopicIsDeletedAfterThePlan() throws IOException {
+        create("deleted");
+        admin.createQueue(new NewQueue("deleted", "deleted-other").withPartitions(1))
+                .join();
+        die("deleted", 3, 0);
+        CompletableFuture<Runnable> held =
+                hold(request -> request instanceof SettleDeadLetters.Request step && !step.dryRun);
+
+        CompletableFuture<Ran> redrive = CompletableFuture.supplyAsync(() -> run("", "queues redrive deleted"));
+        Runnable step = held.join();
+        admin.deleteTopic("deleted").join();
+        try (RawClient client = new RawClient(cluster.broker(1).address())) {
+            await().atMost(LONG)
+                    .untilAsserted(() -> assertThat(client.call("describeQueues", "{groups:['deleted'],forward:true}")
+                                    .result()
+                                    .at("/groups/0/partitions"))
+                            .hasSize(1));
+        }
+        step.run();
+        Ran failed = redrive.join();
+
+        assertThat(settle("deleted", DeadLetterAction.DISCARD, DeadLetterSelection.ALL))
+                .as("the dead letters that are still pending")
+                .isEqualTo(3);
+        assertThat(failed.err()).contains("queue deleted no longer reads topic deleted", "stopped after 0 of 3");
+        assertThat(failed.status()).isEqualTo(1);
+    }
+
+    @Test
+    void aCursorThatEndsBehindTheLogIsRefused() throws IOException {
+        create("short");
+        die("short", 2, 0);
+
+        try (RawClient client = new RawClient(cluster.broker(1).address())) {
+            String topicId = client.call("settleDeadLetters", "{groupId:'short',action:'list'}")
+                    .result()
+                    .get("topicId")
+                    .asText();
+            String cursor = "{topicId:'" + topicId + "',ranges:[{partition:0,from:0,to:3}]}";
+
+            assertThat(client.call("settleDeadLetters", "{groupId:'short',action:'discard',cursor:" + cursor + "}")
+                            .envelope()
+                            .toString())
+                    .contains("OFFSET_OUT_OF_RANGE", "ends at offset 3 of dlq.short-0; allowed: at most 2");
+        }
+    }
+
+    @Test
+    void applyFailsIfAWorkerKeepsItFromGivingAQueueItsTopic(@TempDir Path folder) throws IOException {
+        Path file = Files.writeString(folder.resolve("setup.yaml"), "queues: {joined: {topics: joined}}");
+        CompletableFuture<Runnable> held = hold(CreateQueue.Request.class::isInstance);
+        String join = "{groupId:'joined',memberId:'ann',memberEpoch:0,subscribedTopics:['elsewhere']}";
+
+        CompletableFuture<Ran> apply = CompletableFuture.supplyAsync(() -> run("", "apply --yes " + file));
+        Runnable creation = held.join();
+        try (RawClient one = new RawClient(cluster.broker(1).address());
+                RawClient two = new RawClient(cluster.broker(2).address());
+                RawClient three = new RawClient(cluster.broker(3).address())) {
+            await().atMost(LONG)
+                    .untilAsserted(() -> assertThat(List.of(one, two, three))
+                            .anySatisfy(client -> assertThat(client.call("shareGroupHeartbeat", join)
+                                            .envelope()
+                                            .has("result"))
+                                    .isTrue()));
+            creation.run();
+            apply.join();
+        }
+
+        assertThat(apply.join().err()).contains("queue joined cannot get the topic joined while it has workers");
+        assertThat(apply.join().status()).isEqualTo(1);
+    }
+
+    /** Completes when such a request has come, with what lets the broker serve it. */
+    private static CompletableFuture<Runnable> hold(Predicate<Object> takes) {
+        CompletableFuture<Runnable> held = new CompletableFuture<>();
+        TRAP.set(new Trap(takes, new RequestHook() {
+            @Override
+            public <R> void serve(
+                    String clientId, Object request, Exchange<R> exchange, Consumer<Exchange<R>> handler) {
+                held.complete(() -> exchange.client().later(() -> handler.accept(exchange)));
+            }
+        }));
+        return held.orTimeout(LONG.toSeconds(), TimeUnit.SECONDS);
     }
 
     private static void loseResponse(Class<?> request, ErrorCode code) {
