@@ -181,9 +181,25 @@ final class SegmentRecovery {
         BatchScanner scanner = new BatchScanner(
                 appender.segment().channel(), appender.sizeInBytes(), bytes, appender.nextOffset(), gapsUpTo);
         for (Optional<RecordBatch> batch = scanner.next(); batch.isPresent(); batch = scanner.next()) {
+            if (isFalseGap(appender, batch.get(), scanner.position(), bytes)) {
+                BatchScanner withoutGaps = new BatchScanner(
+                        appender.segment().channel(), appender.sizeInBytes(), bytes, appender.nextOffset(), 0);
+                withoutGaps.next();
+                return withoutGaps;
+            }
             add(appender, batch.get(), scanner.position() - appender.sizeInBytes());
         }
         return scanner;
+    }
+
+    /** The CRC does not cover a batch's offset, so a damaged one looks like a gap until the next batch contradicts it. */
+    private static boolean isFalseGap(SegmentAppender appender, RecordBatch batch, int nextPosition, int bytes)
+            throws IOException {
+        if (batch.baseOffset() == appender.nextOffset()) {
+            return false;
+        }
+        BatchWalker next = new BatchWalker(appender.segment().channel(), nextPosition, bytes, RecordBatch.HEADER_BYTES);
+        return next.advance() && appender.nextOffset() < next.baseOffset() && next.baseOffset() < batch.nextOffset();
     }
 
     private void add(SegmentAppender appender, RecordBatch header, int batchBytes) {

@@ -116,8 +116,10 @@ final class DamagedLogTest {
         assertThat(readAll(test.log, 500)).isEqualTo(left);
     }
 
-    @Test
-    void aWrongOffsetIsCorrectedIfTheNextOneShowsWhatItWas() throws IOException {
+    @ParameterizedTest
+    @CsvSource({"false", "true"})
+    void aWrongOffsetIsCorrectedIfTheNextOneShowsWhatItWas(boolean mayHaveGaps) throws IOException {
+        test.cleanedUpTo = mayHaveGaps ? Long.MAX_VALUE : 0;
         for (int bit = 0; bit < 64; bit++) {
             openWith(flipped(starts[2] + bit / 8, bit % 8), 0);
 
