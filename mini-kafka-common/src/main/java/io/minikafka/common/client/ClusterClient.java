@@ -1,6 +1,7 @@
 package io.minikafka.common.client;
 
 import io.minikafka.common.TopicPartition;
+import io.minikafka.common.api.ApiVersions;
 import io.minikafka.common.api.FindCoordinator;
 import io.minikafka.common.api.Metadata;
 import io.minikafka.common.error.BrokerException;
@@ -121,7 +122,21 @@ public final class ClusterClient implements AutoCloseable {
 
     /** A connection to any broker: the first one that can be reached. */
     public CompletableFuture<Connection> any() {
-        return onLoop(() -> firstOf(candidates()));
+        return onLoop(() -> cluster.addresses().isEmpty() && config.bootstrapServers.size() > 1
+                ? Race.run(loop, candidates(), this::answering, address -> CONNECTION_PATIENCE_MS)
+                : firstOf(candidates()));
+    }
+
+    /** A broker whose disk hangs closes the connections that it has accepted. Only the metadata of the others would show that. */
+    private CompletableFuture<Connection> answering(InetSocketAddress address) {
+        ApiVersions.Request probe = new ApiVersions.Request(Optional.empty(), Optional.empty());
+        return toCandidate(address)
+                .thenCompose(connection -> call(connection, probe).thenApply(answer -> connection))
+                .whenComplete((connection, failure) -> {
+                    if (failure != null) {
+                        connections.doubt(address);
+                    }
+                });
     }
 
     /** A connection to the first of the configured addresses that can be reached. */

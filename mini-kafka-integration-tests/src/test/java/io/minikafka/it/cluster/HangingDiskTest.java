@@ -185,6 +185,11 @@ final class HangingDiskTest {
                         .containsPattern("FAIL +cluster +broker " + stalled + " .* is running, but has stepped aside"
                                 + " because its disk hangs: .*has been running for")
                         .doesNotContain("start it again"));
+        if (operation != SYNC) { // the broker serves no connection
+            String stalledFirst = TestBroker.addressOf(cluster.broker(stalled)) + "," + TestBroker.addressOf(healthy);
+            assertThat(DamagedTopic.command(stalledFirst, "doctor").out())
+                    .contains("the disk of broker " + stalled + " hangs");
+        }
 
         disks.get(stalled).recover();
 
