@@ -231,6 +231,15 @@ public final class LogDamage {
         });
     }
 
+    /** No segment has these offsets. If they were corrupt, an operator has cut them off, and the segment before is intact. */
+    void removed(long from, long upTo) {
+        change(before -> before.stream()
+                .map(damage -> damage.from() >= from && damage.upTo() <= upTo
+                        ? new Damage(damage.from(), damage.upTo(), Damage.Kind.MISSING, damage.isLost())
+                        : damage)
+                .toList());
+    }
+
     /** No replica can repair the damage between these offsets. From now on, readers meet it. */
     public void giveUp(long from, long upTo) {
         change(before -> before.stream()

@@ -159,6 +159,7 @@ final class MissingOffsets {
                                     + " bytes to give these offsets up");
                 } else if (end.offset() < nextBaseOffset && !segment.isDeleted()) {
                     report(end.offset(), nextBaseOffset, segment.path().getParent());
+                    damage.removed(end.offset(), nextBaseOffset);
                 }
             } catch (IOException e) {
                 if (!segment.isDeleted()) {

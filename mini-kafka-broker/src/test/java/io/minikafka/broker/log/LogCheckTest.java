@@ -125,6 +125,19 @@ final class LogCheckTest {
     }
 
     @Test
+    void corruptOffsetsOfAnOnlyCopyCountAsMissingOnceTheyAreCutOff() throws IOException {
+        test.replicated = false;
+        test.reopenAfterCleanStop();
+        flip(500);
+        assertThat(checkAll()).containsExactly(new Damage(6, 8, Damage.Kind.CORRUPT));
+        test.reopenAfterCleanStop().close();
+        Files.write(segment(6), new byte[0]);
+
+        assertThat(test.open(LogLoader.LastStop.CLEAN, 18).damage().all())
+                .containsExactly(new Damage(6, 8, Damage.Kind.MISSING));
+    }
+
+    @Test
     void damageIsRememberedAfterARestart() throws IOException {
         flip(500);
         List<Damage> found = checkAll();
