@@ -115,7 +115,11 @@ public final class DataFolder implements AutoCloseable {
                 throw new BrokerException(
                         ErrorCode.KAFKA_STORAGE_ERROR,
                         "folder " + path + " is not a broker's: it has no " + FolderMeta.FILE + ", but other files,"
-                                + " for example " + name + "; choose a new or empty folder with --data-dir");
+                                + " for example " + name + "; choose a new or empty folder with --data-dir"
+                                + (content.contains(path.resolve("quorum"))
+                                        ? ". If a broker of a cluster has lost that file, move the folder away:"
+                                                + " the broker then copies everything from the others"
+                                        : ""));
             }
         }
     }
