@@ -9,11 +9,11 @@ enum VerdictCode {
     EVICTED(
             "look for crashes in the consumers' logs; if processing is slow, lower max.poll.records or raise max.poll.interval.ms"),
     STALLED(
-            "find the record in the consumer's log: it can be later in the same batch, or earlier if the client commits before processing."
+            "find the record in the consumer's log, or run it with max.poll.records=1: the record can be later in the same batch, or earlier if the client commits before processing."
                     + " Skip a record only if it cannot be processed"),
     FALLING_BEHIND("add consumers, up to one per partition, or make the processing faster"),
     NOT_COMMITTING(
-            "the consumer may be stuck at its first record, so look at its log; this is harmless if it commits rarely or never,"
+            "the consumer may be stuck at its first record, or exceed max.poll.interval.ms, so look at its log; this is harmless if it commits rarely or never,"
                     + " or began at the end and has received nothing"),
     CATCHING_UP,
     UNKNOWN,
