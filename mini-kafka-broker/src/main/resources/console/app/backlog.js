@@ -6,9 +6,10 @@ import { BrokerError, call } from './api.js';
  *
  * @typedef {{partition: number, offset: number}} Place
  * @typedef {{partition: number, from: number, to: number}} Range `to` is the offset after the last one
- * @typedef {{groupId: string, pending: number | null, exact: boolean, reason?: string, settled?: Range[], oldest: Place[],
- *   error?: import('./api.js').RpcError}} Counted
- * @typedef {{waiting: number | null, isUpperLimit: boolean, oldest: Place[], settled?: Range[], error: Error | null}} Backlog
+ * @typedef {{groupId: string, deadLetterTopic: string | null, pending: number | null, exact: boolean, reason?: string,
+ *   settled?: Range[], oldest: Place[], error?: import('./api.js').RpcError}} Counted
+ * @typedef {{topic: string, waiting: number | null, isUpperLimit: boolean, oldest: Place[], settled?: Range[],
+ *   error: Error | null}} Backlog
  *   `waiting` is null without a dead-letter topic that the user may see; `error` says why something is unknown
  */
 
@@ -27,11 +28,11 @@ export async function addBacklogs(queues) {
     try {
         /** @type {{groups: Counted[]}} */
         const { groups } = await call('countDeadLetters', { groups: some.map((queue) => queue.groupId) });
-        groups.forEach(({ pending, exact, reason, settled, oldest, error }, i) => {
+        groups.forEach(({ deadLetterTopic, pending, exact, reason, settled, oldest, error }, i) => {
             const failure = error ? new BrokerError(error) : reason ? new Error(reason) : null;
-            some[i].backlog = { waiting: pending, isUpperLimit: !exact, oldest, settled, error: failure };
+            some[i].backlog = { topic: deadLetterTopic ?? '', waiting: pending, isUpperLimit: !exact, oldest, settled, error: failure };
         });
     } catch (e) {
-        for (const queue of some) queue.backlog = { waiting: null, isUpperLimit: false, oldest: [], error: /** @type {Error} */ (e) };
+        for (const queue of some) queue.backlog = { topic: '', waiting: null, isUpperLimit: false, oldest: [], error: /** @type {Error} */ (e) };
     }
 }
