@@ -3,6 +3,7 @@ package io.minikafka.broker.group;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.minikafka.broker.group.PlayedConsumer.Client;
+import io.minikafka.common.rpc.Json;
 import io.minikafka.testing.Seeds;
 import java.util.Arrays;
 import java.util.List;
@@ -141,7 +142,7 @@ final class MemberVerdictsTest {
         int restarts = 0;
         for (int phase = 0; phase < 8 && restarts < 5; phase++) {
             assertThat(consumer.play(20 + random.nextInt(600)))
-                    .as(() -> "" + consumer.last())
+                    .as(() -> Json.text(consumer.last()))
                     .doesNotContain("stalled", "evicted", "not_committing");
             switch (random.nextInt(3)) {
                 case 0 -> {
@@ -182,7 +183,8 @@ final class MemberVerdictsTest {
 
     /** Its batches take less than the poll interval. */
     private static PlayedConsumer anyConsumer(Random random) {
-        Client client = Client.values()[random.nextInt(Client.values().length)];
+        List<Client> clients = List.of(Client.values());
+        Client client = clients.get(random.nextInt(clients.size()));
         PlayedConsumer consumer = new PlayedConsumer(client, 1 + random.nextInt(12), random);
         consumer.readPerSecond = 1.8 + random.nextDouble() * (random.nextBoolean() ? 2 : 30);
         consumer.fetchRecords = 10 + random.nextInt(random.nextBoolean() ? 100 : 5000);

@@ -134,9 +134,11 @@ public final class CsvTable {
         int previous = -1;
         for (int next = text.read(); next >= 0; previous = next, next = text.read()) {
             head.write(next);
-            if (next == '\r' || (next == '\n' && previous != '\r')
+            boolean endsLine = next == '\r' || (next == '\n' && previous != '\r');
+            boolean isEnough = endsLine
                     ? ++lines == HEAD_LINES || head.size() >= HEAD_BYTES
-                    : head.size() > HEAD_BYTES + CsvRow.MAX_BYTES) {
+                    : head.size() > HEAD_BYTES + CsvRow.MAX_BYTES;
+            if (isEnough) {
                 break;
             }
         }

@@ -149,7 +149,8 @@ final class PartitionVerdict {
     }
 
     private String standstill() {
-        return lag.partition + (lag.committedOffset < 0 ? " has no commit, and has been at offset " : " has been at offset ")
+        return lag.partition
+                + (lag.committedOffset < 0 ? " has no commit, and has been at offset " : " has been at offset ")
                 + offset() + " for " + time(waitedMs());
     }
 
