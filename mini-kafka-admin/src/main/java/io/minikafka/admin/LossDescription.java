@@ -31,7 +31,7 @@ public final class LossDescription {
         return known(told.endOffset);
     }
 
-    /** When the broker found the loss. Empty for a {@code gap}, which each start finds again and which cannot be dismissed. */
+    /** When the broker found the loss. Empty for a {@code gap}, which each start finds again. */
     public Optional<Instant> time() {
         return told.timeMs < 0 ? Optional.empty() : Optional.of(Instant.ofEpochMilli(told.timeMs));
     }

@@ -1,5 +1,7 @@
 package io.minikafka.broker.log;
 
+import io.minikafka.broker.log.loss.Loss;
+import io.minikafka.broker.log.segment.LogErrors;
 import io.minikafka.broker.log.segment.LogView;
 import io.minikafka.broker.log.segment.Segment;
 import io.minikafka.broker.storage.FolderListing;
@@ -13,6 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -32,6 +35,7 @@ public final class LogDamage {
 
     private final PartitionLog log;
     private final ReentrantLock lock = new ReentrantLock();
+    private final DismissedGaps dismissed = new DismissedGaps();
     private volatile List<Damage> known = List.of(); // sorted and disjoint
     private volatile boolean isReplicated; // written by the metadata thread
     private volatile boolean areGapsKnown; // written once
@@ -45,6 +49,9 @@ public final class LogDamage {
     void open(MissingOffsets missing, FolderListing listing) throws IOException {
         if (log.logEndOffset() > 0 && log.durability().outOfService().isEmpty() && listing.has(DamageFile.FILE)) {
             known = without(DamageFile.load(log.files(), log.folder()), log.logEndOffset(), Long.MAX_VALUE);
+        }
+        if (log.durability().outOfService().isEmpty() && listing.has(DismissedGaps.FILE)) {
+            dismissed.load(log.files(), log.folder());
         }
         if (unconfirmed != null) {
             List<Damage> all = new ArrayList<>(List.of(unconfirmed));
@@ -82,6 +89,50 @@ public final class LogDamage {
         return now.isEmpty() ? now : now.stream().filter(this::matters).toList();
     }
 
+    /** The same without the gaps that an operator has dismissed. */
+    public List<Damage> reported() {
+        return all().stream()
+                .filter(damage -> !isSkipped(damage) || !dismissed.covers(damage.from(), damage.upTo()))
+                .toList();
+    }
+
+    /** Those of {@link PartitionLog#gaps} that no operator has dismissed. */
+    public List<Gap> reportedGaps() {
+        return log.gaps().stream()
+                .filter(gap -> !gap.isSkipped() || !dismissed.covers(gap.firstOffset(), gap.endOffset()))
+                .toList();
+    }
+
+    private boolean isSkipped(Damage damage) {
+        return damage.kind() == Damage.Kind.MISSING && (!isReplicated || damage.isLost());
+    }
+
+    /**
+     * Ends the report of the missing offsets that consumers skip and no replica can repair, and returns them. Waits for the disk.
+     *
+     * @throws BrokerException KAFKA_STORAGE_ERROR; then they are still reported
+     */
+    public List<Gap> dismissGaps() {
+        Stream<Gap> checked = reported().stream()
+                .filter(this::isSkipped)
+                .map(damage -> new Gap(
+                        damage.from(),
+                        damage.upTo(),
+                        true,
+                        Loss.missingSegment(damage.from(), damage.upTo(), log.folder())));
+        List<Gap> gaps = Stream.concat(reportedGaps().stream().filter(Gap::isSkipped), checked)
+                .distinct()
+                .toList();
+        try {
+            if (!gaps.isEmpty() && !log.whileOpen(() -> dismissed.add(gaps, log.files(), log.folder()))) {
+                throw LogErrors.closed(log.partition());
+            }
+        } catch (IOException e) {
+            throw LogErrors.storageError("dismissing the gaps of " + log.partition(), e);
+        }
+        return gaps;
+    }
+
     /** A replica also repairs invalid bytes before the start offset, because they can hide the batches after them. */
     private boolean matters(Damage damage) {
         LogView view = log.view();
@@ -100,7 +151,7 @@ public final class LogDamage {
     /** The first damage of a replica, in words for {@code describeLogDirs}. */
     public Optional<String> loss() {
         return isReplicated
-                ? all().stream().findFirst().map(damage -> damage + DamagedOffsets.LOSS_SUFFIX)
+                ? reported().stream().findFirst().map(damage -> damage + DamagedOffsets.LOSS_SUFFIX)
                 : Optional.empty();
     }
 

@@ -14,8 +14,10 @@ import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -32,8 +34,8 @@ final class MissingOffsets {
     private final TopicPartition partition;
     private final FileSystem files;
     private final long nowMs;
-    private volatile Optional<Loss> lostStart = Optional.empty(); // written by the thread that reports, like the next
-    private volatile Optional<Gap> found = Optional.empty();
+    private volatile Optional<Loss> lostStart = Optional.empty(); // written by the thread that reports
+    private final List<Gap> found = new CopyOnWriteArrayList<>();
 
     MissingOffsets(TopicPartition partition, FileSystem files, long nowMs) {
         this.nowMs = nowMs;
@@ -125,17 +127,17 @@ final class MissingOffsets {
     }
 
     private void report(long from, long upTo, Path folder) {
-        report(from, upTo, Loss.missingSegment(from, upTo, folder));
+        report(new Gap(from, upTo, true, Loss.missingSegment(from, upTo, folder)));
     }
 
-    private void report(long from, long upTo, String gap) {
-        LOG.error("{}: {}", partition, gap);
-        found = found.or(() -> Optional.of(new Gap(from, upTo, gap)));
+    private void report(Gap gap) {
+        LOG.error("{}: {}", partition, gap.description());
+        found.add(gap);
     }
 
-    /** The first gap between segments that was reported; empty if there was none. */
-    Optional<Gap> found() {
-        return found;
+    /** The gaps between segments that were reported. */
+    List<Gap> found() {
+        return List.copyOf(found);
     }
 
     /** Logs an error for each gap between two segments of {@code view}. Those of a replica go to {@code damage}, to be repaired. */
@@ -148,15 +150,16 @@ final class MissingOffsets {
                 if (damage.isReplicated()) {
                     damageAt(end, segment, nextBaseOffset).ifPresent(damage::suspect);
                 } else if (end.position() < segment.sealedBytes() && !segment.isDeleted()) {
-                    report(
+                    report(new Gap(
                             end.offset(),
                             nextBaseOffset,
+                            false,
                             "offsets " + end.offset() + " to " + (nextBaseOffset - 1) + " cannot be read: "
                                     + segment.path()
                                     + " has no valid batch at position " + end.position()
                                     + ". Consumers stop there. Stop the broker and put the file back from a backup, or cut it to "
                                     + end.position()
-                                    + " bytes to give these offsets up");
+                                    + " bytes to give these offsets up"));
                 } else if (end.offset() < nextBaseOffset && !segment.isDeleted()) {
                     report(end.offset(), nextBaseOffset, segment.path().getParent());
                     damage.removed(end.offset(), nextBaseOffset);

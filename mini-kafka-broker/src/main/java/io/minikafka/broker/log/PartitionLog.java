@@ -170,8 +170,8 @@ public final class PartitionLog implements AutoCloseable {
                 .toList();
     }
 
-    /** The first gap between the segments of a log without other replicas. A replica has its gaps in {@link #damage}. */
-    public Optional<Gap> gap() {
+    /** The gaps between the segments of a log without other replicas. A replica has its gaps in {@link #damage}. */
+    public List<Gap> gaps() {
         return missing.found();
     }
 

@@ -12,7 +12,7 @@ public record DamageMetrics(LogManager logs, LongAdder checkedBytes, LongAdder r
                 "",
                 "Replicas on this broker with corrupt or missing records",
                 () -> logs.openLogs().stream()
-                        .filter(log -> !log.damage().all().isEmpty())
+                        .filter(log -> !log.damage().reported().isEmpty())
                         .count());
         meters.gauge(
                 "minikafka.log.partitions.with.loss",

@@ -44,7 +44,7 @@ public record LogChecks(TopicRegistry registry, Executor cleaner, LongAdder chec
                 step.nextOffset(),
                 step.bytes(),
                 step.damage()
-                        .flatMap(found -> log.damage().all().stream()
+                        .flatMap(found -> log.damage().reported().stream()
                                 .filter(known -> known.upTo() == found.upTo())
                                 .findFirst())
                         .map(known -> describe(log, known)));
@@ -53,7 +53,7 @@ public record LogChecks(TopicRegistry registry, Executor cleaner, LongAdder chec
     public DescribeDamage.Result describe() {
         return new DescribeDamage.Result(registry.partitions().stream()
                 .map(Partition::log)
-                .flatMap(log -> log.damage().all().stream().map(damage -> describe(log, damage)))
+                .flatMap(log -> log.damage().reported().stream().map(damage -> describe(log, damage)))
                 .limit(DescribeDamage.Result.MAX_RANGES)
                 .toList());
     }

@@ -58,7 +58,7 @@ public final class LostRecords {
 
     /** A loss that is only still reported has had its consequences at an earlier start. */
     private static boolean hasNewLoss(PartitionLog log) {
-        return !log.lossesAtOpen().isEmpty() || log.gap().isPresent();
+        return !log.lossesAtOpen().isEmpty() || !log.gaps().isEmpty();
     }
 
     private static int latestEpoch(TopicImage topic, LogManager logs) {

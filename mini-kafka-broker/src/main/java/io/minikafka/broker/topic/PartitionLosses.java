@@ -1,5 +1,6 @@
 package io.minikafka.broker.topic;
 
+import io.minikafka.broker.log.Gap;
 import io.minikafka.broker.log.loss.Loss;
 import io.minikafka.common.api.DismissLosses;
 import io.minikafka.common.api.LostOffsets;
@@ -24,11 +25,16 @@ import java.util.stream.Stream;
 public record PartitionLosses(int brokerId, TopicRegistry registry, Executor executor) {
     /** The stored losses, and then the first gap. */
     List<LostOffsets> describe(Partition replica) {
-        Stream<LostOffsets> gaps = replica.log().gap().stream()
+        List<Gap> gaps = replica.log().damage().reportedGaps();
+        return describe(
+                registry.losses().of(replica.id()), gaps.stream().limit(1).toList(), replica);
+    }
+
+    private static List<LostOffsets> describe(List<Loss> losses, List<Gap> gaps, Partition replica) {
+        Stream<LostOffsets> missing = gaps.stream()
                 .map(gap ->
                         new LostOffsets(LostOffsets.GAP, gap.firstOffset(), gap.endOffset(), -1, gap.description()));
-        return Stream.concat(describe(registry.losses().of(replica.id()), replica), gaps)
-                .toList();
+        return Stream.concat(describe(losses, replica), missing).toList();
     }
 
     private static Stream<LostOffsets> describe(List<Loss> losses, Partition replica) {
@@ -61,10 +67,10 @@ public record PartitionLosses(int brokerId, TopicRegistry registry, Executor exe
         List<DismissLosses.Replica> dismissed = new ArrayList<>();
         for (Partition replica : registry.partitions()) {
             if (topics.isEmpty() || topics.get().contains(replica.id().topic())) {
-                List<Loss> losses = registry.losses().dismiss(replica.id());
+                List<Gap> gaps = replica.log().damage().dismissGaps();
+                List<LostOffsets> losses = describe(registry.losses().dismiss(replica.id()), gaps, replica);
                 if (!losses.isEmpty()) {
-                    dismissed.add(new DismissLosses.Replica(
-                            brokerId, replica.id(), describe(losses, replica).toList()));
+                    dismissed.add(new DismissLosses.Replica(brokerId, replica.id(), losses));
                 }
             }
         }

@@ -72,7 +72,7 @@ final class LossChecks {
                 log.losses.stream().map(loss -> loss.description).collect(Collectors.joining("; ")),
                 log.losses.stream().anyMatch(LossText::isStored)
                         ? LossText.DISMISS
-                        : "This warning ends with the first start that finds no gap"));
+                        : "If consumers skip these offsets, end this report with: mini-kafka topics dismiss-loss"));
     }
 
     private static String text(List<String> partitions, String loss) {

@@ -21,7 +21,10 @@ public final class DamageText {
                 : "mini-kafka topics trim " + damage.partition.topic() + " -p " + damage.partition.partition()
                         + " --before " + (damage.lastOffset + 1)
                         + " deletes them and all earlier records of the partition";
+        boolean isSkipped =
+                damage.kind.equals("missing") && !damage.partition.topic().startsWith("__");
         return "no other replica can repair these records. Stop the broker, put the file back from a backup, start it and run"
-                + " mini-kafka topics check. Without a backup, " + givingUp;
+                + " mini-kafka topics check. Without a backup, " + givingUp
+                + (isSkipped ? "; mini-kafka topics dismiss-loss only ends this report" : "");
     }
 }

@@ -17,8 +17,10 @@ public final class LossText {
     private LossText() {}
 
     static String of(TopicPartition partition, int broker, LostOffsets loss) {
-        return partition + " on broker " + broker + ": " + loss.description + ", found at "
-                + Instant.ofEpochMilli(loss.timeMs).truncatedTo(ChronoUnit.SECONDS);
+        return partition + " on broker " + broker + ": " + loss.description
+                + (isStored(loss)
+                        ? ", found at " + Instant.ofEpochMilli(loss.timeMs).truncatedTo(ChronoUnit.SECONDS)
+                        : "");
     }
 
     /** The losses that stay until they are dismissed. */

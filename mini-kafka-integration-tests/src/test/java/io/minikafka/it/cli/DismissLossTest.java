@@ -88,6 +88,49 @@ final class DismissLossTest extends CliTestBase {
     }
 
     @Test
+    void aMissingSegmentIsReportedUntilItIsDismissedAndTheNextOneAgain() throws IOException {
+        Path data = folder.resolve("gaps");
+        BrokerConfig config = BrokerConfig.of(Map.of("broker.id", "1", "port", "0", "data.dir", data.toString()));
+        try (Broker broker = Broker.start(config)) {
+            create(broker, new Topics.Spec("orders", 1, 1, Map.of("segment.bytes", "1048576")));
+            for (int i = 0; i < 5; i++) { // a segment for each
+                ok(runAsIs(
+                        "x".repeat(600_000) + "\n",
+                        Terminals.NONE,
+                        new Interrupts(),
+                        "produce",
+                        "orders",
+                        "--bootstrap-server",
+                        addressOf(broker)));
+            }
+        }
+        Files.delete(data.resolve("orders-0/00000000000000000001.log"));
+
+        try (Broker broker = Broker.start(config)) {
+            String address = addressOf(broker);
+            assertThat(ask(address, "topics", "check").out()).contains("offsets 1 to 1 are missing");
+            assertThat(metrics(address)).contains("minikafka_log_damaged_partitions 1");
+
+            assertThat(ok(ask(address, "topics", "dismiss-loss")).out())
+                    .containsOnlyOnce("offsets 1 to 1 are missing")
+                    .doesNotContain("found at");
+
+            assertThat(metrics(address)).contains("minikafka_log_damaged_partitions 0");
+            assertThat(ok(ask(address, "topics", "check")).out()).startsWith("no damage");
+        }
+        Files.delete(data.resolve("orders-0/00000000000000000003.log"));
+
+        try (Broker broker = Broker.start(config)) {
+            assertThat(ask(addressOf(broker), "topics", "check").out())
+                    .contains("offsets 3 to 3 are missing")
+                    .doesNotContain("offsets 1 to 1");
+            assertThat(ask(addressOf(broker), "doctor").out())
+                    .contains("offsets 3 to 3 are missing")
+                    .doesNotContain("offsets 1 to 1");
+        }
+    }
+
+    @Test
     void aClusterReportsOnlyWhatNoReplicaHasAndAnyBrokerDismissesIt() throws IOException {
         try (TestCluster cluster = TestCluster.start(folder.resolve("cluster"), 3);
                 Admin admin = adminOf(addressOf(cluster.broker(1)))) {
