@@ -88,10 +88,15 @@ public final class TopicsGrow implements Callable<Integer> {
         return ExitCode.OK;
     }
 
+    /** A failure to find that out only costs the warning. */
     private boolean isCompacted(Session session) {
-        return session.getIfAllowed(session.admin().describeConfigs(topic)).orElse(List.of()).stream()
-                .anyMatch(config -> config.name().equals("cleanup.policy")
-                        && config.value().toLowerCase(Locale.ROOT).contains("compact"));
+        try {
+            return session.get(session.admin().describeConfigs(topic)).stream()
+                    .anyMatch(config -> config.name().equals("cleanup.policy")
+                            && config.value().toLowerCase(Locale.ROOT).contains("compact"));
+        } catch (CliException unknown) {
+            return false;
+        }
     }
 
     private boolean mayHaveRecords(Session session) {

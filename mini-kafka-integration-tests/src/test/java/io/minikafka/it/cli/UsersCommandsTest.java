@@ -195,7 +195,7 @@ final class UsersCommandsTest extends CliTestBase {
         List<String> words = List.of(command.split(" ", -1));
         for (Ran ran = uncheckedAs("ann", words); ran.status() != 0; ran = uncheckedAs("ann", words)) {
             assertThat(ran.err()).as("%s with %s", command, given).contains("acls add ann ");
-            String permission = ran.err().replaceFirst("(?s).*acls add ann (.*) allows it\n", "$1");
+            String permission = ran.err().replaceFirst("(?s).*acls add ann (.*) allows it(; then [^\n]*)?\n", "$1");
             assertThat(given).as(command).doesNotContain(permission);
             given.add(permission);
             ok(admin(("acls add ann " + permission).split(" ", -1)));
