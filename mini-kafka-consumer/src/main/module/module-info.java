@@ -12,4 +12,5 @@ module mini.kafka.consumer {
     exports io.minikafka.consumer;
     exports io.minikafka.consumer.listener;
     exports io.minikafka.consumer.opentelemetry;
+    exports io.minikafka.consumer.ownership;
 }
