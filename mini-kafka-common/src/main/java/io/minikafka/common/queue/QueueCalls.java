@@ -7,7 +7,7 @@ import io.minikafka.common.api.ApiMessage;
 import io.minikafka.common.api.ApiRequest;
 import java.nio.ByteBuffer;
 
-/** Sends requests with the permissions of one user, and waits for their results. Failures are {@link BrokerException}s. */
+/** Sends requests with the permissions of one user, and waits for their results. Failures are {@code BrokerException}s. */
 public interface QueueCalls {
     /** A result with its attachment. */
     final class Response<R> {
