@@ -51,16 +51,6 @@
             <artifactId>json-schema-validator</artifactId>
         </dependency>
         <dependency>
-            <groupId>net.jqwik</groupId>
-            <artifactId>jqwik-api</artifactId>
-            <scope>test</scope>
-        </dependency>
-        <dependency>
-            <groupId>net.jqwik</groupId>
-            <artifactId>jqwik-engine</artifactId>
-            <scope>test</scope>
-        </dependency>
-        <dependency>
             <groupId>io.minikafka</groupId>
             <artifactId>mini-kafka-test-support</artifactId>
         </dependency>

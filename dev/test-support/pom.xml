@@ -30,15 +30,5 @@
             <artifactId>awaitility</artifactId>
             <scope>compile</scope>
         </dependency>
-        <dependency>
-            <groupId>net.jqwik</groupId>
-            <artifactId>jqwik-api</artifactId>
-            <scope>compile</scope>
-            <optional>true</optional>
-        </dependency>
-        <dependency>
-            <groupId>net.jqwik</groupId>
-            <artifactId>jqwik-engine</artifactId>
-        </dependency>
     </dependencies>
 </project>

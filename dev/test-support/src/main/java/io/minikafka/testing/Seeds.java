@@ -21,6 +21,11 @@ public final class Seeds {
         void with(long seed) throws Exception;
     }
 
+    /** One try of a property: it draws its inputs, and asserts what must hold for all of them. */
+    public interface Property {
+        void check(Inputs inputs) throws Exception;
+    }
+
     private final long first;
     private final int count;
 
@@ -86,6 +91,18 @@ public final class Seeds {
                 run.with(seed);
             } catch (Exception | AssertionError e) {
                 throw new AssertionError("with " + replay(seed) + " " + e, e);
+            }
+        });
+    }
+
+    /** Tries the property once for each seed. The error of a failed try has the seed and the inputs. */
+    public void forAll(Property property) {
+        stream().forEach(seed -> {
+            Inputs inputs = new Inputs(seed);
+            try {
+                property.check(inputs);
+            } catch (Exception | AssertionError | VirtualMachineError e) {
+                throw new AssertionError("with " + replay(seed) + " " + e + "\nThe inputs were " + inputs, e);
             }
         });
     }

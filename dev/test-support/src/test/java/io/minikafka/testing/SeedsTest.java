@@ -4,7 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Properties;
+import java.util.Random;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -69,6 +72,29 @@ final class SeedsTest {
         assertThatThrownBy(() -> Seeds.range(9).forEach(failing))
                 .hasMessageContainingAll("-Dminikafka.seed=0 -Dminikafka.seeds=1", "disk full")
                 .hasCause(cause);
+    }
+
+    @Test
+    void aPropertyIsTriedOnceForEachSeedAndASeedRepeatsItsInputs() {
+        List<Long> all = new ArrayList<>();
+        Seeds.range(50).forAll(inputs -> all.add(inputs.draw(Random::nextLong)));
+        System.setProperty("minikafka.seed", "17");
+
+        Seeds.range(1).forAll(inputs -> assertThat(all.get(17)).isEqualTo(inputs.<Long>draw(Random::nextLong)));
+
+        assertThat(all).hasSize(50).doesNotHaveDuplicates();
+    }
+
+    @Test
+    void aFailedPropertyNamesItsSeedAndItsInputs() {
+        Seeds.Property failing = inputs -> {
+            inputs.draw(random -> "key");
+            inputs.draw(random -> new byte[] {1, 2});
+            throw new StackOverflowError("too deep");
+        };
+
+        assertThatThrownBy(() -> Seeds.rangeFrom(4, 9).forAll(failing))
+                .hasMessageContainingAll("-Dminikafka.seed=4 -Dminikafka.seeds=1", "too deep", "[key, [1, 2]]");
     }
 
     @ParameterizedTest

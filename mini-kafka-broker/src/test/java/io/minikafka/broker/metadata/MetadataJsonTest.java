@@ -6,43 +6,48 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.rpc.Json;
 import io.minikafka.common.rpc.JsonObject;
+import io.minikafka.testing.Seeds;
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import net.jqwik.api.Example;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
+import org.junit.jupiter.api.Test;
 
-/** Random metadata; jqwik prints the seed of what fails. */
+/** Writes and reads random metadata. */
 final class MetadataJsonTest {
-    @Property(tries = 500)
-    void anImageIsReadAsItWasWritten(@ForAll long seed) {
-        MetadataImage image = new RandomMetadata(seed).image();
+    @Test
+    void anImageIsReadAsItWasWritten() {
+        Seeds.range(500).forAll(inputs -> {
+            MetadataImage image = inputs.draw(random -> new RandomMetadata(random.nextLong()).image());
 
-        assertThat(MetadataJson.readImage(json(Json.text(out -> MetadataJson.write(out, image)))))
-                .isEqualTo(image);
+            assertThat(MetadataJson.readImage(json(Json.text(out -> MetadataJson.write(out, image)))))
+                    .isEqualTo(image);
+        });
     }
 
-    @Property(tries = 500)
-    void anEntryIsReadAsItWasWritten(@ForAll long seed) {
-        MetadataEntry entry = new RandomMetadata(seed).entry();
+    @Test
+    void anEntryIsReadAsItWasWritten() {
+        Seeds.range(500).forAll(inputs -> {
+            MetadataEntry entry = inputs.draw(random -> new RandomMetadata(random.nextLong()).entry());
 
-        assertThat(EntryJson.read(json(Json.text(out -> EntryJson.write(out, entry)))))
-                .isEqualTo(entry);
+            assertThat(EntryJson.read(json(Json.text(out -> EntryJson.write(out, entry)))))
+                    .isEqualTo(entry);
+        });
     }
 
-    @Property(tries = 300)
-    void aCommandForMirrorsIsReadAsItWasWritten(@ForAll long seed) {
-        MetadataCommand command = new RandomMetadata(seed).mirrorCommand();
+    @Test
+    void aCommandForMirrorsIsReadAsItWasWritten() {
+        Seeds.range(300).forAll(inputs -> {
+            MetadataCommand command = inputs.draw(random -> new RandomMetadata(random.nextLong()).mirrorCommand());
 
-        assertThat(CommandJson.read(json(Json.text(out -> CommandJson.write(out, command)))))
-                .isEqualTo(command);
+            assertThat(CommandJson.read(json(Json.text(out -> CommandJson.write(out, command)))))
+                    .isEqualTo(command);
+        });
     }
 
-    @Example
+    @Test
     void theExpectedConfigsReachTheController() {
         for (Optional<Map<String, String>> expected : List.<Optional<Map<String, String>>>of(
                 Optional.empty(), Optional.of(Map.of()), Optional.of(Map.of("a", "")))) {
@@ -55,7 +60,7 @@ final class MetadataJsonTest {
         }
     }
 
-    @Example
+    @Test
     void aSingleBrokerWritesNothingAboutClusters() {
         MetadataImage image =
                 new MetadataImage(Map.of("orders", new TopicImage("orders", "id", 3, 1, Map.of(), 5)), 1000);
@@ -65,13 +70,13 @@ final class MetadataJsonTest {
                         + "\"partitions\":3,\"replicationFactor\":1,\"createdMs\":5,\"configs\":{}}]}");
     }
 
-    @Example
+    @Test
     void unknownFieldsAreIgnored() {
         assertThat(EntryJson.read(json("{\"base\":41,\"nowMs\":5,\"changes\":[{\"removeBroker\":3,\"why\":{}}]}")))
                 .isEqualTo(new MetadataEntry(41, List.of(new MetadataChange.RemoveBroker(3))));
     }
 
-    @Example
+    @Test
     void anUnknownChangeIsRefused() {
         assertThatThrownBy(() -> EntryJson.read(json("{\"base\":41,\"changes\":[{\"paint\":\"red\"}]}")))
                 .isInstanceOf(BrokerException.class);

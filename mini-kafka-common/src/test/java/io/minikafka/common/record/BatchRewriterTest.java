@@ -4,17 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.minikafka.common.record.SampleBatch.SampleRecord;
+import io.minikafka.testing.Seeds;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.Random;
-import net.jqwik.api.Arbitrary;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
-import net.jqwik.api.Provide;
-import net.jqwik.api.lifecycle.AfterProperty;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.MemoryRecords.RecordFilter;
 import org.apache.kafka.common.record.internal.MemoryRecords.RecordFilter.BatchRetention;
@@ -32,82 +28,89 @@ final class BatchRewriterTest {
 
     private final BatchRewriter rewriter = new BatchRewriter();
 
-    @AfterProperty
     @AfterEach
     void closeCompressors() {
         rewriter.close();
     }
 
-    @Provide
-    Arbitrary<SampleBatch> withKafkasTimes() {
-        return SampleBatch.withKafkasTimes();
+    @Test
+    void anUncompressedBatchEqualsKafkasByteForByte() {
+        Seeds.range(1000).forAll(inputs -> {
+            SampleBatch any = inputs.draw(SampleBatch::withKafkasTimes);
+            boolean logAppendTime = inputs.draw(Random::nextBoolean);
+            SampleBatch sample = new SampleBatch(Compression.NONE, any.records(), any.producer(), any.arrayBytes());
+            RecordBatch batch = stored(sample, logAppendTime);
+            BitSet kept = inputs.draw(random -> someOf(sample, random));
+            OptionalLong horizon = horizonFor(sample, kept);
+
+            ByteBuffer anew = rewriter.keeping(batch, kept, horizon);
+
+            if (kept.cardinality() < batch.recordCount() || horizon.isPresent()) { // otherwise Kafka keeps the batch
+                assertThat(anew).isEqualTo(keptByKafka(batch, kept, BatchRetention.DELETE_EMPTY));
+            }
+        });
     }
 
-    @Property(tries = 1000)
-    void anUncompressedBatchEqualsKafkasByteForByte(
-            @ForAll("withKafkasTimes") SampleBatch any, @ForAll long seed, @ForAll boolean logAppendTime) {
-        SampleBatch sample = new SampleBatch(Compression.NONE, any.records(), any.producer(), any.arrayBytes());
-        RecordBatch batch = stored(sample, logAppendTime);
-        BitSet kept = someOf(sample, seed);
-        OptionalLong horizon = horizonFor(sample, kept);
+    @Test
+    void retainedRecordsAreUnchanged() {
+        Seeds.range(500).forAll(inputs -> {
+            SampleBatch sample = inputs.draw(SampleBatch::withKafkasTimes);
+            RecordBatch batch = stored(sample, false);
+            BitSet kept = inputs.draw(random -> someOf(sample, random));
+            OptionalLong horizon = horizonFor(sample, kept);
 
-        ByteBuffer anew = rewriter.keeping(batch, kept, horizon);
+            RecordBatch anew = RecordBatch.at(rewriter.keeping(batch, kept, horizon), 0);
 
-        if (kept.cardinality() < batch.recordCount() || horizon.isPresent()) { // otherwise Kafka keeps the batch
-            assertThat(anew).isEqualTo(keptByKafka(batch, kept, BatchRetention.DELETE_EMPTY));
-        }
+            assertThat(anew.isCrcValid()).isTrue();
+            assertThat(anew.compression()).isEqualTo(batch.compression());
+            assertThat(anew.deleteHorizonMs()).isEqualTo(horizon);
+            assertSamePlace(anew, batch);
+            assertThat(SampleBatch.read(anew))
+                    .isEqualTo(kept.stream()
+                            .mapToObj(index -> sample.records().get(index))
+                            .toList());
+            assertThat(offsets(anew))
+                    .isEqualTo(
+                            kept.stream().mapToObj(index -> BASE_OFFSET + index).toList());
+            assertThat(anew.maxTimestamp())
+                    .isEqualTo(SampleBatch.read(anew).stream()
+                            .mapToLong(SampleRecord::timestamp)
+                            .max()
+                            .orElseThrow());
+        });
     }
 
-    @Property(tries = 500)
-    void retainedRecordsAreUnchanged(@ForAll("withKafkasTimes") SampleBatch sample, @ForAll long seed) {
-        RecordBatch batch = stored(sample, false);
-        BitSet kept = someOf(sample, seed);
-        OptionalLong horizon = horizonFor(sample, kept);
+    @Test
+    void aBatchCanBeRewrittenAgainAndAgain() {
+        Seeds.range(300).forAll(inputs -> {
+            SampleBatch sample = inputs.draw(SampleBatch::withKafkasTimes);
+            RecordBatch batch = stored(sample, false);
+            BitSet some = inputs.draw(random -> someOf(sample, random));
+            BitSet all = new BitSet();
+            all.set(0, some.cardinality());
 
-        RecordBatch anew = RecordBatch.at(rewriter.keeping(batch, kept, horizon), 0);
+            RecordBatch once = RecordBatch.at(rewriter.keeping(batch, some, OptionalLong.of(NOW)), 0);
+            RecordBatch twice = RecordBatch.at(rewriter.keeping(once, all, once.deleteHorizonMs()), 0);
 
-        assertThat(anew.isCrcValid()).isTrue();
-        assertThat(anew.compression()).isEqualTo(batch.compression());
-        assertThat(anew.deleteHorizonMs()).isEqualTo(horizon);
-        assertSamePlace(anew, batch);
-        assertThat(SampleBatch.read(anew))
-                .isEqualTo(kept.stream()
-                        .mapToObj(index -> sample.records().get(index))
-                        .toList());
-        assertThat(offsets(anew))
-                .isEqualTo(kept.stream().mapToObj(index -> BASE_OFFSET + index).toList());
-        assertThat(anew.maxTimestamp())
-                .isEqualTo(SampleBatch.read(anew).stream()
-                        .mapToLong(SampleRecord::timestamp)
-                        .max()
-                        .orElseThrow());
+            assertThat(twice.slice()).isEqualTo(once.slice());
+        });
     }
 
-    @Property(tries = 300)
-    void aBatchCanBeRewrittenAgainAndAgain(@ForAll("withKafkasTimes") SampleBatch sample, @ForAll long seed) {
-        RecordBatch batch = stored(sample, false);
-        BitSet some = someOf(sample, seed);
-        BitSet all = new BitSet();
-        all.set(0, some.cardinality());
+    @Test
+    void anEmptyBatchEqualsKafkas() {
+        Seeds.range(300).forAll(inputs -> {
+            SampleBatch sample = inputs.draw(SampleBatch::withKafkasTimes);
+            RecordBatch batch = stored(sample, false);
 
-        RecordBatch once = RecordBatch.at(rewriter.keeping(batch, some, OptionalLong.of(NOW)), 0);
-        RecordBatch twice = RecordBatch.at(rewriter.keeping(once, all, once.deleteHorizonMs()), 0);
+            ByteBuffer emptied = BatchRewriter.emptied(batch);
 
-        assertThat(twice.slice()).isEqualTo(once.slice());
-    }
-
-    @Property(tries = 300)
-    void anEmptyBatchEqualsKafkas(@ForAll("withKafkasTimes") SampleBatch sample) {
-        RecordBatch batch = stored(sample, false);
-
-        ByteBuffer emptied = BatchRewriter.emptied(batch);
-
-        assertThat(emptied).isEqualTo(keptByKafka(batch, new BitSet(), BatchRetention.RETAIN_EMPTY));
-        RecordBatch anew = RecordBatch.at(emptied, 0);
-        assertThat(anew.isCrcValid()).isTrue();
-        assertThat(anew.maxTimestamp()).isEqualTo(batch.maxTimestamp());
-        assertSamePlace(anew, batch);
-        assertThat(SampleBatch.read(anew)).isEmpty();
+            assertThat(emptied).isEqualTo(keptByKafka(batch, new BitSet(), BatchRetention.RETAIN_EMPTY));
+            RecordBatch anew = RecordBatch.at(emptied, 0);
+            assertThat(anew.isCrcValid()).isTrue();
+            assertThat(anew.maxTimestamp()).isEqualTo(batch.maxTimestamp());
+            assertSamePlace(anew, batch);
+            assertThat(SampleBatch.read(anew)).isEmpty();
+        });
     }
 
     @Test
@@ -153,8 +156,7 @@ final class BatchRewriterTest {
         return offsets;
     }
 
-    private static BitSet someOf(SampleBatch sample, long seed) {
-        Random random = new Random(seed);
+    private static BitSet someOf(SampleBatch sample, Random random) {
         BitSet kept = new BitSet();
         kept.set(random.nextInt(sample.records().size()));
         for (int i = 0; i < sample.records().size(); i++) {

@@ -6,25 +6,19 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import io.minikafka.common.record.SampleBatch.SampleRecord;
+import io.minikafka.testing.RandomValues;
+import io.minikafka.testing.Seeds;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
-import net.jqwik.api.Arbitrary;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
-import net.jqwik.api.Provide;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Truncated and changed batches. Some have a wrong CRC, others have one that fits the changed bytes. */
 final class DamagedBatchTest {
     private static final int MAX_INFLATED_BYTES = 1 << 20;
-
-    @Provide
-    Arbitrary<SampleBatch> batches() {
-        return SampleBatch.withAnyTimes();
-    }
 
     @ParameterizedTest
     @EnumSource(Compression.class)
@@ -62,58 +56,69 @@ final class DamagedBatchTest {
         }
     }
 
-    @Property(tries = 2000)
-    void changedBytesWithAValidCrcAreReadOrRefused(@ForAll("batches") SampleBatch sample, @ForAll long seed) {
-        Random random = new Random(seed);
-        ByteBuffer buffer = sample.build();
-        RecordBatch batch = RecordBatch.at(buffer, 0);
+    @Test
+    void changedBytesWithAValidCrcAreReadOrRefused() {
+        Seeds.range(2000).forAll(inputs -> {
+            SampleBatch sample = inputs.draw(SampleBatch::withAnyTimes);
+            byte[] changed = inputs.draw(
+                    random -> changed(SampleBatch.bytesOf(sample.build()), RecordBatch.ATTRIBUTES_AT, random));
 
-        for (int i = random.nextInt(4); i >= 0; i--) {
-            int at = RecordBatch.ATTRIBUTES_AT + random.nextInt(buffer.limit() - RecordBatch.ATTRIBUTES_AT);
-            buffer.put(at, (byte) random.nextInt());
-        }
-        batch.renewCrc();
+            RecordBatch batch = RecordBatch.at(ByteBuffer.wrap(changed.clone()), 0);
+            batch.renewCrc();
 
-        boolean valid = isAccepted(() -> BatchValidator.validate(batch, MAX_INFLATED_BYTES));
-        boolean readable = isAccepted(() -> SampleBatch.read(batch));
-        assertThat(readable || !valid).as("what was validated can be read").isTrue();
+            boolean valid = isAccepted(() -> BatchValidator.validate(batch, MAX_INFLATED_BYTES));
+            boolean readable = isAccepted(() -> SampleBatch.read(batch));
+            assertThat(readable || !valid).as("what was validated can be read").isTrue();
+        });
     }
 
-    @Property(tries = 2000)
-    void changedBytesInCompressedRecordsAreReadOrRefused(@ForAll("batches") SampleBatch sample, @ForAll long seed) {
-        Random random = new Random(seed);
-        SampleBatch uncompressed = new SampleBatch(Compression.NONE, sample.records(), sample.producer(), 0);
-        byte[] plain = SampleBatch.bytesOf(uncompressed.build());
-        byte[] records = Arrays.copyOfRange(plain, RecordBatch.HEADER_BYTES, plain.length);
-        for (int i = random.nextInt(4); i >= 0; i--) {
-            records[random.nextInt(records.length)] = (byte) random.nextInt();
-        }
-        int count = sample.records().size();
+    @Test
+    void changedBytesInCompressedRecordsAreReadOrRefused() {
+        Seeds.range(2000).forAll(inputs -> {
+            SampleBatch sample = inputs.draw(SampleBatch::withAnyTimes);
+            SampleBatch uncompressed = new SampleBatch(Compression.NONE, sample.records(), sample.producer(), 0);
+            byte[] plain = SampleBatch.bytesOf(uncompressed.build());
+            byte[] records = inputs.draw(
+                    random -> changed(Arrays.copyOfRange(plain, RecordBatch.HEADER_BYTES, plain.length), 0, random));
+            int count = sample.records().size();
 
-        RecordBatch batch =
-                new RawBatch().bytes(records).compressed(sample.compression()).build(count, count - 1);
+            RecordBatch batch = new RawBatch()
+                    .bytes(records)
+                    .compressed(sample.compression())
+                    .build(count, count - 1);
 
-        boolean valid = isAccepted(() -> BatchValidator.validate(batch, MAX_INFLATED_BYTES));
-        boolean readable = isAccepted(() -> SampleBatch.read(batch));
-        assertThat(readable || !valid).as("what was validated can be read").isTrue();
+            boolean valid = isAccepted(() -> BatchValidator.validate(batch, MAX_INFLATED_BYTES));
+            boolean readable = isAccepted(() -> SampleBatch.read(batch));
+            assertThat(readable || !valid).as("what was validated can be read").isTrue();
+        });
     }
 
-    @Property(tries = 1000)
-    void randomBytesAreReadOrRefused(@ForAll long seed) {
-        Random random = new Random(seed);
-        byte[] noise = new byte[random.nextInt(400)];
-        random.nextBytes(noise);
-        RawBatch raw = new RawBatch().bytes(noise);
-        int count = random.nextInt(8);
+    @Test
+    void randomBytesAreReadOrRefused() {
+        Seeds.range(1000).forAll(inputs -> {
+            byte[] noise = inputs.draw(random -> RandomValues.bytes(random, 400));
+            Compression codec = inputs.draw(random -> Compression.of(random.nextInt(5)));
+            boolean compressed = inputs.draw(Random::nextBoolean);
+            int count = inputs.draw(random -> random.nextInt(8));
+            int lastOffsetDelta = inputs.draw(random -> random.nextInt(8));
+            RawBatch raw = new RawBatch().bytes(noise);
 
-        Compression codec = Compression.of(random.nextInt(5));
+            RecordBatch batch =
+                    (compressed ? raw.compressed(codec) : raw.claiming(codec)).build(count, lastOffsetDelta);
 
-        RecordBatch batch =
-                (random.nextBoolean() ? raw.compressed(codec) : raw.claiming(codec)).build(count, random.nextInt(8));
+            isAccepted(() -> SampleBatch.read(batch));
+            isAccepted(() -> BatchValidator.validate(batch, MAX_INFLATED_BYTES));
+            isAccepted(() -> RecordBatch.at(ByteBuffer.wrap(noise), 0));
+        });
+    }
 
-        isAccepted(() -> SampleBatch.read(batch));
-        isAccepted(() -> BatchValidator.validate(batch, MAX_INFLATED_BYTES));
-        isAccepted(() -> RecordBatch.at(ByteBuffer.wrap(noise), 0));
+    /** Overwrites up to four bytes at or after {@code from}, and returns the same array. */
+    private static byte[] changed(byte[] bytes, int from, Random random) {
+        for (int i = random.nextInt(4); i >= 0; i--) {
+            bytes[random.nextInt(from, bytes.length)] =
+                    (byte) RandomValues.intBetween(random, Byte.MIN_VALUE, Byte.MAX_VALUE);
+        }
+        return bytes;
     }
 
     private static void flip(ByteBuffer buffer, int bit) {

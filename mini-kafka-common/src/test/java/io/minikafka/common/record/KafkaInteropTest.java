@@ -3,14 +3,13 @@ package io.minikafka.common.record;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.minikafka.common.record.SampleBatch.SampleRecord;
+import io.minikafka.testing.RandomValues;
+import io.minikafka.testing.Seeds;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Iterator;
 import java.util.List;
-import net.jqwik.api.Arbitrary;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
-import net.jqwik.api.Provide;
+import java.util.Random;
 import org.apache.kafka.common.header.internals.RecordHeader;
 import org.apache.kafka.common.record.TimestampType;
 import org.apache.kafka.common.record.internal.DefaultRecordBatch;
@@ -18,100 +17,111 @@ import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.MemoryRecordsBuilder;
 import org.apache.kafka.common.record.internal.MutableRecordBatch;
 import org.apache.kafka.common.record.internal.Record;
+import org.junit.jupiter.api.Test;
 
 /** Compares our format with Apache Kafka's own reader and writer, with generated batches. */
 final class KafkaInteropTest {
     private static final int MAX_INFLATED_BYTES = 1 << 20;
 
-    @Provide
-    Arbitrary<SampleBatch> withAnyTimes() {
-        return SampleBatch.withAnyTimes();
+    @Test
+    void kafkaReadsWhatWeWrite() {
+        Seeds.range(1000).forAll(inputs -> {
+            SampleBatch sample = inputs.draw(SampleBatch::withAnyTimes);
+            ByteBuffer written = sample.build();
+            RecordBatch ours = RecordBatch.at(written, 0);
+            ours.assign(5_000_000_000L, 7);
+
+            MutableRecordBatch kafkas = onlyBatch(written);
+
+            kafkas.ensureValid();
+            assertSameHeader(ours, kafkas);
+            assertThat(kafkas.baseOffset()).isEqualTo(5_000_000_000L);
+            assertThat(kafkas.partitionLeaderEpoch()).isEqualTo(7);
+            assertThat(kafkas.producerId()).isEqualTo(sample.producer().id());
+            assertThat(kafkas.producerEpoch()).isEqualTo(sample.producer().epoch());
+            assertThat(kafkas.baseSequence()).isEqualTo(sample.producer().baseSequence());
+            assertSameRecords(ours, kafkas);
+        });
     }
 
-    @Provide
-    Arbitrary<SampleBatch> withKafkasTimes() {
-        return SampleBatch.withKafkasTimes();
+    @Test
+    void weReadAndValidateWhatKafkaWrites() {
+        Seeds.range(1000).forAll(inputs -> {
+            SampleBatch sample = inputs.draw(SampleBatch::withKafkasTimes);
+            ByteBuffer written = writtenByKafka(sample, TimestampType.CREATE_TIME);
+
+            RecordBatch ours = RecordBatch.at(written, 0);
+
+            BatchValidator.validate(ours, MAX_INFLATED_BYTES);
+            assertSameHeader(ours, onlyBatch(written));
+            assertThat(SampleBatch.read(ours)).isEqualTo(sample.records());
+        });
     }
 
-    @Property(tries = 1000)
-    void kafkaReadsWhatWeWrite(@ForAll("withAnyTimes") SampleBatch sample) {
-        ByteBuffer written = sample.build();
-        RecordBatch ours = RecordBatch.at(written, 0);
-        ours.assign(5_000_000_000L, 7);
+    @Test
+    void anUncompressedBatchEqualsKafkasByteForByte() {
+        Seeds.range(500).forAll(inputs -> {
+            SampleBatch sample = inputs.draw(SampleBatch::withKafkasTimes);
+            SampleBatch uncompressed =
+                    new SampleBatch(Compression.NONE, sample.records(), sample.producer(), sample.arrayBytes());
 
-        MutableRecordBatch kafkas = onlyBatch(written);
-
-        kafkas.ensureValid();
-        assertSameHeader(ours, kafkas);
-        assertThat(kafkas.baseOffset()).isEqualTo(5_000_000_000L);
-        assertThat(kafkas.partitionLeaderEpoch()).isEqualTo(7);
-        assertThat(kafkas.producerId()).isEqualTo(sample.producer().id());
-        assertThat(kafkas.producerEpoch()).isEqualTo(sample.producer().epoch());
-        assertThat(kafkas.baseSequence()).isEqualTo(sample.producer().baseSequence());
-        assertSameRecords(ours, kafkas);
+            assertThat(uncompressed.build()).isEqualTo(writtenByKafka(uncompressed, TimestampType.CREATE_TIME));
+        });
     }
 
-    @Property(tries = 1000)
-    void weReadAndValidateWhatKafkaWrites(@ForAll("withKafkasTimes") SampleBatch sample) {
-        ByteBuffer written = writtenByKafka(sample, TimestampType.CREATE_TIME);
+    @Test
+    void logAppendTimeIsSetAsKafkaSetsIt() {
+        Seeds.range(500).forAll(inputs -> {
+            SampleBatch sample = inputs.draw(SampleBatch::withKafkasTimes);
+            long appendTime = inputs.draw(RandomValues::anyLong);
+            ByteBuffer ours = sample.build();
+            ByteBuffer kafkas = copyOf(ours);
 
-        RecordBatch ours = RecordBatch.at(written, 0);
+            RecordBatch.at(ours, 0).setLogAppendTime(appendTime);
+            onlyBatch(kafkas).setMaxTimestamp(TimestampType.LOG_APPEND_TIME, appendTime);
 
-        BatchValidator.validate(ours, MAX_INFLATED_BYTES);
-        assertSameHeader(ours, onlyBatch(written));
-        assertThat(SampleBatch.read(ours)).isEqualTo(sample.records());
+            assertThat(ours).isEqualTo(kafkas);
+            assertThat(SampleBatch.read(RecordBatch.at(ours, 0))).allMatch(each -> each.timestamp() == appendTime);
+        });
     }
 
-    @Property(tries = 500)
-    void anUncompressedBatchEqualsKafkasByteForByte(@ForAll("withKafkasTimes") SampleBatch sample) {
-        SampleBatch uncompressed =
-                new SampleBatch(Compression.NONE, sample.records(), sample.producer(), sample.arrayBytes());
+    @Test
+    void aBrokersOwnBatchIsReadByKafka() {
+        Seeds.range(300).forAll(inputs -> {
+            SampleBatch sample = inputs.draw(SampleBatch::withAnyTimes);
+            boolean logAppendTime = inputs.draw(Random::nextBoolean);
+            ByteBuffer written = sample.builder()
+                    .build(
+                            42,
+                            3,
+                            logAppendTime
+                                    ? io.minikafka.common.record.TimestampType.LOG_APPEND_TIME
+                                    : io.minikafka.common.record.TimestampType.CREATE_TIME);
 
-        assertThat(uncompressed.build()).isEqualTo(writtenByKafka(uncompressed, TimestampType.CREATE_TIME));
+            MutableRecordBatch kafkas = onlyBatch(written);
+
+            kafkas.ensureValid();
+            assertSameHeader(RecordBatch.at(written, 0), kafkas);
+            assertSameRecords(RecordBatch.at(written, 0), kafkas);
+            assertThat(kafkas.baseOffset()).isEqualTo(42);
+            assertThat(kafkas.hasProducerId()).isFalse();
+        });
     }
 
-    @Property(tries = 500)
-    void logAppendTimeIsSetAsKafkaSetsIt(@ForAll("withKafkasTimes") SampleBatch sample, @ForAll long appendTime) {
-        ByteBuffer ours = sample.build();
-        ByteBuffer kafkas = copyOf(ours);
+    @Test
+    void aBatchWithAnotherProducerEqualsOneBuiltForIt() {
+        Seeds.range(300).forAll(inputs -> {
+            SampleBatch first = inputs.draw(SampleBatch::withAnyTimes);
+            SampleBatch second = inputs.draw(SampleBatch::withAnyTimes);
+            SampleBatch.Producer producer = second.producer();
+            ByteBuffer stamped = first.build();
 
-        RecordBatch.at(ours, 0).setLogAppendTime(appendTime);
-        onlyBatch(kafkas).setMaxTimestamp(TimestampType.LOG_APPEND_TIME, appendTime);
+            RecordBatch.at(stamped, 0).setProducer(producer.id(), producer.epoch(), producer.baseSequence());
 
-        assertThat(ours).isEqualTo(kafkas);
-        assertThat(SampleBatch.read(RecordBatch.at(ours, 0))).allMatch(each -> each.timestamp() == appendTime);
-    }
-
-    @Property(tries = 300)
-    void aBrokersOwnBatchIsReadByKafka(@ForAll("withAnyTimes") SampleBatch sample, @ForAll boolean logAppendTime) {
-        ByteBuffer written = sample.builder()
-                .build(
-                        42,
-                        3,
-                        logAppendTime
-                                ? io.minikafka.common.record.TimestampType.LOG_APPEND_TIME
-                                : io.minikafka.common.record.TimestampType.CREATE_TIME);
-
-        MutableRecordBatch kafkas = onlyBatch(written);
-
-        kafkas.ensureValid();
-        assertSameHeader(RecordBatch.at(written, 0), kafkas);
-        assertSameRecords(RecordBatch.at(written, 0), kafkas);
-        assertThat(kafkas.baseOffset()).isEqualTo(42);
-        assertThat(kafkas.hasProducerId()).isFalse();
-    }
-
-    @Property(tries = 300)
-    void aBatchWithAnotherProducerEqualsOneBuiltForIt(
-            @ForAll("withAnyTimes") SampleBatch first, @ForAll("withAnyTimes") SampleBatch second) {
-        SampleBatch.Producer producer = second.producer();
-        ByteBuffer stamped = first.build();
-
-        RecordBatch.at(stamped, 0).setProducer(producer.id(), producer.epoch(), producer.baseSequence());
-
-        SampleBatch direct = new SampleBatch(first.compression(), first.records(), producer, first.arrayBytes());
-        assertThat(stamped).isEqualTo(direct.build());
-        BatchValidator.validate(RecordBatch.at(stamped, 0), MAX_INFLATED_BYTES);
+            SampleBatch direct = new SampleBatch(first.compression(), first.records(), producer, first.arrayBytes());
+            assertThat(stamped).isEqualTo(direct.build());
+            BatchValidator.validate(RecordBatch.at(stamped, 0), MAX_INFLATED_BYTES);
+        });
     }
 
     private static void assertSameHeader(RecordBatch ours, MutableRecordBatch kafkas) {

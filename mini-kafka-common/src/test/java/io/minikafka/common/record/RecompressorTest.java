@@ -5,45 +5,44 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
+import io.minikafka.testing.RandomValues;
+import io.minikafka.testing.Seeds;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Random;
-import net.jqwik.api.Arbitrary;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
-import net.jqwik.api.Provide;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 final class RecompressorTest {
     private static final int MAX_INFLATED_BYTES = 1 << 20;
 
-    @Provide
-    Arbitrary<SampleBatch> batches() {
-        return SampleBatch.withAnyTimes();
-    }
+    @Test
+    void onlyTheCodecChanges() {
+        Seeds.range(500).forAll(inputs -> {
+            SampleBatch sample = inputs.draw(SampleBatch::withAnyTimes);
+            Compression target = inputs.draw(random -> RandomValues.oneOf(random, List.of(Compression.values())));
+            ByteBuffer sent = sample.build();
+            byte[] before = SampleBatch.bytesOf(sent);
+            RecordBatch original = RecordBatch.at(sent, 0);
 
-    @Property(tries = 500)
-    void onlyTheCodecChanges(@ForAll("batches") SampleBatch sample, @ForAll Compression target) {
-        ByteBuffer sent = sample.build();
-        byte[] before = SampleBatch.bytesOf(sent);
-        RecordBatch original = RecordBatch.at(sent, 0);
+            ByteBuffer stored;
+            try (Recompressor recompressor = new Recompressor(Compressor.open(target, target.defaultLevel()))) {
+                stored = recompressor.recompress(original, MAX_INFLATED_BYTES);
+            }
 
-        ByteBuffer stored;
-        try (Recompressor recompressor = new Recompressor(Compressor.open(target, target.defaultLevel()))) {
-            stored = recompressor.recompress(original, MAX_INFLATED_BYTES);
-        }
-
-        RecordBatch batch = RecordBatch.at(stored, 0);
-        BatchValidator.validate(batch, MAX_INFLATED_BYTES);
-        assertThat(batch.sizeInBytes()).isEqualTo(stored.limit());
-        assertThat(batch.compression()).isEqualTo(target);
-        assertThat(SampleBatch.read(batch)).isEqualTo(sample.records());
-        assertThat(batch.header().position(RecordBatch.LAST_OFFSET_DELTA_AT))
-                .isEqualTo(original.header().position(RecordBatch.LAST_OFFSET_DELTA_AT));
-        assertThat(SampleBatch.bytesOf(sent)).isEqualTo(before);
-        SampleBatch direct = new SampleBatch(target, sample.records(), sample.producer(), sample.arrayBytes());
-        assertThat(stored).isEqualTo(direct.build());
+            RecordBatch batch = RecordBatch.at(stored, 0);
+            BatchValidator.validate(batch, MAX_INFLATED_BYTES);
+            assertThat(batch.sizeInBytes()).isEqualTo(stored.limit());
+            assertThat(batch.compression()).isEqualTo(target);
+            assertThat(SampleBatch.read(batch)).isEqualTo(sample.records());
+            assertThat(batch.header().position(RecordBatch.LAST_OFFSET_DELTA_AT))
+                    .isEqualTo(original.header().position(RecordBatch.LAST_OFFSET_DELTA_AT));
+            assertThat(SampleBatch.bytesOf(sent)).isEqualTo(before);
+            SampleBatch direct = new SampleBatch(target, sample.records(), sample.producer(), sample.arrayBytes());
+            assertThat(stored).isEqualTo(direct.build());
+        });
     }
 
     @ParameterizedTest

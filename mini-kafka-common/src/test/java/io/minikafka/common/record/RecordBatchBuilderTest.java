@@ -5,24 +5,16 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
+import io.minikafka.testing.Seeds;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Random;
-import net.jqwik.api.Arbitrary;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
-import net.jqwik.api.Provide;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 final class RecordBatchBuilderTest {
     private static final byte[] VALUE = new byte[100];
-
-    @Provide
-    Arbitrary<SampleBatch> batches() {
-        return SampleBatch.withAnyTimes();
-    }
 
     @Test
     void aBatchUpToItsLimitStaysInItsArray() {
@@ -68,23 +60,26 @@ final class RecordBatchBuilderTest {
         assertThat(SampleBatch.read(RecordBatch.at(built, 0)).get(0).value()).isEqualTo(large);
     }
 
-    @Property(tries = 300)
-    void aRecordThatHasRoomFitsAndTheUpperBoundHolds(@ForAll("batches") SampleBatch sample) {
-        RecordBatchBuilder builder = new RecordBatchBuilder(new byte[600], Compression.NONE);
-        for (SampleBatch.SampleRecord each : sample.records()) {
-            int before = builder.sizeInBytes();
-            boolean room = builder.hasRoomFor(each.key(), each.value(), each.headers(), each.timestamp());
+    @Test
+    void aRecordThatHasRoomFitsAndTheUpperBoundHolds() {
+        Seeds.range(300).forAll(inputs -> {
+            SampleBatch sample = inputs.draw(SampleBatch::withAnyTimes);
+            RecordBatchBuilder builder = new RecordBatchBuilder(new byte[600], Compression.NONE);
+            for (SampleBatch.SampleRecord each : sample.records()) {
+                int before = builder.sizeInBytes();
+                boolean room = builder.hasRoomFor(each.key(), each.value(), each.headers(), each.timestamp());
 
-            builder.append(each.timestamp(), each.key(), each.value(), each.headers());
+                builder.append(each.timestamp(), each.key(), each.value(), each.headers());
 
-            assertThat(room).isEqualTo(builder.recordCount() == 1 || builder.sizeInBytes() <= 600);
-            if (before == RecordBatch.HEADER_BYTES) {
-                assertThat(builder.sizeInBytes())
-                        .isEqualTo(RecordBatchBuilder.sizeUpperBound(each.key(), each.value(), each.headers()));
+                assertThat(room).isEqualTo(builder.recordCount() == 1 || builder.sizeInBytes() <= 600);
+                if (before == RecordBatch.HEADER_BYTES) {
+                    assertThat(builder.sizeInBytes())
+                            .isEqualTo(RecordBatchBuilder.sizeUpperBound(each.key(), each.value(), each.headers()));
+                }
             }
-        }
-        assertThat(builder.sizeInBytes())
-                .isEqualTo(builder.build(-1, (short) -1, -1).limit());
+            assertThat(builder.sizeInBytes())
+                    .isEqualTo(builder.build(-1, (short) -1, -1).limit());
+        });
     }
 
     @Test

@@ -1,16 +1,14 @@
 package io.minikafka.common.record;
 
+import io.minikafka.testing.RandomValues;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
-import net.jqwik.api.Arbitraries;
-import net.jqwik.api.Arbitrary;
-import net.jqwik.api.Combinators;
-import net.jqwik.api.Tuple;
+import java.util.function.ToLongFunction;
 
-/** The content of a generated batch, and the jqwik generators for it. */
+/** The content of a generated batch, and the generators for it. */
 record SampleBatch(Compression compression, List<SampleRecord> records, Producer producer, int arrayBytes) {
 
     /**
@@ -88,55 +86,50 @@ record SampleBatch(Compression compression, List<SampleRecord> records, Producer
     }
 
     /** Generates the timestamps that Kafka's own writer accepts: 0 or higher, or -1 for none. */
-    static Arbitrary<SampleBatch> withKafkasTimes() {
-        return batches(Arbitraries.frequencyOf(
-                Tuple.of(8, Arbitraries.longs().between(1_700_000_000_000L, 1_700_000_100_000L)),
-                Tuple.of(1, Arbitraries.longs().greaterOrEqual(0)),
-                Tuple.of(1, Arbitraries.of(-1L, 0L, 1L, Long.MAX_VALUE))));
+    static SampleBatch withKafkasTimes(Random random) {
+        return generate(random, next -> switch (next.nextInt(10)) {
+            case 0 -> RandomValues.longBetween(next, 0, Long.MAX_VALUE);
+            case 1 -> RandomValues.oneOf(next, List.of(-1L, 0L, 1L, Long.MAX_VALUE));
+            default -> recentTime(next);
+        });
     }
 
-    static Arbitrary<SampleBatch> withAnyTimes() {
-        return batches(Arbitraries.oneOf(
-                Arbitraries.longs().between(1_700_000_000_000L, 1_700_000_100_000L),
-                Arbitraries.longs(),
-                Arbitraries.of(-1L, 0L, Long.MIN_VALUE, Long.MAX_VALUE)));
+    static SampleBatch withAnyTimes(Random random) {
+        return generate(random, next -> switch (next.nextInt(3)) {
+            case 0 -> RandomValues.anyLong(next);
+            case 1 -> RandomValues.oneOf(next, List.of(-1L, 0L, Long.MIN_VALUE, Long.MAX_VALUE));
+            default -> recentTime(next);
+        });
     }
 
-    private static Arbitrary<SampleBatch> batches(Arbitrary<Long> timestamps) {
-        Arbitrary<SampleRecord> records = Combinators.combine(timestamps, fields(60), fields(300), headers())
-                .as(SampleRecord::new);
-        Arbitrary<Producer> producers = Combinators.combine(
-                        Arbitraries.longs().greaterOrEqual(0),
-                        Arbitraries.shorts().greaterOrEqual((short) 0),
-                        Arbitraries.integers().greaterOrEqual(0))
-                .as(Producer::new);
-        return Combinators.combine(
-                        Arbitraries.of(Compression.class),
-                        records.list().ofMinSize(1).ofMaxSize(80),
-                        Arbitraries.oneOf(producers, Arbitraries.just(Producer.NONE)),
-                        Arbitraries.of(0, RecordBatch.HEADER_BYTES, 512, 64 * 1024))
-                .as(SampleBatch::new)
-                .withoutEdgeCases(); // too many combinations; the ranges above contain them anyway
+    private static SampleBatch generate(Random random, ToLongFunction<Random> timestamps) {
+        return new SampleBatch(
+                RandomValues.oneOf(random, List.of(Compression.values())),
+                RandomValues.list(random, 1, 80, next -> anyRecord(next, timestamps.applyAsLong(next))),
+                random.nextBoolean() ? anyProducer(random) : Producer.NONE,
+                RandomValues.oneOf(random, List.of(0, RecordBatch.HEADER_BYTES, 512, 64 * 1024)));
     }
 
-    private static Arbitrary<List<Header>> headers() {
-        Arbitrary<String> names = Arbitraries.strings().ofMaxLength(12);
-        Arbitrary<Header> header = Combinators.combine(names, fields(40)).as(Header::new);
-        return Arbitraries.oneOf(
-                Arbitraries.just(List.<Header>of()), header.list().ofMaxSize(4));
+    private static long recentTime(Random random) {
+        return RandomValues.longBetween(random, 1_700_000_000_000L, 1_700_000_100_000L);
     }
 
-    /**
-     * Generates null, empty or random bytes. The content comes from a seed, because jqwik generates single bytes
-     * slowly.
-     */
-    private static Arbitrary<byte[]> fields(int maxBytes) {
-        return Combinators.combine(Arbitraries.integers().between(0, maxBytes), Arbitraries.longs())
-                .as((length, seed) -> {
-                    byte[] bytes = new byte[length];
-                    new Random(seed).nextBytes(bytes);
-                    return bytes;
-                })
-                .injectNull(0.2);
+    private static Producer anyProducer(Random random) {
+        return new Producer(
+                RandomValues.longBetween(random, 0, Long.MAX_VALUE),
+                (short) RandomValues.intBetween(random, 0, Short.MAX_VALUE),
+                RandomValues.intBetween(random, 0, Integer.MAX_VALUE));
+    }
+
+    private static SampleRecord anyRecord(Random random, long timestamp) {
+        List<Header> headers = random.nextBoolean()
+                ? List.of()
+                : RandomValues.list(random, 0, 4, next -> new Header(RandomValues.string(next, 12), field(next, 40)));
+        return new SampleRecord(timestamp, field(random, 60), field(random, 300), headers);
+    }
+
+    /** Generates null, empty or random bytes. */
+    private static byte[] field(Random random, int maxBytes) {
+        return random.nextInt(5) == 0 ? null : RandomValues.bytes(random, maxBytes);
     }
 }

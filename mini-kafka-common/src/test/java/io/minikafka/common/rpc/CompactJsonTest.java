@@ -2,13 +2,12 @@ package io.minikafka.common.rpc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.minikafka.testing.Seeds;
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.Random;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -66,17 +65,18 @@ final class CompactJsonTest {
         assertThat(read("null")).isEmpty();
     }
 
-    @Property(tries = 500)
-    void whateverItAcceptsIsWhatJacksonReads(@ForAll long seed) {
-        Random random = new Random(seed);
-        for (int i = 0; i < 100; i++) {
-            String text = mutated(random);
-            read(text)
-                    .ifPresent(found -> assertThat(found)
-                            .as("%s", text)
-                            .isEqualTo(Json.text(Json.readRequest(
-                                    new ByteArrayInputStream(text.getBytes(StandardCharsets.ISO_8859_1))))));
-        }
+    @Test
+    void whateverItAcceptsIsWhatJacksonReads() {
+        Seeds.range(500).forAll(inputs -> {
+            for (int i = 0; i < 100; i++) {
+                String text = inputs.draw(CompactJsonTest::mutated);
+                read(text)
+                        .ifPresent(found -> assertThat(found)
+                                .as("%s", text)
+                                .isEqualTo(Json.text(Json.readRequest(
+                                        new ByteArrayInputStream(text.getBytes(StandardCharsets.ISO_8859_1))))));
+            }
+        });
     }
 
     private static String mutated(Random random) {

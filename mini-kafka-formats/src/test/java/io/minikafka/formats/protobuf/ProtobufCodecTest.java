@@ -16,15 +16,13 @@ import com.google.protobuf.UnknownFieldSet;
 import com.google.protobuf.util.JsonFormat;
 import io.minikafka.common.formats.FormatException;
 import io.minikafka.common.formats.MessageIndexes;
-import java.io.IOException;
+import io.minikafka.testing.RandomValues;
+import io.minikafka.testing.Seeds;
 import java.nio.ByteBuffer;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
-import net.jqwik.api.constraints.Size;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -98,34 +96,39 @@ final class ProtobufCodecTest {
                 .hasMessageContaining("16777216 bytes");
     }
 
-    @Property(tries = 100)
-    void generatedClassesAndTheSchemaReadEachOther(
-            @ForAll long whole, @ForAll double real, @ForAll byte[] bytes, @ForAll @Size(max = 3) List<String> names)
-            throws IOException {
-        DescriptorProto.Builder generated = DescriptorProto.newBuilder().addAllReservedName(names);
-        generated
-                .addFieldBuilder()
-                .setNumber((int) whole)
-                .setType(FieldDescriptorProto.Type.forNumber(1 + Math.floorMod(whole, 18)));
-        generated
-                .getOptionsBuilder()
-                .addUninterpretedOption(UninterpretedOption.newBuilder()
-                        .setPositiveIntValue(whole)
-                        .setNegativeIntValue(whole)
-                        .setDoubleValue(real)
-                        .setStringValue(ByteString.copyFrom(bytes)));
-        Message sent = DescriptorProto.parseFrom(generated.build().toByteString());
-        byte[] payload = ByteString.copyFrom(
-                        MessageIndexes.write(sent.getDescriptorForType().getIndex()))
-                .concat(sent.toByteString())
-                .toByteArray();
-        DescriptorProto.Builder read = DescriptorProto.newBuilder();
+    @Test
+    void generatedClassesAndTheSchemaReadEachOther() {
+        Seeds.range(100).forAll(inputs -> {
+            long whole = inputs.draw(RandomValues::anyLong);
+            double real = inputs.draw(RandomValues::anyDouble) + 0.0; // Protobuf's JSON parser reads -0.0 as 0.0
+            byte[] bytes = inputs.draw(random -> RandomValues.bytes(random, 255));
+            List<String> names =
+                    inputs.draw(random -> RandomValues.list(random, 0, 3, next -> RandomValues.string(next, 255)));
+            DescriptorProto.Builder generated = DescriptorProto.newBuilder().addAllReservedName(names);
+            generated
+                    .addFieldBuilder()
+                    .setNumber((int) whole)
+                    .setType(FieldDescriptorProto.Type.forNumber(1 + Math.floorMod(whole, 18)));
+            generated
+                    .getOptionsBuilder()
+                    .addUninterpretedOption(UninterpretedOption.newBuilder()
+                            .setPositiveIntValue(whole)
+                            .setNegativeIntValue(whole)
+                            .setDoubleValue(real)
+                            .setStringValue(ByteString.copyFrom(bytes)));
+            Message sent = DescriptorProto.parseFrom(generated.build().toByteString());
+            byte[] payload = ByteString.copyFrom(
+                            MessageIndexes.write(sent.getDescriptorForType().getIndex()))
+                    .concat(sent.toByteString())
+                    .toByteArray();
+            DescriptorProto.Builder read = DescriptorProto.newBuilder();
 
-        JsonFormat.parser().merge(DESCRIPTORS.decode(ByteBuffer.wrap(payload)), read);
+            JsonFormat.parser().merge(DESCRIPTORS.decode(ByteBuffer.wrap(payload)), read);
 
-        assertThat(read.build()).isEqualTo(sent);
-        assertThat(DESCRIPTORS.encode(JsonFormat.printer().print(sent), "DescriptorProto"))
-                .isEqualTo(payload);
+            assertThat(read.build()).isEqualTo(sent);
+            assertThat(DESCRIPTORS.encode(JsonFormat.printer().print(sent), "DescriptorProto"))
+                    .isEqualTo(payload);
+        });
     }
 
     @Test

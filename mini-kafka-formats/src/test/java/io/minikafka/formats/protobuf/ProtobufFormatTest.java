@@ -11,6 +11,7 @@ import com.google.protobuf.DescriptorProtos.DescriptorProto;
 import com.google.protobuf.DescriptorProtos.FieldDescriptorProto;
 import com.google.protobuf.DescriptorProtos.FileDescriptorProto;
 import io.minikafka.common.formats.FormatException;
+import io.minikafka.testing.Seeds;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
@@ -22,8 +23,6 @@ import java.util.Map;
 import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -271,11 +270,13 @@ final class ProtobufFormatTest {
                 .hasMessageContaining("1000000 steps");
     }
 
-    @Property(tries = 100)
-    void aRandomFileIsTheSameAfterPrinting(@ForAll Random random) {
-        ProtobufSchema schema = parse("package p.q; " + randomMessage("M", 3, random));
+    @Test
+    void aRandomFileIsTheSameAfterPrinting() {
+        Seeds.range(100).forAll(inputs -> {
+            ProtobufSchema schema = parse(inputs.draw(random -> "package p.q; " + randomMessage("M", 3, random)));
 
-        assertThat(descriptor(parse(schema.serialized()))).isEqualTo(descriptor(schema));
+            assertThat(descriptor(parse(schema.serialized()))).isEqualTo(descriptor(schema));
+        });
     }
 
     private static String randomMessage(String name, int depth, Random random) {
@@ -300,15 +301,19 @@ final class ProtobufFormatTest {
         return "message " + name + " { " + String.join(" ", parts) + " }";
     }
 
-    @Property(tries = 600)
-    void damagedInputIsAcceptedOrRefusedButNeverCrashes(@ForAll Random random) {
+    @Test
+    void damagedInputIsAcceptedOrRefusedButNeverCrashes() {
+        Seeds.range(600)
+                .forAll(inputs -> ProtobufFuzz.fuzzerTestOneInput(inputs.draw(ProtobufFormatTest::randomChange)));
+    }
+
+    private static byte[] randomChange(Random random) {
         byte[] change = new byte[4 + random.nextInt(3)];
         random.nextBytes(change);
         change[3] = (byte) (random.nextBoolean() ? change.length - 4 : random.nextInt(12));
         for (int i = 4; i < change.length; i++) {
             change[i] &= (byte) (random.nextInt(4) == 0 ? 255 : 127);
         }
-
-        ProtobufFuzz.fuzzerTestOneInput(change);
+        return change;
     }
 }

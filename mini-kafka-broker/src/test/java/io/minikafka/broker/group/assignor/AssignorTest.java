@@ -7,6 +7,8 @@ import io.minikafka.broker.group.assignor.Assignor.Claim;
 import io.minikafka.broker.group.assignor.Assignor.Input;
 import io.minikafka.broker.group.assignor.Assignor.Strength;
 import io.minikafka.common.TopicPartition;
+import io.minikafka.testing.RandomValues;
+import io.minikafka.testing.Seeds;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
 import java.time.Duration;
@@ -23,98 +25,109 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
-import net.jqwik.api.Example;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
-import net.jqwik.api.constraints.IntRange;
+import org.junit.jupiter.api.Test;
 
-/** Both assignors over random groups; jqwik prints the seed of what fails. */
+/** Both assignors over random groups. */
 final class AssignorTest {
     private static final Assignor UNIFORM = Assignors.DEFAULT;
     private static final List<Strength> STRENGTHS = List.of(Strength.values());
     private static final Assignor RANGE = Assignors.of("range").orElseThrow();
 
-    @Property(tries = 250)
-    void everyPartitionThatSomebodyWantsGoesToOneOfItsSubscribersAndAlwaysToTheSame(@ForAll long seed) {
-        Input input = randomInput(new Random(seed), false);
+    @Test
+    void everyPartitionThatSomebodyWantsGoesToOneOfItsSubscribersAndAlwaysToTheSame() {
+        Seeds.range(250).forAll(inputs -> {
+            Input input = inputs.draw(random -> randomInput(random, false));
 
-        for (Assignor assignor : List.of(UNIFORM, RANGE)) {
-            Map<String, SortedSet<TopicPartition>> result = assignor.assign(input);
+            for (Assignor assignor : List.of(UNIFORM, RANGE)) {
+                Map<String, SortedSet<TopicPartition>> result = assignor.assign(input);
 
-            List<TopicPartition> given = new ArrayList<>();
-            for (Candidate member : input.members()) {
-                List<TopicPartition> own = List.copyOf(result.get(member.memberId()));
-                for (TopicPartition partition : own) {
-                    assertThat(member.topics()).contains(partition.topic());
+                List<TopicPartition> given = new ArrayList<>();
+                for (Candidate member : input.members()) {
+                    List<TopicPartition> own = List.copyOf(result.get(member.memberId()));
+                    for (TopicPartition partition : own) {
+                        assertThat(member.topics()).contains(partition.topic());
+                    }
+                    given.addAll(own);
                 }
-                given.addAll(own);
+                assertThat(given).containsExactlyInAnyOrderElementsOf(wanted(input));
+                assertThat(result).hasSize(input.members().size());
+                Input reordered = inputs.draw(random -> shuffled(input, random));
+                assertThat(assignor.assign(reordered)).isEqualTo(result);
             }
-            assertThat(given).containsExactlyInAnyOrderElementsOf(wanted(input));
-            assertThat(result).hasSize(input.members().size());
-            assertThat(assignor.assign(shuffled(input, seed))).isEqualTo(result);
-        }
+        });
     }
 
-    @Property(tries = 250)
-    void uniformDiffersByAtMostOneAndMovesNoMoreThanItMustWhereAllWantTheSame(@ForAll long seed) {
-        Input input = randomInput(new Random(seed), true);
+    @Test
+    void uniformDiffersByAtMostOneAndMovesNoMoreThanItMustWhereAllWantTheSame() {
+        Seeds.range(250).forAll(inputs -> {
+            Input input = inputs.draw(random -> randomInput(random, true));
 
-        Map<String, SortedSet<TopicPartition>> result = UNIFORM.assign(input);
+            Map<String, SortedSet<TopicPartition>> result = UNIFORM.assign(input);
 
-        if (!result.isEmpty()) {
-            assertThat(Collections.max(sizes(result)) - Collections.min(sizes(result)))
-                    .isLessThanOrEqualTo(1);
-        }
-        assertThat(moved(input, result)).isEqualTo(fewestMoves(input));
+            if (!result.isEmpty()) {
+                assertThat(Collections.max(sizes(result)) - Collections.min(sizes(result)))
+                        .isLessThanOrEqualTo(1);
+            }
+            assertThat(moved(input, result)).isEqualTo(fewestMoves(input));
+        });
     }
 
-    @Property(tries = 250)
-    void uniformIsAsEvenAsTheSubscriptionsAllow(@ForAll long seed) {
-        Input input = randomInput(new Random(seed), false);
+    @Test
+    void uniformIsAsEvenAsTheSubscriptionsAllow() {
+        Seeds.range(250).forAll(inputs -> {
+            Input input = inputs.draw(random -> randomInput(random, false));
 
-        Map<String, SortedSet<TopicPartition>> result = UNIFORM.assign(input);
+            Map<String, SortedSet<TopicPartition>> result = UNIFORM.assign(input);
 
-        assertThat(canBeMoreEven(input, result)).isFalse();
+            assertThat(canBeMoreEven(input, result)).isFalse();
+        });
     }
 
-    @Property(tries = 250)
-    void uniformLeavesWhatItMadeAsItIs(@ForAll long seed) {
-        Input input = randomInput(new Random(seed), false);
-        Map<String, SortedSet<TopicPartition>> once = UNIFORM.assign(input);
+    @Test
+    void uniformLeavesWhatItMadeAsItIs() {
+        Seeds.range(250).forAll(inputs -> {
+            Input input = inputs.draw(random -> randomInput(random, false));
+            Map<String, SortedSet<TopicPartition>> once = UNIFORM.assign(input);
 
-        Input again = new Input(input.members(), input.partitionCounts(), claims(once));
+            Input again = new Input(input.members(), input.partitionCounts(), claims(once));
 
-        assertThat(UNIFORM.assign(again)).isEqualTo(once);
+            assertThat(UNIFORM.assign(again)).isEqualTo(once);
+        });
     }
 
-    @Property(tries = 200)
-    void uniformGivesANewcomerOnlyWhatItsShareIs(
-            @ForAll @IntRange(min = 1, max = 20) int members, @ForAll @IntRange(min = 0, max = 60) int partitions) {
-        Set<String> topics = Set.of("t");
-        SortedMap<String, Integer> counts = new TreeMap<>(Map.of("t", partitions));
-        List<Candidate> candidates = new ArrayList<>(IntStream.range(0, members)
-                .mapToObj(i -> new Candidate("m" + i, Optional.empty(), topics))
-                .toList());
-        Map<String, SortedSet<TopicPartition>> before = UNIFORM.assign(new Input(candidates, counts, Map.of()));
-        candidates.add(new Candidate("newcomer", Optional.empty(), topics));
+    @Test
+    void uniformGivesANewcomerOnlyWhatItsShareIs() {
+        Seeds.range(200).forAll(inputs -> {
+            int members = inputs.draw(random -> RandomValues.intBetween(random, 1, 20));
+            int partitions = inputs.draw(random -> RandomValues.intBetween(random, 0, 60));
+            Set<String> topics = Set.of("t");
+            SortedMap<String, Integer> counts = new TreeMap<>(Map.of("t", partitions));
+            List<Candidate> candidates = new ArrayList<>(IntStream.range(0, members)
+                    .mapToObj(i -> new Candidate("m" + i, Optional.empty(), topics))
+                    .toList());
+            Map<String, SortedSet<TopicPartition>> before = UNIFORM.assign(new Input(candidates, counts, Map.of()));
+            candidates.add(new Candidate("newcomer", Optional.empty(), topics));
 
-        Input input = new Input(candidates, counts, claims(before));
-        Map<String, SortedSet<TopicPartition>> after = UNIFORM.assign(input);
+            Input input = new Input(candidates, counts, claims(before));
+            Map<String, SortedSet<TopicPartition>> after = UNIFORM.assign(input);
 
-        assertThat(moved(input, after)).isEqualTo(partitions / (members + 1));
-        assertThat(after.get("newcomer")).hasSize(partitions / (members + 1));
+            assertThat(moved(input, after)).isEqualTo(partitions / (members + 1));
+            assertThat(after.get("newcomer")).hasSize(partitions / (members + 1));
+        });
     }
 
-    @Property(tries = 200)
-    void rangeIsKafkasDefinition(@ForAll long seed) {
-        Input input = randomInput(new Random(seed), false);
+    @Test
+    void rangeIsKafkasDefinition() {
+        Seeds.range(200).forAll(inputs -> {
+            Input input = inputs.draw(random -> randomInput(random, false));
 
-        Map<String, SortedSet<TopicPartition>> result = RANGE.assign(input);
+            Map<String, SortedSet<TopicPartition>> result = RANGE.assign(input);
 
-        assertThat(result).isEqualTo(kafkasRange(input));
+            assertThat(result).isEqualTo(kafkasRange(input));
+        });
     }
 
-    @Example
+    @Test
     void rangeGivesTheFirstMembersOneMoreAndTheSameNumbersOfEachTopic() {
         List<Candidate> members = List.of(
                 new Candidate("c", Optional.empty(), Set.of("t", "u")),
@@ -129,7 +142,7 @@ final class AssignorTest {
         assertThat(result.get("c")).extracting(Object::toString).containsExactly("t-3", "u-3");
     }
 
-    @Example
+    @Test
     void uniformTakesFromEachTopicAlike() {
         Set<String> topics = Set.of("t", "u");
         SortedMap<String, Integer> counts = new TreeMap<>(Map.of("t", 6, "u", 6));
@@ -142,7 +155,7 @@ final class AssignorTest {
         assertThat(result.get("b").stream().filter(p -> p.topic().equals("t"))).hasSize(3);
     }
 
-    @Example
+    @Test
     void aHundredMembersWithAThousandPartitionsArePlannedInNoTime() {
         Random random = new Random(7);
         SortedMap<String, Integer> counts = new TreeMap<>();
@@ -209,9 +222,9 @@ final class AssignorTest {
         return result.values().stream().map(Set::size).toList();
     }
 
-    private static Input shuffled(Input input, long seed) {
+    private static Input shuffled(Input input, Random random) {
         List<Candidate> members = new ArrayList<>(input.members());
-        Collections.shuffle(members, new Random(seed + 1));
+        Collections.shuffle(members, random);
         return new Input(members, input.partitionCounts(), new TreeMap<>(input.claims()));
     }
 
