@@ -42,6 +42,7 @@ final class ClientVerdictsTest {
     private static final TopicPartition POISONED = new TopicPartition("live", 1);
     private static final Map<String, Work> WORK = Map.of(
             "backlog", new Work("backlog", 333, AtPoison.PROCESS, 0),
+            "long", new Work("long", 100, AtPoison.PROCESS, 0),
             "slow", new Work("live", 1000, AtPoison.PROCESS, 0),
             "busy", new Work("busy", 100, AtPoison.PROCESS, 0),
             "hang", new Work("live", 0, AtPoison.HANG, 0),
@@ -64,9 +65,11 @@ final class ClientVerdictsTest {
             rpc(
                     broker,
                     "createTopics",
-                    "{topics:[{name:'backlog',partitions:3},{name:'live',partitions:3},{name:'busy',partitions:3}]}");
+                    "{topics:[{name:'backlog',partitions:3},{name:'long',partitions:3},{name:'live',partitions:3},"
+                            + "{name:'busy',partitions:3}]}");
             for (int p = 0; p < 3; p++) {
                 produce(broker, new TopicPartition("backlog", p), "ok", 1000);
+                produce(broker, new TopicPartition("long", p), "ok", 3000);
             }
             for (Client client : Client.values()) {
                 WORK.forEach((name, work) -> {
@@ -82,11 +85,13 @@ final class ClientVerdictsTest {
         assertSoftly(softly -> {
             for (Client client : Client.values()) {
                 if (client == Client.JAVA_CONSUMER) {
-                    // It may commit at every other poll only, which is too rare for a trend within this test.
+                    // A poll that finds fetched records may neither commit nor restart max.poll.interval.ms (see
+                    // AsyncKafkaConsumer.checkInflightPoll). Two of these batches exceed it, so there is no commit.
                     assertNoOtherVerdict(softly, group("backlog", client), Kind.CATCHING_UP);
                 } else {
                     assertProgress(softly, group("backlog", client), Kind.CATCHING_UP);
                 }
+                assertProgress(softly, group("long", client), Kind.CATCHING_UP);
                 assertProgress(softly, group("busy", client), Kind.FALLING_BEHIND);
                 if (client == Client.JAVA_CONSUMER) {
                     // It may commit each batch before processing it, and then shows no lag.
