@@ -265,7 +265,6 @@
         <junit.version>6.1.3</junit.version>
         <assertj.version>3.27.7</assertj.version>
         <awaitility.version>4.3.0</awaitility.version>
-        <jqwik.version>1.10.1</jqwik.version>
         <archunit.version>1.5.0</archunit.version>
         <asm.version>9.10.1</asm.version>
         <snakeyaml.version>2.7</snakeyaml.version>
@@ -551,18 +550,6 @@
                 <scope>test</scope>
             </dependency>
             <dependency>
-                <groupId>net.jqwik</groupId>
-                <artifactId>jqwik-api</artifactId>
-                <version>${jqwik.version}</version>
-                <scope>test</scope>
-            </dependency>
-            <dependency>
-                <groupId>net.jqwik</groupId>
-                <artifactId>jqwik-engine</artifactId>
-                <version>${jqwik.version}</version>
-                <scope>test</scope>
-            </dependency>
-            <dependency>
                 <groupId>com.tngtech.archunit</groupId>
                 <artifactId>archunit</artifactId>
                 <version>${archunit.version}</version>
@@ -840,8 +827,6 @@
                              times only: with the second compiler they would take 1.7 times as much of the processor. -->
                         <argLine>-Xmx512m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Dio.netty.customResourceLeakDetector=io.netty.util.LeakPresenceDetector</argLine>
                         <systemPropertyVariables>
-                            <!-- Without its file of earlier failures, a property test depends only on its seed. -->
-                            <jqwik.database/>
                             <minikafka.test.timeout>60s</minikafka.test.timeout>
                         </systemPropertyVariables>
                         <groups>${minikafka.tags}</groups>
@@ -906,7 +891,6 @@
                                     <dependency>org.assertj:assertj-core</dependency>
                                     <dependency>org.awaitility:awaitility</dependency>
                                     <dependency>ch.qos.logback:logback-classic</dependency>
-                                    <dependency>net.jqwik:jqwik-engine</dependency>
                                     <dependency>io.minikafka:mini-kafka-test-support</dependency>
                                 </ignoredUnusedDeclaredDependencies>
                             </configuration>
