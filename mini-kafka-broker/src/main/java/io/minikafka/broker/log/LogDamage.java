@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -36,6 +37,7 @@ public final class LogDamage {
     private final PartitionLog log;
     private final ReentrantLock lock = new ReentrantLock();
     private final DismissedGaps dismissed = new DismissedGaps();
+    private final List<Long> skippedOffsets = new CopyOnWriteArrayList<>(); // see skippedByRebuild
     private volatile List<Damage> known = List.of(); // sorted and disjoint
     private volatile boolean isReplicated; // written by the metadata thread
     private volatile boolean areGapsKnown; // written once
@@ -226,6 +228,33 @@ public final class LogDamage {
         }
     }
 
+    /**
+     * The producers and aborted transactions were rebuilt without the batches from {@code offset} to the end of their segment. They may
+     * be wrong, which only damage in that segment excuses: its repair opens the log again.
+     */
+    void skippedByRebuild(long offset) {
+        readFailed(offset, Integer.MAX_VALUE);
+        skippedOffsets.add(offset);
+        stopUnlessDamagedAround(offset);
+    }
+
+    private void stopUnlessDamagedAround(long skippedOffset) {
+        LogView view = log.view();
+        if (skippedOffset < view.logStartOffset()
+                || log.isClosed()
+                || log.durability().outOfService().isPresent()) {
+            return;
+        }
+        int index = view.indexOf(skippedOffset);
+        Segment segment = view.segment(index);
+        if (known.stream().noneMatch(damage -> damage.overlaps(segment.baseOffset(), view.endOffsetOf(index)))) {
+            log.durability()
+                    .failedToOpen(segment.path()
+                            + " could not be read when the log was opened, so its transactions are not known;"
+                            + " check the disk");
+        }
+    }
+
     boolean isKnownAt(long offset) {
         return known.stream().anyMatch(damage -> damage.overlaps(offset, offset + 1));
     }
@@ -280,6 +309,7 @@ public final class LogDamage {
             List<Damage> others = without(before, from, upTo);
             return found.map(damage -> with(others, damage)).orElse(others);
         });
+        skippedOffsets.forEach(this::stopUnlessDamagedAround);
     }
 
     /** No segment has these offsets. If they were corrupt, an operator has cut them off, and the segment before is intact. */

@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -47,6 +48,7 @@ final class LogProducers {
     private long readFrom = -1;
     private boolean anyTransactions; // in what recovery has read
     private ProducerRebuild older; // written once, before the log is published
+    private volatile boolean hasSkipped; // so no snapshot may be taken: the next start has to read those batches
     private volatile boolean closed; // written by close
 
     LogProducers(TopicPartition partition, Path folder, LogContext context) {
@@ -155,10 +157,14 @@ final class LogProducers {
      * Reads missing producers from the log's batch headers. If that would take long, the storage thread does it in
      * steps. Until then idempotent producers are refused.
      *
+     * @param onSkipped gets each offset from which the batches of a segment cannot be read
      * @param whenDone runs under the lock
      */
-    void complete(Supplier<LogView> view, ReentrantLock appendLock, FailedReads failures, Runnable whenDone) {
-        older.onFailure(offset -> failures.report(offset, Integer.MAX_VALUE));
+    void complete(Supplier<LogView> view, ReentrantLock appendLock, LongConsumer onSkipped, Runnable whenDone) {
+        older.onFailure(offset -> {
+            hasSkipped = true;
+            onSkipped.accept(offset);
+        });
         if (isShort(view.get()) || !context.onStorageThread(partition, () -> goOn(view, appendLock, whenDone))) {
             while (!older.isDone()) {
                 older.step(view.get(), appendLock);
@@ -204,13 +210,17 @@ final class LogProducers {
 
     /** The last segment of {@code now} ends at {@code endOffset}. */
     void rolled(LogView now, long endOffset) {
-        snapshots.rolled(states, IndexChecksum.of(now), endOffset);
+        if (!hasSkipped) {
+            snapshots.rolled(states, IndexChecksum.of(now), endOffset);
+        }
     }
 
     /** The snapshots that have to be written before the recovery point moves to the end of {@code now}. */
     List<Taken> take(LogView now) {
         states.forgetExpired(context.ageClock().millis());
-        return snapshots.take(states, IndexChecksum.of(now), now.segment(0).baseOffset(), now.logEndOffset());
+        return hasSkipped
+                ? List.of()
+                : snapshots.take(states, IndexChecksum.of(now), now.segment(0).baseOffset(), now.logEndOffset());
     }
 
     /** After the transaction indexes are on the disk. */

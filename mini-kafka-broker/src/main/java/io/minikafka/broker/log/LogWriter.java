@@ -30,6 +30,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
+import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -330,11 +331,11 @@ final class LogWriter {
     }
 
     /** Reads from the log what no snapshot says about its producers; in the background if that takes long. */
-    void completeProducers(FailedReads failures) {
+    void completeProducers(LongConsumer onSkipped) {
         producers.complete(
                 this::view,
                 appendLock,
-                failures,
+                onSkipped,
                 () -> view = view.withEnd(
                         view.logEndOffset(), appender.sizeInBytes(), openTransactions(view.logEndOffset())));
     }

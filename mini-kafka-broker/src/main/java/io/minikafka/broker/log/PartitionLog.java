@@ -147,7 +147,7 @@ public final class PartitionLog implements AutoCloseable {
         }
         durability.start();
         damage.open(missing, listing);
-        writer.completeProducers(damage::readFailed);
+        writer.completeProducers(damage::skippedByRebuild);
     }
 
     private void flushSoon() {

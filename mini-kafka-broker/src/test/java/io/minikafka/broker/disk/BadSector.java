@@ -24,6 +24,11 @@ public final class BadSector extends ForwardingDisk {
         bad = new Place(identityOf(file), position);
     }
 
+    /** The position can be read again. */
+    public void recover() {
+        bad = new Place("none", -1);
+    }
+
     private static Object identityOf(Path file) throws IOException {
         BasicFileAttributes attributes = Files.readAttributes(file, BasicFileAttributes.class);
         return attributes.fileKey() == null ? attributes.creationTime() : attributes.fileKey();
@@ -58,7 +63,7 @@ public final class BadSector extends ForwardingDisk {
     @Override
     public void rename(Path from, Path to) throws IOException {
         if (below.exists(to) && identityOf(to).equals(bad.file)) {
-            bad = new Place("none", -1); // a new file may get its inode number
+            recover(); // a new file may get its inode number
         }
         below.rename(from, to);
     }

@@ -3,6 +3,7 @@ package io.minikafka.broker.log;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.minikafka.broker.disk.BadSector;
 import io.minikafka.broker.log.segment.LogConfig;
 import io.minikafka.broker.log.segment.SegmentFiles;
 import io.minikafka.broker.log.segment.TransactionIndex;
@@ -99,6 +100,53 @@ final class DerivedFilesTest {
         assertThatThrownBy(this::committed).hasMessageContaining("something else changed");
         assertThat(test.log.durability().outOfService()).isPresent();
 
+        test.reopenAfterCrash();
+        assertThat(committed()).isEqualTo(committed);
+    }
+
+    /** Opens a log without snapshots whose first segment, with an aborted transaction, cannot be read. Returns the committed offsets. */
+    private List<Long> openWithUnreadableMarker(BadSector disk) throws IOException {
+        writeTransactions(2);
+        test.roll();
+        List<Long> committed = writeTransactionsOf(7);
+        test.reopenAfterCleanStop().close();
+        for (Path file : test.files(SegmentFiles.SNAPSHOT)) {
+            Files.delete(file);
+        }
+        disk.breakAt(test.files(SegmentFiles.LOG).get(0), 0);
+        test.files = disk;
+        test.open(LogLoader.LastStop.CLEAN, 6);
+        return committed;
+    }
+
+    private List<Long> writeTransactionsOf(long producer) {
+        test.appendTransactional(Batches.transactional(producer, 0, 0, "value"), 2);
+        test.end(producer, 1, true);
+        return committed();
+    }
+
+    @Test
+    void aTransactionIndexThatWasBuiltWithoutSomeBatchesIsNotKeptForTheNextStart() throws IOException {
+        BadSector disk = new BadSector(test.disk);
+        List<Long> committed = openWithUnreadableMarker(disk);
+        test.log.flush();
+
+        disk.recover();
+        test.reopenAfterCleanStop();
+
+        assertThat(committed()).isEqualTo(committed);
+    }
+
+    @Test
+    void aLogWhoseUnreadBatchesTurnOutIntactIsOutOfServiceUntilItIsOpenedAgain() throws IOException {
+        BadSector disk = new BadSector(test.disk);
+        List<Long> committed = openWithUnreadableMarker(disk);
+        assertThat(test.log.durability().outOfService()).isEmpty();
+
+        disk.recover();
+        new LogCheck(test.log).step(0, 1 << 20);
+
+        assertThatThrownBy(this::committed).hasMessageContaining("could not be read when the log was opened");
         test.reopenAfterCrash();
         assertThat(committed()).isEqualTo(committed);
     }
