@@ -190,7 +190,13 @@ final class LogsStart {
         context.teardown.onClose("compaction", compaction::stop);
         compaction.start();
         PartitionLosses losses = new PartitionLosses(context.config.brokerId(), registry, owner);
-        LogDirs dirs = new LogDirs(registry, losses, folder.files(), folder.path(), owner);
+        LogDirs dirs = new LogDirs(
+                registry,
+                losses,
+                folder.files(),
+                folder.path(),
+                context.config.invocation().directoryWarnings(),
+                owner);
         context.dispatcher.with(new LogHandlers(retention, dirs, losses, registry));
         context.metrics.with(new CleanerMetrics(compaction));
     }

@@ -8,7 +8,6 @@ import io.minikafka.broker.config.ValueOrigins;
 import io.minikafka.broker.feature.bucket.restore.RestoreCommand;
 import io.minikafka.broker.feature.bucket.restore.VerifyCommand;
 import io.minikafka.broker.log.LogRepair;
-import io.minikafka.broker.network.ListenException;
 import io.minikafka.broker.tls.TlsConfig;
 import io.minikafka.broker.tool.AcceptLoss;
 import io.minikafka.broker.tool.ExitStatus;
@@ -92,6 +91,7 @@ public final class Main {
     /** Returns the exit status, or -1 if a broker has started and runs until the process ends. */
     private static int run(String[] args) {
         ValueOrigins origins = ValueOrigins.of(List.of());
+        BrokerConfig config = null;
         try {
             CommandLineOptions options = CommandLineOptions.parse(args);
             if (options.answer().isPresent()) {
@@ -102,7 +102,7 @@ public final class Main {
             options.notes().forEach(note -> LoggerFactory.getLogger(Main.class).info("{}", note));
             options.warnings()
                     .forEach(warning -> LoggerFactory.getLogger(Main.class).warn("{}", warning));
-            BrokerConfig config = options.config();
+            config = options.config();
             origins = options.origins(); // for what is refused only at the start, such as a file
             start(config);
             return -1;
@@ -117,8 +117,8 @@ public final class Main {
             Logger log = LoggerFactory.getLogger(Main.class);
             log.debug("Start failed", e);
             System.err.println("mini-kafka cannot start: " + origins.addTo(String.valueOf(e.getMessage())));
-            if (e instanceof ListenException failure) {
-                System.err.println(failure.advice());
+            if (config != null) {
+                StartFailure.advice(e, config.dataDir()).ifPresent(System.err::println);
             }
             return ExitStatus.FAILED;
         } catch (OutOfMemoryError e) {

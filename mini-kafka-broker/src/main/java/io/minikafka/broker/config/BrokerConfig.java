@@ -82,7 +82,8 @@ public record BrokerConfig(
         Optional<BucketConfig> bucket,
         TieringSupport tiering,
         BrokerSettings settings,
-        List<String> notes) {
+        List<String> notes,
+        Invocation invocation) {
 
     /** The least that a topic takes. Kafka has no such limit for the settings of its internal topics. */
     static final int SMALLEST_SEGMENT_BYTES = 1024;
@@ -314,6 +315,10 @@ public record BrokerConfig(
 
     /** The same, with the source of each property. */
     static BrokerConfig of(Map<String, String> given, Map<String, ConfigSource> sources) {
+        return of(given, sources, Invocation.NONE);
+    }
+
+    static BrokerConfig of(Map<String, String> given, Map<String, ConfigSource> sources, Invocation invocation) {
         requireWholePem(given);
         Map<String, String> resolved = new HashMap<>(given);
         References.resolve(resolved);
@@ -326,7 +331,7 @@ public record BrokerConfig(
         TlsConfig tls = listeners.tls();
         Map<String, String> topicDefaults = topicDefaults(properties);
         int id = s.get(BROKER_ID);
-        Path dataDir = Path.of(s.get(DATA_DIR).isEmpty() ? "data/broker-" + id : s.get(DATA_DIR));
+        Path dataDir = DataDirectoryChoice.parse(s.get(DATA_DIR), id);
         Optional<ClusterConfig> cluster = ClusterKeys.of(
                 s, topicDefaults, dataDir, port -> listeners.all().stream().anyMatch(own -> own.port() == port));
         if (cluster.isPresent() && listeners.needsClusterKey()) {
@@ -374,7 +379,8 @@ public record BrokerConfig(
                 bucket,
                 tiering,
                 shown(translation, sources, tiering),
-                translation.notes());
+                translation.notes(),
+                invocation);
     }
 
     public Topics.Spec offsetsTopic() {

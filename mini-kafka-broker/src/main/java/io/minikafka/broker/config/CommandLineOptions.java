@@ -9,16 +9,12 @@ import io.minikafka.broker.topic.config.ConfigSource;
 import io.minikafka.common.SoftwareVersion;
 import io.minikafka.common.config.ConfigException;
 import io.minikafka.common.config.Nearest;
-import io.minikafka.common.text.UserText;
 import java.io.File;
-import java.io.IOException;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Properties;
 import java.util.Set;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
@@ -31,7 +27,7 @@ import picocli.CommandLine.Model.OptionSpec;
  * <p>Built without annotations, because reflection would slow the start.
  *
  * @param notes lines for the log, about values that do not count
- * @param warnings lines for the log, about variables that may not do what was meant
+ * @param warnings lines for the log, about values that may not do what was meant
  * @param answer what to print in place of a start
  */
 public record CommandLineOptions(
@@ -40,6 +36,7 @@ public record CommandLineOptions(
         List<String> notes,
         List<String> warnings,
         ValueOrigins origins,
+        Invocation invocation,
         Optional<String> answer) {
     private static final String OVERRIDE = "--override";
     private static final String IGNORE_ENVIRONMENT = "--ignore-environment";
@@ -96,7 +93,7 @@ public record CommandLineOptions(
                                 new Value(BrokerConfig.DATA_DIR.name(), text, ConfigSource.DEFAULT, DEFAULT_DATA_DIR)));
         EnvironmentSettings settings =
                 new EnvironmentSettings(environment, parsed.hasMatchedOption(IGNORE_ENVIRONMENT), problems);
-        GivenSettings given = settings.combine(arguments, file -> read(file, problems));
+        GivenSettings given = settings.combine(arguments);
         for (Value secure : arguments.defaults()) {
             if (SecurityConfig.OFF.equals(given.properties().get(secure.name()))) {
                 problems.add(SECURE + " and " + secure.name() + "=" + SecurityConfig.OFF + " contradict each other");
@@ -109,8 +106,9 @@ public record CommandLineOptions(
         }
         List<String> notes = new ArrayList<>(settings.notes());
         notes.addAll(given.overrides());
+        Invocation invocation = new Invocation(fileArguments(arguments), settings.directoryWarnings());
         return new CommandLineOptions(
-                given.properties(), given.sources(), notes, settings.warnings(), origins, Optional.empty());
+                given.properties(), given.sources(), notes, settings.warnings(), origins, invocation, Optional.empty());
     }
 
     /** Whether the start script of the container image has started this process. */
@@ -120,7 +118,13 @@ public record CommandLineOptions(
 
     private static CommandLineOptions answer(String text) {
         return new CommandLineOptions(
-                Map.of(), Map.of(), List.of(), List.of(), ValueOrigins.of(List.of()), Optional.of(text));
+                Map.of(),
+                Map.of(),
+                List.of(),
+                List.of(),
+                ValueOrigins.of(List.of()),
+                Invocation.NONE,
+                Optional.of(text));
     }
 
     /**
@@ -130,7 +134,7 @@ public record CommandLineOptions(
      */
     public BrokerConfig config() {
         try {
-            return BrokerConfig.of(properties, sources);
+            return BrokerConfig.of(properties, sources, invocation);
         } catch (ConfigException e) {
             throw new ConfigException(origins.addToRefusal(e.getMessage()), e);
         }
@@ -157,19 +161,14 @@ public record CommandLineOptions(
         return word.endsWith(".properties") || new File(word).exists();
     }
 
-    private static List<Value> read(Path file, List<String> problems) {
-        try {
-            Properties read = UserText.readSettings(file);
-            return read.stringPropertyNames().stream()
-                    .sorted()
-                    .map(name -> new Value(name, read.getProperty(name), ConfigSource.FILE, file.toString()))
-                    .toList();
-        } catch (NoSuchFileException e) {
-            problems.add("the file of settings " + file + " does not exist");
-        } catch (IOException e) {
-            problems.add(e.getMessage());
-        }
-        return List.of();
+    private static List<String> fileArguments(Arguments arguments) {
+        List<String> words = new ArrayList<>();
+        arguments.file().ifPresent(file -> words.add(file.toAbsolutePath().toString()));
+        arguments
+                .config()
+                .ifPresent(file ->
+                        words.addAll(List.of(CONFIG, file.toAbsolutePath().toString())));
+        return words;
     }
 
     private static List<Value> assignments(CommandLine.ParseResult parsed, List<String> problems) {

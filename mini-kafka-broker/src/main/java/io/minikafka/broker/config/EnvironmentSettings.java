@@ -20,7 +20,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -35,7 +34,8 @@ final class EnvironmentSettings {
 
     private static final String DATA_DIR = BrokerConfig.DATA_DIR.name();
 
-    private final Map<String, String> environment;
+    private final Map<String, String> allVariables;
+    private final Map<String, String> environment; // those that may give settings
     private final boolean isIgnored;
     private final Optional<Image> image;
     private final Variables variables;
@@ -43,6 +43,7 @@ final class EnvironmentSettings {
     private final List<String> warnings = new ArrayList<>();
     private final Set<String> used = new HashSet<>(); // variables that give defaults
     private GivenSettings given = new GivenSettings();
+    private List<String> directoryWarnings = List.of();
 
     /**
      * What the command line gives.
@@ -65,6 +66,7 @@ final class EnvironmentSettings {
      * @param problems gets a line for each reason to refuse the start
      */
     EnvironmentSettings(Map<String, String> all, boolean isIgnored, List<String> problems) {
+        this.allVariables = all;
         this.environment = new HashMap<>(all);
         if (isIgnored) {
             environment.keySet().retainAll(Set.of(Variables.ADMIN_PASSWORD_FILE));
@@ -76,15 +78,15 @@ final class EnvironmentSettings {
         this.problems = problems;
     }
 
-    /** @param read returns the values of a settings file */
-    GivenSettings combine(Arguments arguments, Function<Path, List<Value>> read) {
+    GivenSettings combine(Arguments arguments) {
+        SettingsFiles settingsFiles = new SettingsFiles(problems);
         boolean mayBeStray = image.isEmpty() && arguments.config().isPresent();
         Optional<Bitnami> bitnami = bitnami();
         List<Path> ofBitnami =
                 image.isEmpty() ? List.of() : bitnami.orElseThrow().mounted("server.properties");
         Optional<Path> file = arguments.file().or(() -> image.flatMap(found -> found.settingsFile(ofBitnami)));
-        List<Value> ofConfig = arguments.config().map(read).orElse(List.of());
-        List<Value> ofFile = file.map(read).orElse(List.of());
+        List<Value> ofConfig = arguments.config().map(settingsFiles::read).orElse(List.of());
+        List<Value> ofFile = file.map(settingsFiles::read).orElse(List.of());
         boolean overridesVariables = arguments.file().isEmpty() && !ofBitnami.isEmpty();
 
         List<List<Value>> layers =
@@ -104,10 +106,18 @@ final class EnvironmentSettings {
             addDefaults(bitnami, ofConfig, mayBeStray);
             check(mayBeStray);
         }
-        DataDirectoryChoice choice = new DataDirectoryChoice(given, image);
+        DataDirectoryChoice choice =
+                new DataDirectoryChoice(given, image, ofEarlierReleases(files, arguments, mayBeStray));
         arguments.dataDirectory().ifPresent(choice::useDefault);
         choice.useMetadataDirectory();
-        choice.leftBehind(ofEarlierReleases(files, arguments, mayBeStray)).ifPresent(problems::add);
+        DirectoryChecks checks = new DirectoryChecks(given, problems);
+        Optional<SystemdService> service =
+                SystemdService.of(allVariables, arguments.dataDirectory().isPresent());
+        checks.checkBackslashes(settingsFiles);
+        checks.checkDataDirectory(choice, service);
+        service.ifPresent(checks::checkBucket);
+        directoryWarnings = checks.warnings();
+        warnings.addAll(directoryWarnings);
         return given;
     }
 
@@ -133,6 +143,11 @@ final class EnvironmentSettings {
 
     List<String> warnings() {
         return warnings;
+    }
+
+    /** Those warnings that {@code doctor} shows too. */
+    List<String> directoryWarnings() {
+        return directoryWarnings;
     }
 
     /** Outside the image, such names as KAFKA_CLIENT_USERS are Bitnami's only beside one with its prefix. */

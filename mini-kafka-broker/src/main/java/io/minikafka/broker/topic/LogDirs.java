@@ -33,14 +33,25 @@ public final class LogDirs {
     private final PartitionLosses losses;
     private final FileSystem files;
     private final Path folder;
+    private final List<String> warnings;
     private final SingleFlight<DiskSpace> disk;
 
-    /** @param executor asks the file system, which may block */
-    public LogDirs(TopicRegistry registry, PartitionLosses losses, FileSystem files, Path folder, Executor executor) {
+    /**
+     * @param warnings what the start has found wrong with the choice of the folder
+     * @param executor asks the file system, which may block
+     */
+    public LogDirs(
+            TopicRegistry registry,
+            PartitionLosses losses,
+            FileSystem files,
+            Path folder,
+            List<String> warnings,
+            Executor executor) {
         this.registry = registry;
         this.losses = losses;
         this.files = files;
         this.folder = folder;
+        this.warnings = warnings;
         this.disk = new SingleFlight<>(() -> readDisk(executor));
     }
 
@@ -82,7 +93,7 @@ public final class LogDirs {
                         .map(this::of)
                         .toList());
         return new DescribeLogDirs.Result(
-                folder.toAbsolutePath().toString(), space.totalBytes(), space.usableBytes(), partitions);
+                folder.toAbsolutePath().toString(), space.totalBytes(), space.usableBytes(), partitions, warnings);
     }
 
     /** The partitions that this broker has. Another broker may have the others. */

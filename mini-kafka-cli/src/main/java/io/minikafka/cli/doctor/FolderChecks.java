@@ -1,8 +1,10 @@
 package io.minikafka.cli.doctor;
 
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.FileStore;
 import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -37,17 +39,65 @@ final class FolderChecks {
                                 "start the broker as the owner of the directory"));
         try {
             findings.addAll(strays(folder));
-            FileStore store = Files.getFileStore(folder);
-            if (store.type().equals("tmpfs") || store.type().equals("ramfs")) {
-                findings.add(Finding.warn(
-                        "durability",
-                        folder + " is in memory (" + store.type() + "): a restart of the machine deletes all data",
-                        "start the broker with --data-dir on a disk"));
-            }
+            findings.addAll(filesOfRoot(folder));
+            findings.addAll(durability(folder));
         } catch (IOException e) {
             findings.add(unknownDisk(folder, e));
         }
         return findings;
+    }
+
+    private static List<Finding> durability(Path folder) throws IOException {
+        FileStore store = Files.getFileStore(folder);
+        if (store.type().equals("tmpfs") || store.type().equals("ramfs")) {
+            return List.of(Finding.warn(
+                    "durability",
+                    folder + " is in memory (" + store.type() + "): a restart of the machine deletes all data",
+                    "start the broker with --data-dir on a disk"));
+        }
+        for (String name : List.of("/tmp", "/var/tmp", System.getProperty("java.io.tmpdir"))) {
+            Path temporary = Path.of(name);
+            if (Files.isDirectory(temporary)
+                    && folder.toRealPath().startsWith(temporary.toRealPath())
+                    && store.equals(Files.getFileStore(temporary))) { // unlike a volume that is mounted there
+                return List.of(Finding.warn(
+                        "durability",
+                        folder + " is among the temporary files in " + name + ", which the system may delete",
+                        "stop the broker, move the directory to a permanent place, and name that in data.dir"));
+            }
+        }
+        return List.of();
+    }
+
+    /** A command that root has run may leave files that the broker cannot open. */
+    private static List<Finding> filesOfRoot(Path folder) throws IOException {
+        String owner = Files.getOwner(folder.resolve("meta.json")).getName();
+        if (owner.equals("root")) {
+            return List.of();
+        }
+        return children(folder.toFile())
+                .filter(file -> !file.getName().equals("lost+found"))
+                .flatMap(file -> Stream.concat(Stream.of(file), children(file)))
+                .filter(FolderChecks::belongsToRoot)
+                .limit(1)
+                .map(file -> Finding.warn(
+                        "folder",
+                        file + " belongs to root, but the broker's files belong to " + owner,
+                        "run as root: chown -R " + owner + " '" + folder + "/'"))
+                .toList();
+    }
+
+    /** None for a file, and for a directory that cannot be read. */
+    private static Stream<File> children(File directory) {
+        return Stream.ofNullable(directory.listFiles()).flatMap(Stream::of);
+    }
+
+    private static boolean belongsToRoot(File file) {
+        try {
+            return Files.getOwner(file.toPath()).getName().equals("root");
+        } catch (IOException | InvalidPathException e) {
+            return false; // the broker has just deleted it, or it is none of the broker's
+        }
     }
 
     private static List<Finding> strays(Path folder) throws IOException {

@@ -12,7 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Checks the folder and the limits of a broker that runs on this machine. */
+/** Checks the folder and the limits of a broker that runs on this machine, and shows what any broker says about its folder. */
 final class LocalChecks {
     private final Session session;
     private final CommonOptions common;
@@ -28,13 +28,22 @@ final class LocalChecks {
     }
 
     List<Finding> findings() {
-        Path folder = given != null
-                ? given
-                : Path.of(session.callBroker(brokerId, new DescribeLogDirs.Request(Optional.of(List.of()))).dir);
-        boolean here = given != null || (isLoopback() && Files.isDirectory(folder));
-        if (!here) {
-            return List.of(Finding.ok("folder", "not checked: it is on the machine of the broker; run doctor there"));
+        if (given != null) {
+            return ofFolder(given);
         }
+        DescribeLogDirs.Result broker =
+                session.callBroker(brokerId, new DescribeLogDirs.Request(Optional.of(List.of())));
+        Path folder = Path.of(broker.dir);
+        List<Finding> findings = new ArrayList<>(
+                isLoopback() && Files.isDirectory(folder)
+                        ? ofFolder(folder)
+                        : List.of(Finding.ok(
+                                "folder", "not checked: it is on the machine of the broker; run doctor there")));
+        broker.warnings.forEach(warning -> findings.add(Finding.warn("folder", warning, "then restart the broker")));
+        return findings;
+    }
+
+    private List<Finding> ofFolder(Path folder) {
         List<Finding> findings = new ArrayList<>(FolderChecks.findings(folder));
         findings.addAll(LimitsCheck.findings(folder, maxConnections()));
         return findings;

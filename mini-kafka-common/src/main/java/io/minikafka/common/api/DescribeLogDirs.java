@@ -153,11 +153,20 @@ public final class DescribeLogDirs {
         public final long usableBytes;
         public final List<Partition> partitions;
 
+        /** What the broker found wrong with the choice of its directories when it started; texts for people. */
+        public final List<String> warnings;
+
         public Result(String dir, long totalBytes, long usableBytes, List<Partition> partitions) {
+            this(dir, totalBytes, usableBytes, partitions, List.of());
+        }
+
+        public Result(
+                String dir, long totalBytes, long usableBytes, List<Partition> partitions, List<String> warnings) {
             this.dir = dir;
             this.totalBytes = totalBytes;
             this.usableBytes = usableBytes;
             this.partitions = List.copyOf(partitions);
+            this.warnings = List.copyOf(warnings);
         }
 
         static Result read(JsonObject in) {
@@ -165,7 +174,8 @@ public final class DescribeLogDirs {
                     in.string("dir"),
                     in.int64("totalBytes"),
                     in.int64("usableBytes"),
-                    in.list("partitions", Partition::read));
+                    in.list("partitions", Partition::read),
+                    in.stringsOrEmpty("warnings"));
         }
 
         @Override
@@ -179,6 +189,9 @@ public final class DescribeLogDirs {
             out.writeNumberField("totalBytes", totalBytes);
             out.writeNumberField("usableBytes", usableBytes);
             Lists.write(out, "partitions", partitions);
+            if (!warnings.isEmpty()) {
+                Lists.writeStrings(out, "warnings", warnings);
+            }
         }
     }
 }

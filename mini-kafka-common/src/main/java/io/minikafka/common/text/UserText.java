@@ -73,7 +73,11 @@ public final class UserText {
 
     /** Reads a file in the format of {@link Properties}, in the encodings of {@link #decodeLeniently}. */
     public static Properties readSettings(Path file) throws IOException {
-        String text = decodeLeniently(file.toString(), readBytes(file));
+        return parseSettings(file.toString(), decodeLeniently(file.toString(), readBytes(file)));
+    }
+
+    /** Parses the text of such a file. */
+    public static Properties parseSettings(String name, String text) throws IOException {
         Properties settings = new Properties();
         try {
             settings.load(new StringReader(text));
@@ -84,7 +88,7 @@ public final class UserText {
                 line++;
             }
             throw new TextException(
-                    file + " has \\u without four hexadecimal digits in line " + line
+                    name + " has \\u without four hexadecimal digits in line " + line
                             + "; in a path, write / or \\\\ for each backslash",
                     e);
         }
@@ -97,13 +101,20 @@ public final class UserText {
         try (InputStream in = Files.newInputStream(file)) {
             bytes = in.readNBytes(MAX_BYTES + 1);
         } catch (NoSuchFileException e) {
-            throw new NoSuchFileException(file.toString(), null, "no such file");
+            throw new NoSuchFileException(file.toString(), null, "no such file" + backslashHint(file));
         } catch (AccessDeniedException e) {
             throw new IOException(file + " cannot be read: this user has no permission", e);
         } catch (IOException e) {
             throw new IOException(file + " cannot be read: " + e.getMessage(), e);
         }
         return limited(file.toString(), bytes);
+    }
+
+    /** The end of the message for a missing file. It is empty unless the path has a drive that no separator follows. */
+    public static String backslashHint(Path file) {
+        return file.toString().matches("(?s)[A-Za-z]:[^\\\\/].*")
+                ? "; in a settings file, write / or \\\\ for each backslash"
+                : "";
     }
 
     /** Returns the text of bytes that have been read already. */

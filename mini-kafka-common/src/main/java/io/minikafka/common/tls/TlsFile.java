@@ -62,7 +62,7 @@ final class TlsFile {
         try {
             return new TlsFile(path.toString(), UserText.readBytes(path));
         } catch (NoSuchFileException e) {
-            throw new IOException(path + " does not exist", e);
+            throw new IOException(path + " does not exist" + UserText.backslashHint(path), e);
         }
     }
 

@@ -49,6 +49,15 @@ final class UserTextTest {
     }
 
     @Test
+    void explainsAMissingFileWhosePathHasLostItsBackslashes() throws IOException {
+        Path path = Path.of(
+                UserText.readSettings(file("file=C:\\keys\\ca.pem", UTF_8)).getProperty("file"));
+
+        assertThatThrownBy(() -> UserText.read(path))
+                .hasMessage("C:keysca.pem: no such file; in a settings file, write / or \\\\ for each backslash");
+    }
+
+    @Test
     void doesNotGuessTheEncodingOfAPassword() throws IOException {
         Path file = file("\nsécret\n", ISO_8859_1);
 
