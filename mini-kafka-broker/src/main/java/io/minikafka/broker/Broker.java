@@ -97,6 +97,9 @@ public final class Broker implements AutoCloseable {
         Teardown teardown = new Teardown();
         try {
             return new BrokerStart(config, files, clock, hook, logins, teardown).run(opener);
+        } catch (DirectoryRestoredException e) {
+            teardown.close();
+            return start(config, files, clock, hook, logins, opener);
         } catch (Throwable t) {
             teardown.close();
             throw t;

@@ -4,6 +4,7 @@ import io.minikafka.broker.clock.BrokerClock;
 import io.minikafka.broker.config.BrokerConfig;
 import io.minikafka.broker.config.ClusterKeys;
 import io.minikafka.broker.config.MessageSizeCheck;
+import io.minikafka.broker.feature.bucket.restore.StartRestore;
 import io.minikafka.broker.group.GroupConfig;
 import io.minikafka.broker.group.GroupCoordinator;
 import io.minikafka.broker.group.LeaderLag;
@@ -122,7 +123,7 @@ final class BrokerStart {
         if (!files.exists(config.dataDir())) { // a start that fails because of the port leaves no new folder behind
             PortStart.requireFree(config.listeners());
         }
-        features.bucket.checkDirectory(config, files);
+        prepareDirectory();
         DataFolder folder = DataFolder.open(config.dataDir(), config.brokerId(), disk.watch.watch(files));
         context.teardown.onClose("data folder", folder);
         LogsStart logs = new LogsStart(context, folder);
@@ -187,6 +188,18 @@ final class BrokerStart {
                 registry.partitions().size(),
                 folder.path());
         return broker;
+    }
+
+    /** A broker of a cluster restores later, when it knows that the others have no cluster. */
+    private void prepareDirectory() {
+        if (!context.isRestoreDue()) {
+            features.bucket.requireNoUnfinishedRestore(config, files);
+        } else if (config.cluster().isEmpty()) {
+            try (DataFolder folder = DataFolder.open(config.dataDir(), config.brokerId(), files)) {
+                StartRestore.run(config, folder);
+            }
+        }
+        features.bucket.checkDirectory(config, files);
     }
 
     /** Opens the port before the logs are recovered, for health checks. If that fails, the logs are still as they were. */

@@ -22,6 +22,7 @@ import io.minikafka.broker.cluster.replica.ReplicaThreads;
 import io.minikafka.broker.config.BoundListeners;
 import io.minikafka.broker.connection.ProtocolService;
 import io.minikafka.broker.feature.FeatureContext;
+import io.minikafka.broker.feature.bucket.restore.StartRestore;
 import io.minikafka.broker.group.LeaderLag;
 import io.minikafka.broker.group.LeaderOffsets;
 import io.minikafka.broker.handler.ControllerHandlers;
@@ -123,9 +124,21 @@ final class ClusterStart {
             start.removal.complete(null);
         });
         start.teardown.onClose("metadata log", mode);
-        mode.beforeFounding(() -> start.features.bucket.checkFounder(start.config, folder.files()));
+        if (start.isRestoreDue()) {
+            mode.beforeFounding(this::restore);
+            mode.beforeRegistering(() -> StartRestore.requireNotBegun(start.config));
+        } else {
+            mode.beforeFounding(() -> start.features.bucket.checkFounder(start.config, folder.files()));
+        }
         start.gate.explainWith(mode::waitingFor);
         retention = new RetentionStart(start, folder, mode, thread.loop());
+    }
+
+    /** The port stays open meanwhile, because Kubernetes restarts a container that does not answer its liveness probe. */
+    private void restore() {
+        start.gate.explainWith(() -> "it restores the backup from its bucket");
+        StartRestore.run(start.config, folder);
+        throw new DirectoryRestoredException();
     }
 
     RetentionStart retention() {

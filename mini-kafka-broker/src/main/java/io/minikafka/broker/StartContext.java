@@ -3,6 +3,7 @@ package io.minikafka.broker;
 import io.minikafka.broker.clock.BrokerClock;
 import io.minikafka.broker.cluster.retention.ClusterClock;
 import io.minikafka.broker.config.BrokerConfig;
+import io.minikafka.broker.feature.bucket.restore.StartRestore;
 import io.minikafka.broker.health.PeriodicTasks;
 import io.minikafka.broker.log.SteadyClock;
 import io.minikafka.broker.metrics.BrokerMetrics;
@@ -91,6 +92,11 @@ final class StartContext {
                 new WaitingRequests(HeapBudgets.WAITING_REQUESTS.bytes()));
         hook.ifPresent(dispatcher::with);
         this.metrics = new BrokerMetrics(view).with(new RequestMetrics(dispatcher.requests()));
+    }
+
+    /** See {@link StartRestore#isDue}. */
+    boolean isRestoreDue() {
+        return config.bucket().isPresent() && config.bucket().get().restore().isPresent() && StartRestore.isDue(config);
     }
 
     /** Checks logins, which takes milliseconds each. */

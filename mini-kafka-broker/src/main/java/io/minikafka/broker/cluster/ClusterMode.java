@@ -81,6 +81,7 @@ public final class ClusterMode implements AutoCloseable {
     private volatile Supplier<List<TopicPartition>> damaged = List::of; // the same
     private volatile Set<TopicPartition> lostTails = Set.of(); // the same
     private Runnable beforeFounding = () -> {}; // only for that thread
+    private Runnable beforeRegistering = () -> {}; // the same
 
     /**
      * @param metadataThread applies the metadata
@@ -156,6 +157,11 @@ public final class ClusterMode implements AutoCloseable {
     /** Sets a check that runs before this broker founds a cluster. If it throws, the data folder stays as it is. */
     public void beforeFounding(Runnable check) {
         beforeFounding = check;
+    }
+
+    /** Sets a check that runs when this broker has found its cluster, before the cluster learns of it. */
+    public void beforeRegistering(Runnable check) {
+        beforeRegistering = check;
     }
 
     /** Sets where to find the ends of the replicas that have no leader. The controller compares them. */
@@ -273,6 +279,7 @@ public final class ClusterMode implements AutoCloseable {
      */
     public void join(InetSocketAddress address, List<Endpoint> endpoints) throws IOException, InterruptedException {
         String clusterId = search.find(address, beforeFounding);
+        beforeRegistering.run();
         BrokerEpochFile lastStart = new BrokerEpochFile(folder);
         RegisterBroker.Request registration = new RegisterBroker.Request(
                 clusterId,

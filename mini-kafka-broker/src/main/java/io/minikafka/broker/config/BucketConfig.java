@@ -5,6 +5,7 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -14,6 +15,7 @@ import java.util.Optional;
  * @param url without a trailing slash. It contains no credential
  * @param directory for a {@code file:} URL
  * @param verifyBytesPerSecond 0 if the broker does not verify the backup
+ * @param restore what a new broker restores at its start
  */
 public record BucketConfig(
         String url,
@@ -25,9 +27,18 @@ public record BucketConfig(
         Duration history,
         long cacheBytes,
         Duration verifyInterval,
-        long verifyBytesPerSecond) {
+        long verifyBytesPerSecond,
+        Optional<Restore> restore) {
     /** What each upload asks of S3. */
     public record Encryption(String algorithm, Optional<String> kmsKeyId) {}
+
+    /**
+     * The value of {@code bucket.restore}.
+     *
+     * @param newestId the id that the newest restore point must have
+     * @param options those of the command {@code restore} that choose the state
+     */
+    public record Restore(String newestId, List<String> options) {}
 
     /** Parses only the settings of the bucket, for a command without a data directory. Returns empty without {@code bucket.url}. */
     public static Optional<BucketConfig> of(Map<String, String> properties) {

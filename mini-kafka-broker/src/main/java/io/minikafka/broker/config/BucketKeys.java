@@ -63,6 +63,12 @@ final class BucketKeys {
             "1048576",
             Parser.int64(0, Long.MAX_VALUE),
             "Download rate of that verification. An object counts as at least 64 KiB. 0 turns the verification off");
+    private static final Key<String> RESTORE = new Key<>(
+            "bucket.restore",
+            "",
+            Parser.text(),
+            "The id of the newest restore point, which a new broker then restores, once. A refused start names the id."
+                    + " --at TIME and --accept-incomplete may follow it");
 
     static final List<Key<?>> KEYS = List.of(
             URL,
@@ -74,7 +80,8 @@ final class BucketKeys {
             DeletionKeys.HISTORY_MS,
             CACHE_BYTES,
             VERIFY_INTERVAL_MS,
-            VERIFY_RATE);
+            VERIFY_RATE,
+            RESTORE);
 
     private BucketKeys() {}
 
@@ -110,7 +117,23 @@ final class BucketKeys {
                 Duration.ofMillis(s.get(DeletionKeys.HISTORY_MS)),
                 s.get(CACHE_BYTES),
                 Duration.ofMillis(s.get(VERIFY_INTERVAL_MS)),
-                s.get(VERIFY_RATE)));
+                s.get(VERIFY_RATE),
+                restore(s.get(RESTORE).strip())));
+    }
+
+    private static Optional<BucketConfig.Restore> restore(String value) {
+        if (value.isEmpty()) {
+            return Optional.empty();
+        }
+        if (!value.matches("\\d{1,18}-[0-9a-f]{16}( +--at[ =]\\S+| +--accept-incomplete){0,2}")) {
+            throw refused(
+                    RESTORE,
+                    value,
+                    "the id of a restore point, such as 42-5f0c9e1b7a3d2c48, which --at TIME and --accept-incomplete may"
+                            + " follow. A new broker that is started without this setting names the id");
+        }
+        List<String> words = List.of(value.split(" +"));
+        return Optional.of(new BucketConfig.Restore(words.get(0), words.subList(1, words.size())));
     }
 
     private static Optional<BucketConfig.Encryption> encryption(Settings s, boolean isS3) {

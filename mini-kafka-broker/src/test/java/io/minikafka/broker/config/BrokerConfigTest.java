@@ -293,6 +293,7 @@ final class BrokerConfigTest {
         properties.putAll(Map.of("bucket.encryption", "aws:kms", "bucket.kms.key.id", "alias/backup"));
         properties.putAll(Map.of("bucket.region", "moon-1", "bucket.interval.ms", "560", "bucket.history.ms", "5700"));
         properties.putAll(Map.of("bucket.verify.interval.ms", "5800", "bucket.verify.bytes.per.second", "59"));
+        properties.put("bucket.restore", "60-00000000000000ab --at 1h");
         properties.put("delete.topic.enable", "false");
         properties.put("group.streams.max.size", "55");
         properties.put("group.coordinator.rebalance.protocols", "classic, share");
@@ -308,7 +309,8 @@ final class BrokerConfigTest {
 
         assertThat(config.bucket().orElseThrow().toString())
                 .contains("s3://acme/kafka", "http://127.0.0.1:55", "moon-1", "interval=PT0.56S", "history=PT5.7S")
-                .contains("verifyInterval=PT5.8S", "verifyBytesPerSecond=59");
+                .contains(
+                        "verifyInterval=PT5.8S", "verifyBytesPerSecond=59", "60-00000000000000ab, options=[--at, 1h]");
         assertThat(config.cluster().orElseThrow().toString())
                 .isEqualTo(
                         "ClusterConfig[name=orders, tag=green, rack=here, role=BROKER, brokers=[a/<unresolved>:1, b/<unresolved>:2], "

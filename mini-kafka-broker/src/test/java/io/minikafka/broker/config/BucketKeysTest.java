@@ -37,7 +37,8 @@ final class BucketKeysTest {
                         Duration.ofDays(1),
                         1L << 30,
                         Duration.ofDays(7),
-                        1 << 20));
+                        1 << 20,
+                        Optional.empty()));
         assertThat(bucket("bucket.url=file:///mnt/my backup").orElseThrow().directory())
                 .contains(Path.of("/mnt/my backup"));
     }
@@ -61,6 +62,9 @@ final class BucketKeysTest {
             bucket.url=s3://acme;bucket.interval.ms=99 | 100
             bucket.url=s3://acme;bucket.encryption=kms | AES256, aws:kms
             bucket.url=s3://acme;bucket.kms.key.id=alias/backup | with bucket.encryption=aws:kms
+            bucket.url=s3://acme;bucket.restore=true | the id of a restore point
+            bucket.url=s3://acme;bucket.restore=42-5f0c9e1b7a3d2c48 --copy | --at TIME and --accept-incomplete
+            bucket.restore=42-5f0c9e1b7a3d2c48 | no effect without bucket.url
             bucket.history.ms=5000 | no effect without bucket.url
             """)
     void aWrongValueIsRefusedWithWhatIsAllowed(String settings, String hint) {

@@ -38,13 +38,18 @@ public final class BucketFeature implements Feature, Tier {
     private volatile Optional<Supplier<TopicRestores>> restores = Optional.empty(); // set by start
     private volatile Backup backup; // null without a bucket, and before start
 
-    /** Refuses a data directory on which no broker may start. It is called before the directory is created or changed. */
-    public void checkDirectory(BrokerConfig config, FileSystem files) {
+    /** Refuses a data directory that a restore has filled only in part. */
+    public void requireNoUnfinishedRestore(BrokerConfig config, FileSystem files) {
         if (files.exists(config.dataDir().resolve(RESTORE_MARKER))) {
             throw new BrokerException(
                     ErrorCode.KAFKA_STORAGE_ERROR,
-                    "the restore of " + config.dataDir() + " is not finished; repeat mini-kafka broker restore");
+                    "the restore of " + config.dataDir() + " is not finished; repeat mini-kafka broker restore,"
+                            + " or the start with bucket.restore");
         }
+    }
+
+    /** Refuses a data directory that does not fit the bucket. It is called before the directory is created or changed. */
+    public void checkDirectory(BrokerConfig config, FileSystem files) {
         hasBucket = config.bucket().isPresent();
         if (hasBucket) {
             owner = new BucketFile(

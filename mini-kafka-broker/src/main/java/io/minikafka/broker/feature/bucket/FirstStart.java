@@ -4,6 +4,8 @@ import io.minikafka.broker.config.BrokerConfig;
 import io.minikafka.broker.config.BucketConfig;
 import io.minikafka.broker.feature.bucket.core.Bucket;
 import io.minikafka.broker.feature.bucket.core.Failures;
+import io.minikafka.broker.feature.bucket.core.PointId;
+import io.minikafka.broker.feature.bucket.core.TakeOver;
 import io.minikafka.common.error.BrokerException;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -25,9 +27,11 @@ final class FirstStart {
         try (MeteredStore store = new MeteredStore(settings)) {
             Bucket bucket = new Bucket(settings.url(), store);
             if (isUsed(bucket)) {
+                PointId newest = TakeOver.idOf(bucket, bucket.newestNumber());
                 throw Failures.lasting(
                         config.dataDir() + " is empty, but " + settings.url() + " has a backup. To get its"
-                                + " data back, run \"mini-kafka broker restore --take-over\" with the options of this broker. To"
+                                + " data back, run \"mini-kafka broker restore --take-over\" with the options of this broker, or"
+                                + " start it with bucket.restore=" + newest + " if no other brokers use that bucket. To"
                                 + " begin without data, choose another bucket.url");
             }
         }

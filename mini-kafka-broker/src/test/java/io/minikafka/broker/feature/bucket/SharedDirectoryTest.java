@@ -29,7 +29,8 @@ final class SharedDirectoryTest {
             Duration.ZERO,
             0,
             Duration.ofDays(7),
-            1 << 20);
+            1 << 20,
+            Optional.empty());
 
     @TempDir
     private Path folder;

@@ -6,6 +6,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
 /** Makes a new data directory the owner of a bucket. The restore point that it writes fences the earlier brokers. */
@@ -34,15 +35,32 @@ public final class TakeOver {
         }
     }
 
+    /** The id of a restore point. Its tag is 0 if it is missing or damaged. */
+    public static PointId idOf(Bucket bucket, long number) {
+        return intact(bucket, number).map(PointHead::id).orElse(new PointId(number, PointId.NONE.tag()));
+    }
+
     /** Returns the restore point that the directory has to restore. No sweep has begun to delete it. */
     public static PointHead run(
             Bucket bucket, PointChoice choice, OwnerFile owner, InstantSource clock, RandomGenerator random) {
+        return run(bucket, choice, owner, clock, random, newest -> {});
+    }
+
+    /** The same. {@code guard} gets the restore point that the take-over is about to follow, and throws to fence nobody. */
+    public static PointHead run(
+            Bucket bucket,
+            PointChoice choice,
+            OwnerFile owner,
+            InstantSource clock,
+            RandomGenerator random,
+            Consumer<PointId> guard) {
         bucket.prepareForWrites();
         for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
             long number = bucket.newestNumber();
             PointHead chosen = choice.in(bucket, number);
             requireNotSwept(bucket, chosen, number);
-            PointId previous = intact(bucket, number).map(PointHead::id).orElse(PointId.NONE);
+            PointId previous = idOf(bucket, number);
+            guard.accept(previous);
             PointId id = new PointId(number + 1, random.nextLong());
             owner.claim(id.tag(), id.tag());
             owner.storeTieredSince(id.number());

@@ -6,6 +6,7 @@ import io.minikafka.broker.feature.bucket.BucketFile;
 import io.minikafka.broker.feature.bucket.core.Bucket;
 import io.minikafka.broker.feature.bucket.core.Failures;
 import io.minikafka.broker.feature.bucket.core.PointHead;
+import io.minikafka.broker.feature.bucket.core.PointId;
 import io.minikafka.broker.feature.bucket.core.TakeOver;
 import io.minikafka.broker.feature.bucket.restore.RestoreOptions.Flag;
 import io.minikafka.broker.metadata.BrokerConfigs;
@@ -29,6 +30,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -37,11 +39,12 @@ import java.util.regex.Pattern;
  * brokers only when all records are on the disk, so one that fails leaves their backup running.
  */
 final class DirectoryRestore {
-    private static final String TOPICS_FILE = "topics.json";
+    static final String TOPICS_FILE = "topics.json";
 
-    /** What opening a directory creates, and what a new volume has. A hidden name that ends in a number may be a partition. */
-    private static final Pattern NO_DATA = Pattern.compile("\\.(?!.*-\\d+$).*|lost\\+found|disk-reserve|origin\\.mark|"
-            + "(meta\\.json|origin|" + BucketFeature.RESTORE_MARKER + ")(\\.tmp)?");
+    /** What a refused start leaves, and what a new volume has. A hidden name that ends in a number may be a partition. */
+    private static final Pattern NO_DATA =
+            Pattern.compile("\\.(?!.*-\\d+$).*|lost\\+found|disk-reserve|tls|origin\\.mark|" + "(meta\\.json|origin|"
+                    + BucketFeature.RESTORE_MARKER + ")(\\.tmp)?");
 
     private final RestoreOptions options;
     private final BrokerConfig config;
@@ -77,9 +80,7 @@ final class DirectoryRestore {
             skip(bucket.url() + " has no restore point", "; check bucket.url");
             return;
         }
-        RestorePlan plan = interruptedCopy()
-                .orElseGet(() ->
-                        RestorePlan.of(source, options.choice().in(bucket, newest, terminal.out()::println), options));
+        RestorePlan plan = interruptedCopy().orElseGet(() -> planUpTo(newest));
         if (options.has(Flag.DRY_RUN)) {
             terminal.out().println("Would restore " + plan.summary() + ". Nothing was changed.");
             reportDifferences(plan);
@@ -91,11 +92,39 @@ final class DirectoryRestore {
             }
             folder.require(FolderFeature.BUCKET);
             if (options.has(Flag.TAKE_OVER)) {
-                takeOver(folder, plan, newest);
+                takeOver(folder, plan, newest, any -> {});
             } else {
                 finish(folder, plan, fill(folder, plan));
             }
         }
+        reportNextSteps();
+    }
+
+    /**
+     * A take-over into the directory that a starting broker has opened.
+     *
+     * @param guard gets the newest restore point before the download and before the fencing, and throws to end the restore
+     */
+    void runIn(DataFolder folder, Consumer<PointId> guard) throws IOException {
+        Bucket bucket = source.bucket();
+        if (hasData()) {
+            throw new IOException(
+                    config.dataDir() + " has data, but no " + TOPICS_FILE + "; a restore needs an empty directory");
+        }
+        bucket.requireKnownFormat();
+        long newest = bucket.newestNumber();
+        if (newest == 0) {
+            throw new IOException(bucket.url()
+                    + " has no restore point. Check bucket.url, or remove bucket.restore to begin without data");
+        }
+        guard.accept(TakeOver.idOf(bucket, newest));
+        RestorePlan plan = planUpTo(newest);
+        folder.require(FolderFeature.BUCKET);
+        takeOver(folder, plan, newest, guard);
+    }
+
+    private RestorePlan planUpTo(long newest) {
+        return RestorePlan.of(source, options.choice().in(source.bucket(), newest, terminal.out()::println), options);
     }
 
     /** The bucket of running brokers has a newer restore point at each attempt, so a copy stays with the one that it has begun. */
@@ -139,7 +168,8 @@ final class DirectoryRestore {
         terminal.out().println("Nothing was restored, because " + why + ".");
     }
 
-    private void takeOver(DataFolder folder, RestorePlan plan, long newest) throws IOException {
+    private void takeOver(DataFolder folder, RestorePlan plan, long newest, Consumer<PointId> guard)
+            throws IOException {
         Bucket bucket = source.bucket();
         TakeOver.check(bucket, plan.point(), newest);
         Map<TopicPartition, Integer> lastEpochs = fill(folder, plan);
@@ -149,7 +179,8 @@ final class DirectoryRestore {
                 options.choice(),
                 new BucketFile(files, config.dataDir()),
                 InstantSource.system(),
-                new SecureRandom());
+                new SecureRandom(),
+                guard);
         if (chosen.id().equals(plan.point().id())) {
             finish(folder, plan, lastEpochs);
             return;
@@ -201,7 +232,7 @@ final class DirectoryRestore {
         marker.remove();
         terminal.out().println("Restored " + plan.summary() + " into " + config.dataDir() + ".");
         reportDifferences(plan);
-        reportNextSteps(image);
+        reportLeftOut(image);
     }
 
     /** A cluster that cannot read the chain would elect no empty replica, because the bucket might have its records. */
@@ -223,7 +254,7 @@ final class DirectoryRestore {
         RestoredSettings.of(plan, config, options).lines().forEach(terminal.out()::println);
     }
 
-    private void reportNextSteps(MetadataImage image) {
+    private void reportLeftOut(MetadataImage image) {
         if (!image.security().isEmpty()) {
             terminal.out()
                     .println("Users keep their passwords. The bucket has neither TLS keys nor the file admin-password;"
@@ -237,6 +268,9 @@ final class DirectoryRestore {
                 .forEach(mirror -> terminal.out()
                         .println(
                                 "Mirror " + mirror.name() + " is paused. The bucket does not have its source config."));
+    }
+
+    private void reportNextSteps() {
         terminal.out().println("The directory is for a broker with --broker-id " + config.brokerId() + ".");
         terminal.out()
                 .println(

@@ -4,22 +4,15 @@ import io.minikafka.broker.config.BrokerConfig;
 import io.minikafka.broker.config.BucketConfig;
 import io.minikafka.broker.config.CommandLineOptions;
 import io.minikafka.broker.config.kafka.Synonyms;
-import io.minikafka.broker.feature.bucket.MeteredStore;
-import io.minikafka.broker.feature.bucket.core.BackupLimits;
-import io.minikafka.broker.feature.bucket.core.Bucket;
-import io.minikafka.broker.feature.bucket.core.Patience;
 import io.minikafka.broker.tool.ExitStatus;
 import io.minikafka.common.config.ConfigException;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.text.StandardStreams;
-import io.netty.util.concurrent.DefaultThreadFactory;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.FileSystemException;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.stream.Stream;
 
 /** The command {@code restore}. */
@@ -99,18 +92,12 @@ public final class RestoreCommand {
                 .orElseThrow(
                         () -> new ConfigException(
                                 "bucket.url is not set; name the bucket with --set bucket.url=s3://BUCKET/PREFIX or file:///DIRECTORY"));
-        ExecutorService requests = Executors.newFixedThreadPool(
-                BackupLimits.PARALLEL_REQUESTS, new DefaultThreadFactory("mini-kafka-bucket-request", true));
-        try (MeteredStore store = new MeteredStore(settings)) {
-            Patience patience = Patience.upTo(options.maxWait(), terminal.err()::println);
-            Source source = new Source(new Bucket(settings.url(), store).with(patience), requests);
+        Source.use(settings, options.maxWait(), terminal, source -> {
             if (options.partition().isPresent()) {
                 new PartitionRestore(options, config, source, terminal).run();
             } else {
                 new DirectoryRestore(options, config, source, terminal).run();
             }
-        } finally {
-            requests.shutdownNow();
-        }
+        });
     }
 }

@@ -1,2 +1,2 @@
-/** The command {@code restore}, which fills the data directory of a stopped broker from the bucket. */
+/** Fills a data directory from the bucket, for the command {@code restore} and the setting {@code bucket.restore}. */
 package io.minikafka.broker.feature.bucket.restore;
