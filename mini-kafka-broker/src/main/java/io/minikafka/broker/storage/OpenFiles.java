@@ -1,7 +1,9 @@
 package io.minikafka.broker.storage;
 
+import com.sun.management.UnixOperatingSystemMXBean;
 import io.minikafka.broker.overload.HeapBudgets;
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashSet;
@@ -52,7 +54,7 @@ public final class OpenFiles {
         this.limit = limit;
     }
 
-    /** The limit of this process; {@code Integer.MAX_VALUE} if {@code /proc} does not have it. */
+    /** The limit of this process; {@code Integer.MAX_VALUE} if there is none, as on Windows. */
     public int limit() {
         if (limit == 0) {
             limit = read();
@@ -60,6 +62,7 @@ public final class OpenFiles {
         return limit;
     }
 
+    /** Prefers {@code /proc}, because the management classes would delay the start. */
     private static int read() {
         try {
             for (String line : Files.readAllLines(LIMITS)) {
@@ -68,10 +71,17 @@ public final class OpenFiles {
                             line.substring(LIMIT.length()).trim().split(" ", 2)[0]);
                 }
             }
-            return Integer.MAX_VALUE;
+            return askJava();
         } catch (IOException | NumberFormatException e) { // "unlimited"
-            return Integer.MAX_VALUE;
+            return askJava();
         }
+    }
+
+    private static int askJava() {
+        long limit = ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean unix
+                ? unix.getMaxFileDescriptorCount()
+                : 0;
+        return limit > 0 && limit < Integer.MAX_VALUE ? (int) limit : Integer.MAX_VALUE;
     }
 
     /** Whether there may be so many connections. */
