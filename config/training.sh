@@ -79,6 +79,12 @@ train_in_background() (
     nice -n 19 "$@" &
 )
 
+# $java_id identifies the exact build, because an archive only works with the build that made it.
+identify_java() {
+    [ -n "$java_id" ] || java_id=$({ echo "$real"; cat "${real%/bin/java}/release" 2>/dev/null || ls -l "$real"; } | cksum)
+    java_id=${java_id%% *}
+}
+
 # From Java 25 on, a broker has an ahead-of-time cache (JEP 483), which also tells the compiler what ran often (JEP 515).
 # It is made from one process, so the command line, which is trained with several, always has a class-data archive (CDS).
 name_archive() {
@@ -115,6 +121,7 @@ inputs_of() {
 # Arguments: foreground or background, and the module that needs an archive. The broker always gets one.
 train() {
     mode=$1
+    java=$real # a shim may select another JDK later, or in another directory
     [ "$mode" = foreground ] || has_resources || return 0
     trainer=$cache/trainer
     temporary=$(cd "${TMPDIR:-/tmp}" && [ -w . ] && pwd) || temporary=$cache

@@ -23,7 +23,7 @@ abstract class LauncherFixture {
      */
     static final String SHARES = """
             #!/bin/sh
-            [ "$1" = -version ] && echo 'openjdk version "17.0.1"' >&2 && exit
+            [ "$2" = -version ] && echo 'openjdk version "17.0.1"' >&2 && exit
             echo "java $* $JAVA_TOOL_OPTIONS" >>"$JAVA_HOME/../java-calls"
             case $* in *"${FAILS:-no call}"*) echo 'it went wrong' >&2; exit 1 ;; esac
             for word; do
