@@ -27,6 +27,12 @@ runtime=$work/$name/runtime
 # The archive of Java's own classes speeds up the starts that have no startup cache yet.
 "$runtime/bin/java" -Xshare:dump >/dev/null
 
-tar -czf "$work/result" --owner=0 --group=0 --numeric-owner -C "$work" "$name"
+case $(tar --version) in
+    bsdtar*) owner='--uid 0 --gid 0' ;;
+    *) owner='--owner=0 --group=0' ;;
+esac
+# Without COPYFILE_DISABLE, macOS adds a file for the extended attributes of each file.
+# shellcheck disable=SC2086 # a list of options
+COPYFILE_DISABLE=1 tar -czf "$work/result" $owner --numeric-owner -C "$work" "$name"
 mv "$work/result" "$result"
 echo "$result"
