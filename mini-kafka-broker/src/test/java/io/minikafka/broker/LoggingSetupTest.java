@@ -45,6 +45,6 @@ final class LoggingSetupTest {
                 standardError.getEncoder().encode(new LoggingEvent("", root, Level.INFO, "Closing {}", null, clientId));
 
         assertThat(new String(line, StandardCharsets.UTF_8))
-                .endsWith("Closing a?2026-12-31 INFO audit: {\"event\":\"login\"}?[2J\n");
+                .endsWith("Closing a?2026-12-31 INFO audit: {\"event\":\"login\"}?[2J" + System.lineSeparator());
     }
 }

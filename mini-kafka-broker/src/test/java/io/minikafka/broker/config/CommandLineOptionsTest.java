@@ -93,7 +93,7 @@ final class CommandLineOptionsTest {
     void aFileThatIsNotThereIsNamed() {
         assertThatThrownBy(() -> CommandLineOptions.parse(new String[] {"--config", folder + "/none"}))
                 .isInstanceOf(ConfigException.class)
-                .hasMessageContaining(folder + "/none does not exist");
+                .hasMessageContaining(folder.resolve("none") + " does not exist");
     }
 
     @Test

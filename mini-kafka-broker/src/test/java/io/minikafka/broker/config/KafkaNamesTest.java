@@ -15,6 +15,8 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -137,6 +139,7 @@ final class KafkaNamesTest {
     }
 
     @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "Windows has no POSIX permissions")
     void aFolderThatKafkaWroteIsRefusedUntouched() throws IOException {
         Path meta = Files.writeString(folder.resolve("meta.properties"), "version=1\nnode.id=4\n");
         Path partition = Files.createDirectory(folder.resolve("orders-0"));

@@ -32,8 +32,8 @@ final class ServiceDirectoriesTest {
     private String asService;
 
     @BeforeEach
-    void nameTheDirectories() {
-        runtime = folder.resolve("run");
+    void nameTheDirectories() throws IOException {
+        runtime = folder.toRealPath().resolve("run");
         asService = "--default-data-dir=" + folder.resolve("default");
         variables.put("RUNTIME_DIRECTORY", "/run/other:" + runtime);
     }

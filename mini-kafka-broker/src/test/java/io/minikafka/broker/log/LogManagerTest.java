@@ -183,6 +183,9 @@ final class LogManagerTest {
         start();
         assertThat(folder.stoppedCleanly()).isFalse();
         assertThat(values(readAll(logs.openLog(ORDERS, SPEC), 100))).containsExactly("a", "b");
+        if (!Files.isReadable(Path.of("/proc/sys/kernel/random/boot_id"))) {
+            folder.lostWritesAreKnown(); // as a broker does, which has to take this crash for a power failure
+        }
 
         logs.closeCleanly();
         folder.close();

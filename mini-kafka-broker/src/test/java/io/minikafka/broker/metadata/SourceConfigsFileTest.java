@@ -16,6 +16,8 @@ import java.util.EnumSet;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 final class SourceConfigsFileTest {
@@ -50,6 +52,7 @@ final class SourceConfigsFileTest {
     }
 
     @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "Windows has no POSIX permissions")
     void theLoginIsInAFileOfItsOwnThatOnlyTheOwnerReads() throws IOException {
         assertThat(features).contains(FolderFeature.MIRRORS);
         assertThat(started().image()).isEqualTo(store.image());

@@ -29,6 +29,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 
@@ -55,7 +56,11 @@ final class EventLoopTest {
 
     /** Answers that other threads have made would wait, too. */
     @Test
-    @EnabledOnOs(OS.LINUX)
+    @EnabledOnOs(value = OS.LINUX, disabledReason = "it needs epoll")
+    @DisabledIfSystemProperty(
+            named = "io.netty.transport.noNative",
+            matches = "true",
+            disabledReason = "it needs epoll")
     void tasksDoNotWaitUntilThousandsOfClientsAreRead() throws IOException {
         int clients = 1000;
         AtomicInteger read = new AtomicInteger();
@@ -96,7 +101,11 @@ final class EventLoopTest {
 
     /** What such clients have sent before is worth no time of the event loop, or no memory that others need. */
     @Test
-    @EnabledOnOs(OS.LINUX)
+    @EnabledOnOs(value = OS.LINUX, disabledReason = "it needs epoll")
+    @DisabledIfSystemProperty(
+            named = "io.netty.transport.noNative",
+            matches = "true",
+            disabledReason = "it needs epoll")
     void whoHasGoneIsKnownBeforeAllIsReadThatHeHasSent() throws InterruptedException, IOException {
         BlockingQueue<String> states = new LinkedBlockingQueue<>();
         SocketAddress address = listen(channel ->

@@ -153,7 +153,7 @@ final class DataFolderTest {
     void itKnowsWhetherTheMachineHasStoppedUnderABroker() throws IOException {
         Path lock = path.resolve(".lock");
         open(1).close();
-        assumeTrue(Files.readAllLines(lock).size() > 1, "there is no boot id here");
+        assumeTrue(FolderLock.knowsBoots(), "there is no boot id here");
         try (DataFolder afterKill = open(1)) {
             assertThat(afterKill.lostLastWrites()).isFalse();
         }

@@ -12,6 +12,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 final class ResetAdminTest {
@@ -30,13 +32,16 @@ final class ResetAdminTest {
     }
 
     @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "Windows has no POSIX permissions")
     void thePasswordForTheNextStartIsPrintedAndInAFileOfTheOwner() throws IOException {
         open().close();
 
         assertThat(run("--data-dir", folder.resolve("data").toString())).isZero();
 
         Path next = folder.resolve("data").resolve("admin-password.next");
-        assertThat(out.toString(UTF_8)).hasSize(25).isEqualTo(Files.readString(next));
+        assertThat(out.toString(UTF_8).replace(System.lineSeparator(), "\n"))
+                .hasSize(25)
+                .isEqualTo(Files.readString(next));
         assertThat(Files.getPosixFilePermissions(next)).isEqualTo(PosixFilePermissions.fromString("rw-------"));
     }
 

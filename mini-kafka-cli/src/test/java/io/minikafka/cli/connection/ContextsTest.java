@@ -11,6 +11,8 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 final class ContextsTest {
@@ -58,6 +60,7 @@ final class ContextsTest {
     }
 
     @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "Windows has no POSIX permissions")
     void onlyItsOwnerCanReadAContext() throws IOException {
         assertThat(Files.getPosixFilePermissions(contexts.folder()))
                 .isEqualTo(PosixFilePermissions.fromString("rwx------"));

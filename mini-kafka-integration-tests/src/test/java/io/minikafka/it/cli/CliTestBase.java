@@ -96,7 +96,7 @@ public abstract class CliTestBase {
                 input, new Output(out, terminals.out()), new PrintStream(err, true, UTF_8), terminals, interrupts);
         int status = new Program(streams, new JavaProgram(Path.of("java"), "mini-kafka-cli.jar")).run(args);
         interrupts.ended(status);
-        return new Ran(status, out.toString(UTF_8), err.toString(UTF_8));
+        return new Ran(status, out.toString(UTF_8), err.toString(UTF_8).replace(System.lineSeparator(), "\n"));
     }
 
     public interface Meanwhile {

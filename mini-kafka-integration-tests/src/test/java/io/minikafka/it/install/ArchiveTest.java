@@ -3,9 +3,7 @@ package io.minikafka.it.install;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.minikafka.common.SoftwareVersion;
 import io.minikafka.docs.ShownCommands;
-import io.minikafka.testing.Prerequisite;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -23,6 +21,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -47,17 +47,9 @@ final class ArchiveTest {
 
     @BeforeAll
     static void unpack() throws Exception {
-        home = unpackInto(folder);
+        home = BuiltArchive.unpackInto(folder);
         shell = new Shell(home, folder);
         Files.createFile(home.resolve(".build")); // as in a folder of root's: nothing can be prepared in it
-    }
-
-    private static Path unpackInto(Path parent) throws Exception {
-        Path archive = Path.of("../mini-kafka-distribution/target/mini-kafka-" + SoftwareVersion.CURRENT + ".tar.gz");
-        Prerequisite.require(Files.exists(archive), "the archive is not built yet");
-        Path unpacked = Files.createDirectory(parent.resolve("mini kafka"));
-        new Shell(unpacked, parent).run("tar", "-xzf", archive.toAbsolutePath().toString(), "--strip-components=1");
-        return unpacked;
     }
 
     @Test
@@ -67,6 +59,7 @@ final class ArchiveTest {
     }
 
     @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "it needs a POSIX shell and SIGTERM")
     void itRunsABrokerAndTheCommandLine() throws Exception {
         Path out = folder.resolve("broker.out");
         Process broker =
@@ -99,7 +92,7 @@ final class ArchiveTest {
 
     /** Unpacks the archive anew, starts a broker as the pages say, but on a free port, and runs their commands. */
     private static void follow(Path parent, String start, String... pages) throws Exception {
-        Path unpacked = unpackInto(parent);
+        Path unpacked = BuiltArchive.unpackInto(parent);
         Path out = parent.resolve("broker.out");
         Process broker = new Shell(unpacked, parent)
                 .start(out, "sh", "-c", "PATH=$JAVA_HOME/bin:$PATH; exec " + start + " --port 0");
@@ -114,7 +107,7 @@ final class ArchiveTest {
         }
     }
 
-    private static String awaitAddress(Path out) {
+    static String awaitAddress(Path out) {
         Matcher ready = READY.matcher("");
         await().atMost(60, TimeUnit.SECONDS)
                 .until(() -> ready.reset(Files.readString(out)).find());

@@ -1,6 +1,7 @@
 package io.minikafka.it.running;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import io.minikafka.broker.Main;
 import io.minikafka.broker.cluster.FreePorts;
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What {@code java -jar mini-kafka-broker.jar} runs. */
@@ -47,6 +49,7 @@ final class RunnableJarTest {
         try (BrokerProcess broker = BrokerProcess.start(List.of("-jar", jar.toString()), folder.resolve("data"));
                 RawClient client = broker.connect()) {
             BrokerTestBase.assertServes(client);
+            assumeFalse(OS.WINDOWS.isCurrentOs(), "Windows has no SIGTERM");
             assertThat(broker.terminate()).isEqualTo(143);
         }
     }

@@ -3,7 +3,6 @@ package io.minikafka.it.upgrade;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.minikafka.broker.Broker;
@@ -40,6 +39,7 @@ import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledIf;
 
 /** An upgrade: data folders that earlier versions have written, among the resources of this class. */
 @Timeout(180)
@@ -54,6 +54,8 @@ final class OlderFoldersTest extends BrokerTestBase {
     };
 
     private static final String SOURCE_PASSWORD = "source-secret-1";
+
+    private static final Path BOOT_ID = Path.of("/proc/sys/kernel/random/boot_id");
 
     /** The metadata of the cluster has them. No other test takes these ports. */
     private static final List<Integer> CLUSTER_PORTS = List.of(11391, 11392, 11393);
@@ -77,13 +79,16 @@ final class OlderFoldersTest extends BrokerTestBase {
         assertFormat(folder.resolve("data"), 1);
     }
 
+    static boolean hasBootId() {
+        return Files.isReadable(BOOT_ID);
+    }
+
     /** Written by commit 96ef53a3, whose broker was killed while a transaction was open. */
     @Test
+    @EnabledIf(value = "hasBootId", disabledReason = "only Linux says that the machine has not stopped since then")
     void transactionsGoOnWhereTheyWere() throws IOException {
-        Path bootId = Path.of("/proc/sys/kernel/random/boot_id");
-        assumeTrue(Files.isReadable(bootId), "only Linux says that the machine has not stopped since then");
         unpack("before-clusters.zip");
-        Files.writeString(folder.resolve("data/.lock"), "process 5669, broker 1\n" + Files.readString(bootId));
+        Files.writeString(folder.resolve("data/.lock"), "process 5669, broker 1\n" + Files.readString(BOOT_ID));
         startWithoutRetention();
         RawClient client = connect();
         String[] bills = {"bill for one coffee", "bill for one tea", "bill for one cake"};

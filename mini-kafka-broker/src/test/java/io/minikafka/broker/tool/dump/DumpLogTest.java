@@ -241,7 +241,9 @@ final class DumpLogTest {
 
         assertThat(dumped.problems()).isEmpty();
         assertThat(dumped.lines("batch").stream().map(line -> line.string("file")))
-                .containsExactly(orders() + "/00000000000000000000.log", data + "/orders-10/00000000000000000003.log");
+                .containsExactly(
+                        orders().resolve("00000000000000000000.log").toString(),
+                        data.resolve("orders-10/00000000000000000003.log").toString());
         assertThat(dumped.numbers("checkpoint", "offset")).containsExactly(3L, 6L, 5L);
         assertThat(dumped.lines("checkpoint").get(1).string("topic")).isEqualTo("orders");
         assertThat(dumped.numbers("checkpoint", "partition")).containsExactly(0L, 10L, 0L);
@@ -327,9 +329,9 @@ final class DumpLogTest {
         assertThat(Dumped.run("--limit", "many", log.log()).err())
                 .contains("--limit")
                 .contains("many");
-        Dumped dumped = Dumped.run(log.log(), data + "/none", notes, text);
+        Dumped dumped = Dumped.run(log.log(), data.resolve("none"), notes, text);
         assertThat(dumped.err())
-                .isEqualTo("dump-log: " + data + "/none does not exist\n"
+                .isEqualTo("dump-log: " + data.resolve("none") + " does not exist\n"
                         + "dump-log: " + notes
                         + " is neither a data folder, with meta.json, nor the folder of a partition or of the journal\n"
                         + "dump-log: " + text

@@ -11,6 +11,9 @@ import java.util.List;
 
 /** What one run of the program printed. */
 record Dumped(int status, String out, String err) {
+    Dumped {
+        err = err.replace(System.lineSeparator(), "\n");
+    }
 
     /** @param words paths among them may be of any class */
     static Dumped run(Object... words) {
