@@ -87,6 +87,17 @@ from_conda() {
     have "$1" || echo "The tests that need $1 will fail, because neither $1 nor micromamba is on the PATH." >&2
 }
 
+# The JDK that runs under Wine. Without micromamba, MINI_KAFKA_TEST_WINDOWS_JDK must name one.
+windows_jdk() {
+    local prefix=${XDG_CACHE_HOME:-$HOME/.cache}/mini-kafka/openjdk-17-win-64
+    [ -z "${MINI_KAFKA_TEST_WINDOWS_JDK:-}" ] || return 0
+    export MINI_KAFKA_TEST_WINDOWS_JDK=$prefix/Library/lib/jvm
+    if [ ! -f "$MINI_KAFKA_TEST_WINDOWS_JDK/bin/java.exe" ] && have micromamba; then
+        rm -rf "$prefix"
+        micromamba create -q -y -p "$prefix" --platform win-64 -c conda-forge openjdk=17
+    fi
+}
+
 # Installs the large programs that only this suite needs.
 install_tools_of() {
     case $1 in
@@ -100,7 +111,14 @@ install_tools_of() {
             from_conda helm kubernetes-helm=4.2
             from_conda actionlint actionlint=1.7
             ;;
+        portable)
+            have bsdtar || install libarchive-tools
+            have wine || install wine wine64
+            windows_jdk
+            ;;
         container)
+            have systemd-nspawn || install systemd-container
+            have lintian || install lintian
             from_conda helm kubernetes-helm=4.2
             from_conda etcd etcd=3.4
             from_conda kubectl kubernetes-client=1.34

@@ -53,3 +53,36 @@ jobs:
           name: results
           path: .ci/results
           include-hidden-files: true
+
+  other-systems:
+    strategy:
+      fail-fast: false
+      matrix:
+        system: [macos-latest, windows-latest]
+    runs-on: ${{ matrix.system }} # both have Maven
+    timeout-minutes: 60
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: 17
+      - run: mvn -B verify
+      - name: Run the demo in the clone
+        if: runner.os == 'macOS'
+        run: ./mini-kafka demo
+      - name: Unpack the archive
+        if: runner.os == 'Windows'
+        shell: bash
+        run: mkdir unpacked && tar -xzf mini-kafka-distribution/target/mini-kafka-*.tar.gz -C unpacked --strip-components=1
+      - name: Run the demo of the archive
+        if: runner.os == 'Windows'
+        shell: cmd
+        run: .\unpacked\mini-kafka.cmd demo
+      - uses: actions/upload-artifact@v5
+        if: failure()
+        with:
+          name: results-${{ matrix.system }}
+          path: '**/target/surefire-reports'
