@@ -11,15 +11,21 @@ home=$root/usr/share/mini-kafka
 settings=$root/etc/mini-kafka
 units=$root/lib/systemd/system
 documents=$root/usr/share/doc/mini-kafka
+pages=$root/usr/share/man/man1
 for_bash=$root/usr/share/bash-completion/completions
 for_zsh=$root/usr/share/zsh/vendor-completions
 
 rm -rf "$root" "$directory/control"
-mkdir -p "$home" "$settings" "$units" "$documents" "$for_bash" "$for_zsh" "$root/usr/bin"
+mkdir -p "$home" "$settings" "$units" "$documents" "$pages" "$for_bash" "$for_zsh" "$root/usr/bin"
 tar -xzf "$archive" -C "$home" --strip-components=1
 rm "$home/mini-kafka.cmd"
 cp "$here/mini-kafka" "$root/usr/bin"
-cp "$home/NOTICE" "$documents/copyright"
+{
+    cat "$home/NOTICE"
+    printf '\n%s\n' 'The directory licenses is /usr/share/mini-kafka/licenses. On Debian, the texts of two of these licences are also in'
+    echo '/usr/share/common-licenses/Apache-2.0 and /usr/share/common-licenses/LGPL-2.1.'
+} >"$documents/copyright"
+gzip -9n <"$home/CHANGELOG.md" >"$documents/changelog.gz"
 ln -s ../../mini-kafka/docs "$documents/manual"
 
 # Tools such as "broker restore" read this file without the options of the unit, so it names the data directory too.
@@ -33,7 +39,8 @@ sed -e '1s|.*|# To change this unit, run: systemctl edit mini-kafka|' \
     -e 's|^#Environment=MINI_KAFKA_OPTS.*|EnvironmentFile=-/etc/mini-kafka/environment|' \
     "$home/config/mini-kafka.service" >"$units/mini-kafka.service"
 
-MINI_KAFKA_TRAINING=off MINI_KAFKA_CACHE=$directory "$home/mini-kafka" completion >"$for_bash/mini-kafka"
+export MINI_KAFKA_TRAINING=off MINI_KAFKA_CACHE="$directory"
+"$home/mini-kafka" completion >"$for_bash/mini-kafka"
 # zsh runs its file during the first completion, when compinit has already run.
 {
     echo '#compdef mini-kafka'
@@ -41,6 +48,16 @@ MINI_KAFKA_TRAINING=off MINI_KAFKA_CACHE=$directory "$home/mini-kafka" completio
     sed -n 's/^complete \(.*\) mini-kafka$/_bash_complete \1/p' "$for_bash/mini-kafka"
 } >"$for_zsh/_mini-kafka"
 
+{
+    printf '%s\n' '.TH MINI-KAFKA 1' '.SH NAME' "mini-kafka \\- small event broker with Kafka's model and protocol" '.SH DESCRIPTION' .nf
+    "$home/mini-kafka" help | fold -s -w 72 | sed 's/-/\\-/g'
+    printf '%s\n' .fi '.SH SEE ALSO' 'The manual is in /usr/share/doc/mini\-kafka/manual.'
+} | gzip -9n >"$pages/mini-kafka.1.gz"
+
+# Debian wants a script to be executable exactly if it names its interpreter.
+find "$home" -name '*.sh' | while read -r script; do
+    if [ "$(head -c 2 "$script")" = '#!' ]; then chmod +x "$script"; else chmod a-x "$script"; fi
+done
 chmod -R u=rwX,go=rX "$root"
 tar -cf "$directory/data.tar" --owner=root:0 --group=root:0 -C "$root" etc lib usr
 
