@@ -173,8 +173,9 @@ final class BucketKeys {
                     url,
                     "s3://BUCKET, s3://BUCKET/PREFIX or file:///DIRECTORY, with three slashes and an absolute path");
         }
-        if (dataDir.isPresent()
-                && directory.startsWith(dataDir.get().toAbsolutePath().normalize())) {
+        Optional<Path> data = dataDir.map(path -> path.toAbsolutePath().normalize());
+        // On Windows, the URL may lack the drive.
+        if (data.isPresent() && data.get().getRoot().resolve(directory).startsWith(data.get())) {
             throw refused(URL, url, "a directory outside the data directory, preferably on another disk");
         }
         return directory;
