@@ -19,6 +19,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -320,7 +321,7 @@ final class BrokerConfigTest {
         assertThat(config.network().toString())
                 .isEqualTo("NetworkConfig[host=::1, port=0, threads=5, maxRequestBytes=2048, maxQueuedBytes=4096, "
                         + "maxConnections=9, maxConnectionsPerIp=8, maxIdle=PT0.077S]");
-        assertThat(config.tls().toString()) // without the passwords
+        assertThat(config.tls().toString().replace('\\', '/')) // without the passwords
                 .isEqualTo(
                         "TlsConfig[mode=ON, isRequired=false, provider=Optional[JDK], "
                                 + "offer=TlsOffer[suites=[TLS_AES_256_GCM_SHA384], unsupported=[TLSv1]], own=Optional[/keys], clientAuth=REQUIRE, "
@@ -432,10 +433,16 @@ final class BrokerConfigTest {
     void eachSettingMayBeInAFileOrInTheEnvironment() throws IOException {
         Path file = Files.writeString(folder.resolve("password"), "from the file\n");
         Path retention = Files.writeString(folder.resolve("retention"), "7d");
-        BrokerConfig config = BrokerConfig.of(
-                Map.of("broker.id", "1", "data.dir", "${env:PATH}", "log.retention.ms", "${file:" + retention + "}"));
+        String variable = OS.WINDOWS.isCurrentOs() ? "SystemRoot" : "PATH";
+        BrokerConfig config = BrokerConfig.of(Map.of(
+                "broker.id",
+                "1",
+                "data.dir",
+                "${env:" + variable + "}",
+                "log.retention.ms",
+                "${file:" + retention + "}"));
 
-        assertThat(config.dataDir()).hasToString(System.getenv("PATH"));
+        assertThat(config.dataDir()).hasToString(System.getenv(variable));
         assertThat(config.topicDefaults()).containsEntry("retention.ms", "604800000");
 
         assertThat(adminPassword("${file:" + file + "}")).isEqualTo("from the file");

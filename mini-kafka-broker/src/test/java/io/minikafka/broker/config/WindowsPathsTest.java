@@ -69,7 +69,9 @@ final class WindowsPathsTest {
         CommandLineOptions options = parse("data.dir=" + folder.toString().replace('\\', '/') + "/kafka\\data");
 
         assertThat(options.config().dataDir()).isEqualTo(data);
-        assertThat(options.warnings()).singleElement(STRING).contains(HINT, data.toString());
+        assertThat(options.warnings())
+                .singleElement(STRING)
+                .contains(HINT, data.toString().replace('\\', '/'));
     }
 
     @Test

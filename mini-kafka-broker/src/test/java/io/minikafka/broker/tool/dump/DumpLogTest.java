@@ -44,7 +44,7 @@ final class DumpLogTest {
 
         Dumped dumped = Dumped.run(log.log());
 
-        String file = "{\"file\":\"" + log.log() + "\",\"type\":";
+        String file = "{\"file\":\"" + log.log().toString().replace("\\", "\\\\") + "\",\"type\":";
         assertThat(dumped.out().lines())
                 .containsExactly(
                         file

@@ -6,6 +6,7 @@ import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 
@@ -41,8 +42,7 @@ record Dumped(int status, String out, String err) {
         return lines("problem").stream()
                 .map(line -> {
                     String file = line.string("file");
-                    return file.substring(file.lastIndexOf('/') + 1) + " " + line.int64("position") + " "
-                            + line.string("problem");
+                    return Path.of(file).getFileName() + " " + line.int64("position") + " " + line.string("problem");
                 })
                 .toList();
     }

@@ -159,8 +159,8 @@ final class IndexDamageTest {
                         INDEX + "0 the file is not there; the next start creates it again",
                         "00000000000000000099.timeindex 0 the file belongs to no segment; the next start removes it");
         assertThat(Dumped.run(orphan).problems())
-                .containsExactly(
-                        "00000000000000000099.timeindex 0 " + folder + "/00000000000000000099.log is not there");
+                .containsExactly("00000000000000000099.timeindex 0 " + folder.resolve("00000000000000000099.log")
+                        + " is not there");
     }
 
     @Test

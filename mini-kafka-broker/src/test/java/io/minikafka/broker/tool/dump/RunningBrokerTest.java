@@ -12,6 +12,7 @@ import java.nio.file.StandardOpenOption;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A folder that this process holds the lock of, and files that change between two looks. */
@@ -31,8 +32,10 @@ final class RunningBrokerTest {
     @BeforeEach
     void aBrokerRuns() throws IOException {
         folder = data.resolve("orders-0");
+        Files.writeString(
+                data.resolve(".lock"), "process " + ProcessHandle.current().pid() + ", broker 1\n");
         lock = FileChannel.open(data.resolve(".lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
-        assertThat(lock.tryLock()).isNotNull();
+        assertThat(lock.tryLock(Long.MAX_VALUE - 1, 1, false)).isNotNull(); // as a broker does
     }
 
     @AfterEach
@@ -157,6 +160,9 @@ final class RunningBrokerTest {
         assertThat(BrokerLock.isHeld(data)).isTrue();
         assertThat(BrokerLock.isHeld(data)).isTrue();
 
+        if (!Files.isReadable(Path.of("/proc/locks")) || OS.WINDOWS.isCurrentOs()) {
+            lock.truncate(0); // there, only the process id in the file counts, which a broker removes when it stops
+        }
         lock.close();
 
         assertThat(BrokerLock.isHeld(data)).isFalse();
