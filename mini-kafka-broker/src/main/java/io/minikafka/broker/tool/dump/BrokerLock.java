@@ -27,7 +27,8 @@ public final class BrokerLock {
     }
 
     private static boolean isLocked(Path file) {
-        return Files.isReadable(LOCKS)
+        boolean hasInodes = file.getFileSystem().supportedFileAttributeViews().contains("unix"); // not under Wine
+        return (hasInodes && Files.isReadable(LOCKS))
                 ? isListed(file)
                 : ProcessHandle.of(owner(file)).isPresent();
     }
