@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -57,6 +58,13 @@ final class ManualTest {
     @MethodSource("io.minikafka.docs.Papers#all")
     void aUserIsNeverCalledHe(String page) throws IOException {
         assertThat(find("(?i)\\b(he|his|him|himself)\\b.*", Papers.read(page))).isEmpty();
+    }
+
+    @Test
+    void eachReleaseInTheChangelogBeginsWithAListOfWhatUsersGain() throws IOException {
+        assertThat(find("(?m)^## .*\n\n.*", Papers.read("CHANGELOG.md")))
+                .isNotEmpty()
+                .allMatch(beginning -> beginning.contains("\n\n- "), "has a list before its first subheading");
     }
 
     private static List<String> find(String regex, String text) {
