@@ -8,7 +8,7 @@ image: mini-kafka
 imagePullPolicy: IfNotPresent
 imagePullSecrets: []
 
-# Each broker's volume. Kubernetes does not allow changing these values later.
+# Each broker's volume. A larger size needs the steps in the manual, and the class cannot be changed.
 storage:
   size: 10Gi
   className: ""
@@ -37,6 +37,8 @@ bucket:
   endpoint: ""
   # The Secret has AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY. For a role, set serviceAccountName instead.
   credentialsSecret: ""
+  # Restores the backup after the loss of all volumes. The log of pod 0 names the value. It works once, and may stay set.
+  restore: ""
 
 external:
   # Turns access from outside on. Clients reach each broker at this host, in which {id} stands for its id, and at firstPort + id.
@@ -76,8 +78,14 @@ podSecurityContext:
   seccompProfile:
     type: RuntimeDefault
 serviceAccountName: ""
+priorityClassName: ""
+podLabels: {}
 podAnnotations: {}
 nodeSelector: {}
 tolerations: []
 affinity: {}
+# These replace the default, which prefers a different node for each broker.
+topologySpreadConstraints: []
 env: []
+extraVolumes: []
+extraVolumeMounts: []

@@ -13,7 +13,7 @@
   {{- if has "admin" .logins.users }}
     {{- fail "logins.users has admin; leave it out, because that user always exists" }}
   {{- end }}
-  {{- if and (or .bucket.region .bucket.endpoint .bucket.credentialsSecret) (not .bucket.url) }}
+  {{- if and (or .bucket.region .bucket.endpoint .bucket.credentialsSecret .bucket.restore) (not .bucket.url) }}
     {{- fail "the other values of bucket need bucket.url; without it, there is no backup" }}
   {{- end }}
   {{- if and .external.host (not .logins.secret) (not .external.allowAnonymous) }}
@@ -24,6 +24,14 @@
   {{- end }}
   {{- if and .serviceMonitor.enabled .logins.secret (not .serviceMonitor.tokenSecret) }}
     {{- fail "with logins.secret, the ServiceMonitor needs serviceMonitor.tokenSecret" }}
+  {{- end }}
+  {{- if hasKey (.podLabels | default dict) "app" }}
+    {{- fail "podLabels has app; leave it out, because the chart selects its pods by that label" }}
+  {{- end }}
+  {{- range .extraVolumeMounts }}
+    {{- if hasPrefix "/var/lib/kafka/data/" (print (clean (toString .mountPath)) "/") }}
+      {{- fail (printf "extraVolumeMounts has %s; allowed: paths outside the data directory" .mountPath) }}
+    {{- end }}
   {{- end }}
   {{- $names := keys (.settings | default dict) }}
   {{- range .env }}
@@ -65,7 +73,7 @@ automountServiceAccountToken: false
 enableServiceLinks: false
 securityContext:
   {{- toYaml .Values.podSecurityContext | nindent 2 }}
-{{- range $name, $value := pick .Values "imagePullSecrets" "serviceAccountName" "nodeSelector" "tolerations" }}
+{{- range $name, $value := pick .Values "imagePullSecrets" "serviceAccountName" "priorityClassName" "nodeSelector" "tolerations" }}
   {{- if $value }}
     {{- dict $name $value | toYaml | nindent 0 }}
   {{- end }}

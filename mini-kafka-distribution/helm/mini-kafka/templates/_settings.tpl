@@ -77,7 +77,7 @@
       {{- $_ := set $all (print "listener.name.external.user." .) $password }}
     {{- end }}
   {{- end }}
-  {{- range $name, $value := pick .bucket "url" "region" "endpoint" }}
+  {{- range $name, $value := pick .bucket "url" "region" "endpoint" "restore" }}
     {{- if $value }}
       {{- $_ := set $all (print "bucket." $name) $value }}
     {{- end }}

@@ -11,6 +11,11 @@ spec:
   backoffLimit: 0
   ttlSecondsAfterFinished: 86400
   template:
+    {{- with .Values.podLabels }}
+    metadata:
+      labels:
+        {{- toYaml . | nindent 8 }}
+    {{- end }}
     spec:
       restartPolicy: Never
       {{- include "mini-kafka.pod" . | nindent 6 }}

@@ -30,6 +30,7 @@ public final class SeaweedFs implements AutoCloseable {
     public static final String ACCESS_KEY = "dummy-access-key";
     public static final String SECRET_KEY = "dummy-secret-key";
 
+    private static final String SOCKET = "s3.sock";
     private static final List<String> SERVERS = List.of("master", "volume", "filer", "s3");
 
     /** Without the action Admin, an upload does not create a missing bucket. */
@@ -38,10 +39,12 @@ public final class SeaweedFs implements AutoCloseable {
             """.formatted(ACCESS_KEY, SECRET_KEY);
 
     private final Process process;
+    private final Path folder;
     private final Map<String, Integer> ports;
 
-    private SeaweedFs(Process process, Map<String, Integer> ports) {
+    private SeaweedFs(Process process, Path folder, Map<String, Integer> ports) {
         this.process = process;
+        this.folder = folder;
         this.ports = ports;
     }
 
@@ -64,7 +67,7 @@ public final class SeaweedFs implements AutoCloseable {
                 "-volume.minFreeSpace=100MiB",
                 "-filer.localSocket=filer.sock",
                 "-s3",
-                "-s3.localSocket=s3.sock",
+                "-s3.localSocket=" + SOCKET,
                 "-s3.port.iceberg=0",
                 "-s3.config=s3.json"));
         ports.forEach((option, port) -> command.add("-" + option + "=" + port));
@@ -77,7 +80,7 @@ public final class SeaweedFs implements AutoCloseable {
         builder.environment().put("WEED_MASTER_VOLUME_GROWTH_COPY_1", "1");
         SeaweedFs store;
         try {
-            store = new SeaweedFs(builder.start(), ports);
+            store = new SeaweedFs(builder.start(), folder, ports);
         } catch (IOException e) {
             return Prerequisite.missing(weed + " cannot be used: " + e.getMessage());
         }
@@ -141,6 +144,11 @@ public final class SeaweedFs implements AutoCloseable {
 
     public URI endpoint() {
         return address("s3.port");
+    }
+
+    /** The Unix socket of the same API, which another network namespace can reach too. */
+    public Path socket() {
+        return folder.resolve(SOCKET);
     }
 
     private URI address(String portOption) {

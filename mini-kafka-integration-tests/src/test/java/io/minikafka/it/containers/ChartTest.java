@@ -2,10 +2,13 @@ package io.minikafka.it.containers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import io.minikafka.doubles.RawClient;
 import io.minikafka.testing.Prerequisite;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -14,6 +17,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.yaml.snakeyaml.Yaml;
 
 /** What the Helm chart renders and refuses before any pod runs. */
 @Tag("container")
@@ -50,6 +54,31 @@ final class ChartTest {
                 .doesNotContain("nodePort", "{id}");
     }
 
+    @Test
+    void theValuesForPodsReachThem(@TempDir Path folder) throws Exception {
+        Path values = Files.writeString(folder.resolve("values.yaml"), """
+                podLabels: {team: shop}
+                priorityClassName: high
+                topologySpreadConstraints: [{topologyKey: zone}]
+                extraVolumes: [{name: trust, configMap: {name: authorities}}]
+                extraVolumeMounts: [{name: trust, mountPath: /etc/trust}]
+                """);
+        List<JsonNode> objects = new ArrayList<>();
+        new Yaml()
+                .loadAll(render("--values=" + values).output())
+                .forEach(object -> objects.add(RawClient.JSON.valueToTree(object)));
+
+        for (String kind : List.of("StatefulSet", "Job")) {
+            JsonNode pod = PodSpec.find(objects, "/kind", kind).at("/spec/template");
+            assertThat(pod.at("/metadata/labels/team").asText()).as(kind).isEqualTo("shop");
+            assertThat(pod.at("/spec/priorityClassName").asText()).as(kind).isEqualTo("high");
+        }
+        JsonNode broker = PodSpec.find(objects, "/kind", "StatefulSet").at("/spec/template/spec");
+        assertThat(broker.findValuesAsText("topologyKey")).containsExactly("zone");
+        assertThat(broker.at("/volumes/1/configMap/name").asText()).isEqualTo("authorities");
+        assertThat(broker.at("/containers/0/volumeMounts/2/mountPath").asText()).isEqualTo("/etc/trust");
+    }
+
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
@@ -64,6 +93,10 @@ final class ChartTest {
                 "logins.secret=a | need tls.clusterKeySecret",
                 "logins.users={a} | needs logins.secret",
                 "bucket.region=a | need bucket.url",
+                "bucket.restore=42-5f0c9e1b7a3d2c48 | need bucket.url",
+                "bucket.url=s3://acme,bucket.restore=yes | restore",
+                "podLabels.app=a | podLabels has app",
+                "extraVolumeMounts[0].mountPath=/var/lib/kafka/data/orders-0 | outside the data directory",
                 "bucket.url=file:///var/tmp | s3://",
                 "external.host=a | external.allowAnonymous",
                 "external.type=LoadBalancer | needs {id}",
@@ -80,9 +113,7 @@ final class ChartTest {
     @Test
     @Timeout(600)
     void anUpgradeThatForgetsValuesDoesNotOpenTheBrokers(@TempDir Path folder) throws Exception {
-        ControlPlane.requirePrograms("kubectl", "etcd", "kube-apiserver", "kube-controller-manager");
-        Engine.Ran trial = Engine.run(Namespaces.create("-n", "ip", "link", "add", "bridge0", "type", "bridge"));
-        Prerequisite.require(trial.status() == 0, "this test needs a network namespace: " + trial.output());
+        requireControlPlane();
         String upgrade = "helm upgrade --install kafka \"$CHART\" --no-hooks --set ";
         try (Engine engine = new Engine(new BuiltImage(), folder); // no pod runs, so the image is not built
                 ControlPlane kubernetes = new ControlPlane(engine, folder)) {
@@ -98,6 +129,52 @@ final class ChartTest {
             kubernetes.succeeds(upgrade + "image=next --reuse-values");
             kubernetes.succeeds(upgrade + "allowLessSecurity=true");
         }
+    }
+
+    /** No storage driver runs, so the test binds the claims, and checks only what they request. Nor can the hook run. */
+    @Test
+    @Timeout(600)
+    void theManualEnlargesTheVolumesWhileThePodsStay(@TempDir Path folder) throws Exception {
+        requireControlPlane();
+        Files.writeString(folder.resolve("class.yaml"), """
+                apiVersion: storage.k8s.io/v1
+                kind: StorageClass
+                metadata: {name: fast}
+                provisioner: none
+                allowVolumeExpansion: true
+                """);
+        Path values = Files.writeString(folder.resolve("values.yaml"), "storage: {className: fast}");
+        try (Engine engine = new Engine(new BuiltImage(), folder);
+                ControlPlane kubernetes = new ControlPlane(engine, folder)) {
+            kubernetes.start();
+            kubernetes.startDeletions();
+            kubernetes.succeeds("kubectl apply -f class.yaml");
+            kubernetes.succeeds("helm install kafka \"$CHART\" -f values.yaml");
+            kubernetes.succeeds("kubectl wait --for create pod/kafka-2 --timeout 3m");
+            kubernetes.succeeds("kubectl patch pvc data-kafka-0 data-kafka-1 data-kafka-2 --subresource status"
+                    + " -p '{\"status\":{\"phase\":\"Bound\"}}'");
+            String pods = "kubectl get pods -o jsonpath={.items[*].metadata.uid}";
+            String before = kubernetes.succeeds(pods);
+
+            Files.writeString(values, "storage: {className: fast, size: 100Gi}");
+            for (String command : ManualSection.commands("Enlarge the volumes").get(0)) {
+                kubernetes.succeeds(command.startsWith("helm") ? command + " --no-hooks" : command);
+            }
+
+            kubernetes.succeeds(
+                    "kubectl wait --for jsonpath={.status.updatedReplicas}=3 statefulset/kafka --timeout 3m");
+            assertThat(kubernetes.succeeds(pods)).isEqualTo(before);
+            assertThat(kubernetes.get("api/v1", "persistentvolumeclaims").findValuesAsText("storage"))
+                    .containsExactly("100Gi", "100Gi", "100Gi");
+            assertThat(kubernetes.get("apis/apps/v1", "statefulsets/kafka").findValuesAsText("storage"))
+                    .containsExactly("100Gi");
+        }
+    }
+
+    private static void requireControlPlane() throws IOException, InterruptedException {
+        ControlPlane.requirePrograms("kubectl", "etcd", "kube-apiserver", "kube-controller-manager");
+        Engine.Ran trial = Engine.run(Namespaces.create("-n", "ip", "link", "add", "bridge0", "type", "bridge"));
+        Prerequisite.require(trial.status() == 0, "this test needs a network namespace: " + trial.output());
     }
 
     private static Engine.Ran render(String option) throws IOException, InterruptedException {

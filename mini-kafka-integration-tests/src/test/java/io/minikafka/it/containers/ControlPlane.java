@@ -56,6 +56,7 @@ final class ControlPlane implements AutoCloseable {
         TestCertificate.root().server(-1, 1, "127.0.0.1").writeTo(folder.resolve("server.pem"));
         Files.writeString(folder.resolve("tokens.csv"), "test-token,test,test,system:masters\n");
         Files.writeString(folder.resolve("kubeconfig"), CONFIG);
+        Files.createSymbolicLink(folder.resolve("helm"), CHART.getParent()); // as in the archive
         launch(
                 "etcd --data-dir etcd --listen-client-urls http://127.0.0.1:12379 --advertise-client-urls http://127.0.0.1:12379"
                         + " --listen-peer-urls http://127.0.0.1:12380");
@@ -71,10 +72,19 @@ final class ControlPlane implements AutoCloseable {
         assertThat(server.process().isAlive())
                 .as(Files.readString(server.log()))
                 .isTrue();
-        launch("kube-controller-manager --kubeconfig kubeconfig --leader-elect=false --secure-port=0"
-                + " --controllers=statefulset,serviceaccount,job,disruption");
+        startControllers("statefulset,serviceaccount,job,disruption");
         succeeds("kubectl create namespace " + PodSpec.NAMESPACE);
         succeeds("kubectl label namespace " + PodSpec.NAMESPACE + " pod-security.kubernetes.io/enforce=restricted");
+    }
+
+    /** Starts the controllers without which no claim can be deleted, and no pod goes with its StatefulSet. */
+    void startDeletions() throws IOException {
+        startControllers("garbagecollector,pvc-protection");
+    }
+
+    private void startControllers(String names) throws IOException {
+        launch("kube-controller-manager --kubeconfig kubeconfig --leader-elect=false --secure-port=0 --controllers="
+                + names);
     }
 
     record Running(Process process, Path log) {

@@ -1,7 +1,6 @@
 package io.minikafka.it.containers;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.minikafka.doubles.SeaweedFs;
@@ -11,7 +10,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -30,6 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class KubernetesTest {
     private static final Path RESOURCES = Path.of("src/test/resources/containers");
     private static final String UPGRADE = "helm upgrade --install kafka \"$CHART\" -f values.yaml --set replicas=";
+    private static final String EXEC = "kubectl exec kafka-0 -- ";
     private static final String CURL = "curl -sS --fail-with-body --cacert /etc/mini-kafka/cluster-key/cluster.pem ";
 
     @RegisterExtension
@@ -175,39 +174,96 @@ final class KubernetesTest {
         assertThat(run(UPGRADE + 3).status()).as(pods.logs()).isZero();
     }
 
-    /** Pods cannot reach the store, so the image's jars run on this machine, with the pod's arguments and credentials. */
     @Test
-    void aBrokerSavesToTheBucketOfTheValues() throws Exception {
-        try (SeaweedFs store = SeaweedFs.start(Files.createDirectory(folder.resolve("store")))) {
-            kubernetes.succeeds("kubectl create secret generic s3 --from-literal AWS_ACCESS_KEY_ID="
-                    + SeaweedFs.ACCESS_KEY + " --from-literal AWS_SECRET_ACCESS_KEY=" + SeaweedFs.SECRET_KEY);
-            Files.writeString(
-                    folder.resolve("values.yaml"),
-                    "bucket: {url: 's3://%s/kafka', region: %s, endpoint: '%s', credentialsSecret: s3}"
-                            .formatted(SeaweedFs.BUCKET, SeaweedFs.REGION, store.endpoint()));
-            kubernetes.succeeds(UPGRADE + 1);
-            PodSpec pod = new PodSpec(statefulSet().at("/spec/template/spec"));
-            Map<String, String> environment = pod.environment("kafka-0", kubernetes.secrets());
-            List<String> command = jar("broker", "--ignore-environment", "--broker-id", "0", "--port", "0");
-            command.addAll(pod.arguments(environment));
-            Path log = folder.resolve("broker.log");
-            ProcessBuilder builder =
-                    Engine.withTools(command).directory(folder.toFile()).redirectOutput(log.toFile());
-            builder.environment().clear();
-            builder.environment().putAll(environment);
-            builder.environment().put("AWS_EC2_METADATA_DISABLED", "true");
-            Process broker = builder.start();
-            try {
-                Matcher ready = Pattern.compile("ready: broker 0 at (\\S+),").matcher("");
-                await().atMost(Container.DEADLINE)
-                        .until(() -> ready.reset(Files.readString(log)).find() || !broker.isAlive());
-                assertThat(broker.isAlive()).as(Files.readString(log)).isTrue();
+    void theManualRestoresASecuredClusterAfterTheLossOfAllVolumes() throws Exception {
+        List<List<String>> manual = ManualSection.commands("Restore after the loss of all volumes");
+        try (SeaweedFs store = SeaweedFs.start(Files.createDirectory(folder.resolve("store")));
+                StoreRelay relay = new StoreRelay(engine, store.socket())) {
+            kubernetes.startDeletions();
+            prepareBackedUpValues(relay);
+            changeTo(3, UPGRADE + 3);
+            logIn();
+            inPod("mini-kafka topics create orders -p 1 && printf 'first\\nsecond\\n' | mini-kafka produce orders"
+                    + " && mini-kafka consume orders --group billing --max 1 && mini-kafka bucket save");
 
-                Engine.output(jar("cli", "bucket", "save", "-b", ready.group(1), "--timeout", "180"));
-            } finally {
-                broker.destroyForcibly().onExit().join();
+            follow(manual.get(1));
+            assertThat(kubernetes.get("api/v1", "persistentvolumeclaims").get("items"))
+                    .isEmpty();
+            kubernetes.succeeds("kubectl delete secrets key logins");
+            createSecrets("the second password");
+            follow(manual.get(2));
+            Matcher id = Pattern.compile("bucket\\.restore=[\\w-]+")
+                    .matcher(pods.container("kafka-0").log());
+            assertThat(id.find()).as(pods.logs()).isTrue();
+            follow(manual.get(3).stream()
+                    .map(command -> command.replace("bucket.restore=ID", id.group()))
+                    .toList());
+
+            inPod("echo 'the first password' | mini-kafka login -y");
+            assertThat(inPod("mini-kafka consume orders --group billing --max 1"))
+                    .contains("second")
+                    .doesNotContain("first");
+            inPod("echo third | mini-kafka produce orders");
+            followAndAwaitNewPod(manual.get(4));
+            logIn();
+            String cluster = inPod("mini-kafka cluster describe").split(",", 2)[0];
+
+            followAndAwaitNewPod(manual.get(0));
+            logIn();
+            assertThat(pods.container("kafka-0").log()).doesNotContain("Restor", "founds");
+            assertThat(inPod("mini-kafka cluster describe")).startsWith(cluster);
+            assertThat(
+                            inPod(
+                                    "echo fourth | mini-kafka produce orders && mini-kafka bucket save && mini-kafka consume orders"))
+                    .contains("first\nsecond\nthird\nfourth\n");
+        }
+    }
+
+    private void prepareBackedUpValues(StoreRelay relay) throws IOException {
+        createSecrets("the first password");
+        kubernetes.succeeds("kubectl create secret generic s3 --from-literal AWS_EC2_METADATA_DISABLED=true"
+                + " --from-literal AWS_ACCESS_KEY_ID=" + SeaweedFs.ACCESS_KEY
+                + " --from-literal AWS_SECRET_ACCESS_KEY=" + SeaweedFs.SECRET_KEY);
+        Files.writeString(
+                folder.resolve("values.yaml"), """
+                tls: {clusterKeySecret: key}
+                logins: {secret: logins}
+                bucket: {url: "s3://%s/kafka", region: %s, endpoint: "%s", credentialsSecret: s3}
+                settings: {offsets.topic.num.partitions: 1, group.initial.rebalance.delay.ms: 0}
+                """.formatted(SeaweedFs.BUCKET, SeaweedFs.REGION, relay.endpoint()));
+    }
+
+    private void createSecrets(String adminPassword) throws IOException {
+        Files.deleteIfExists(folder.resolve("cluster.p12"));
+        Files.deleteIfExists(folder.resolve("cluster.pem"));
+        createClusterKey();
+        kubernetes.succeeds("kubectl create secret generic logins --from-literal='admin=" + adminPassword + "'");
+    }
+
+    /** Runs commands of the manual. Two of them need a kubelet, so the test does their work. */
+    private void follow(List<String> commands) throws IOException {
+        for (String command : commands) {
+            if (command.equals("kubectl logs -f kafka-0")) {
+                pods.runUntil(() -> pods.has("kafka-0")
+                        && !pods.container("kafka-0").process().isAlive());
+            } else if (command.startsWith(EXEC)) {
+                inPod(command.substring(EXEC.length()));
+            } else {
+                Engine.Ran ran = run(command);
+                assertThat(ran.status())
+                        .as("%s: %s%s", command, ran.output(), pods.logs())
+                        .isZero();
             }
         }
+    }
+
+    private void followAndAwaitNewPod(List<String> commands) throws IOException {
+        Container former = pods.container("kafka-0");
+        follow(commands);
+        pods.runUntil(() -> pods.has("kafka-0")
+                && !pods.container("kafka-0").equals(former)
+                && pods.container("kafka-0").log().contains("mini-kafka ready"));
+        awaitReady(3);
     }
 
     private static List<String> jar(String name, String... arguments) {

@@ -34,6 +34,10 @@ final class PodRunner {
         this.kubernetes = kubernetes;
     }
 
+    boolean has(String pod) {
+        return pods.containsKey(pod);
+    }
+
     Container container(String pod) {
         return pods.get(pod).container();
     }
@@ -107,12 +111,16 @@ final class PodRunner {
     private void create(String name, String uid, PodSpec pod) throws IOException {
         Map<String, Map<String, byte[]>> secrets = kubernetes.secrets();
         String group = pod.spec().at("/securityContext/fsGroup").asText();
+        Map<String, String> claims = claims();
         Map<String, String> mounts = new HashMap<>();
         for (JsonNode mount : pod.container().get("volumeMounts")) {
             JsonNode source = PodSpec.find(
                     pod.spec().get("volumes"), "/name", mount.get("name").asText());
-            String volume = source.at("/persistentVolumeClaim/claimName")
-                    .asText(mount.get("name").asText() + uid);
+            JsonNode claim = source.at("/persistentVolumeClaim/claimName");
+            String volume = claim.isMissingNode() ? mount.get("name").asText() + uid : claims.get(claim.asText());
+            if (volume == null) {
+                return; // the pod is pending until its claim has been created again
+            }
             if (source.has("secret")) {
                 for (var file :
                         secrets.get(source.at("/secret/secretName").asText()).entrySet()) {
@@ -132,6 +140,17 @@ final class PodRunner {
                 : name;
         String user = pod.spec().at("/securityContext/runAsUser").asText() + ":" + group;
         start(name, uid, new ContainerSpec(host, environment, mounts, pod.arguments(environment)), user);
+    }
+
+    /** The uid of each claim, by its name. It names the volume, so a new claim gets an empty one. */
+    private Map<String, String> claims() throws IOException {
+        Map<String, String> claims = new HashMap<>();
+        for (JsonNode claim : kubernetes.get("api/v1", "persistentvolumeclaims").findValues("metadata")) {
+            if (claim.has("uid") && !claim.has("deletionTimestamp")) {
+                claims.put(claim.get("name").asText(), claim.get("uid").asText());
+            }
+        }
+        return claims;
     }
 
     private void start(String name, String uid, ContainerSpec spec, String user) throws IOException {
