@@ -2,7 +2,6 @@ package io.minikafka.test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import java.time.Duration;
 import java.util.List;
@@ -96,25 +95,5 @@ final class ResetTest {
             assertThatThrownBy(() -> kafka.beginTest(MiniKafkaTest.Reset.EACH_TEST))
                     .hasMessageContaining("allowed: @MiniKafkaTest(reset = NEVER)");
         }
-    }
-
-    /** That counts for the quickest run: the other tests of a build may disturb all others. */
-    @Test
-    void tenTopicsAreResetWithinFiveMilliseconds() {
-        try (MiniKafka kafka = MiniKafka.start()) {
-            Duration quick = await().pollInSameThread().until(() -> resetTenTopics(kafka), took -> took.toMillis() < 5);
-            System.out.println("reset: " + quick.toNanos() / 1000 + " us");
-        }
-    }
-
-    private static Duration resetTenTopics(MiniKafka kafka) {
-        for (int topic = 0; topic < 10; topic++) {
-            kafka.send("topic-" + topic, "key", "value");
-        }
-        long start = System.nanoTime();
-        kafka.beginTest(MiniKafkaTest.Reset.EACH_TEST);
-        Duration took = Duration.ofNanos(System.nanoTime() - start);
-        kafka.endTest();
-        return took;
     }
 }

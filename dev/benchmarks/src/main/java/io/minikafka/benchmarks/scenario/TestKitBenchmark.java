@@ -50,6 +50,7 @@ final class TestKitBenchmark implements Benchmark {
                 Metric.lower(NAME, "first start and a record", "s", Goal.NONE),
                 Metric.lower(NAME, "later start", "ms", Goal.limit(50)),
                 Metric.lower(NAME, "later start and a record", "ms", Goal.NONE),
+                Metric.lower(NAME, "reset of ten topics between tests", "ms", Goal.limit(5)),
                 Metric.lower(NAME, "threads", "threads", Goal.NONE));
     }
 

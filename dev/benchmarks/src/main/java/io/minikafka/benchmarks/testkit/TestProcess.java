@@ -46,6 +46,9 @@ public final class TestProcess {
         print("first start and a record", firstRecordMs[0] / 1000);
         print("later start", medianOfLater(startMs));
         print("later start and a record", medianOfLater(firstRecordMs));
+        if (args[0].equals("mini")) {
+            print("reset of ten topics between tests", medianOfLater(Resets.measureMs()));
+        }
         System.exit(0); // embedded Kafka leaves threads behind
     }
 
