@@ -17,6 +17,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class WaitingFetchTest {
     private static final long READ_NANOS = 10_000;
@@ -103,9 +105,45 @@ final class WaitingFetchTest {
         channel.runPendingTasks();
     }
 
+    private long nowNanos() {
+        return channel.eventLoop().ticker().nanoTime();
+    }
+
     @BeforeEach
     void freezeTime() {
         channel.freezeTime();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 300, Integer.MAX_VALUE})
+    void aFetchWithTooFewRecordsIsAnsweredExactlyAtItsDeadline(int maxWaitMs) {
+        long deadlineNanos = nowNanos() + TimeUnit.MILLISECONDS.toNanos(maxWaitMs);
+        WaitingFetch.start(client, new Attempt(), maxWaitMs);
+
+        pass(deadlineNanos - 1 - nowNanos());
+        assertThat(ends).isEmpty();
+        pass(1);
+
+        assertThat(ends).containsExactly("records");
+    }
+
+    @Test
+    void neitherAppendsNorAPauseMoveTheDeadline() {
+        long deadlineNanos = nowNanos() + TimeUnit.MILLISECONDS.toNanos(300);
+        Attempt fetch = new Attempt();
+        WaitingFetch.start(client, fetch, 300);
+        pass(TimeUnit.MILLISECONDS.toNanos(200));
+        fetch.append();
+        pass(0);
+        pass(deadlineNanos - 1 - READ_NANOS - nowNanos());
+
+        fetch.append(); // the read starts a pause that ends after the deadline
+        pass(0);
+        assertThat(ends).isEmpty();
+        pass(1);
+
+        assertThat(nowNanos()).isEqualTo(deadlineNanos);
+        assertThat(ends).containsExactly("records");
     }
 
     @Test
@@ -139,12 +177,12 @@ final class WaitingFetchTest {
     void thousandsOfGreedyFetchesDoNotReadAfterEachAppendAndDelayAnotherOneByTheLimitAtMost() {
         List<Attempt> greedy =
                 Stream.generate(() -> waiting(Long.MAX_VALUE)).limit(2000).toList();
-        long startNanos = channel.eventLoop().ticker().nanoTime();
+        long startNanos = nowNanos();
         for (int i = 0; i < 500; i++) {
             greedy.forEach(Attempt::append);
             pass(TimeUnit.MILLISECONDS.toNanos(1));
         }
-        long pauses = (channel.eventLoop().ticker().nanoTime() - startNanos) / ReadPacer.MAX_PAUSE_NANOS;
+        long pauses = (nowNanos() - startNanos) / ReadPacer.MAX_PAUSE_NANOS;
         assertThat(greedy.stream().mapToLong(fetch -> fetch.reads).sum()).isLessThan(greedy.size() * (pauses + 4));
 
         Attempt modest = waiting(2);
