@@ -205,7 +205,7 @@ final class SchemaValidationTest {
         try (KafkaProducer<byte[], byte[]> producer = producer(Map.of("transactional.id", "payer"))) {
             producer.initTransactions();
             producer.beginTransaction();
-            // Without this wait, Kafka's sender thread can miss the new batch and send the commit first.
+            // Without this wait, Kafka's producer can send the commit first: see CommitRaceTest.
             RecordMetadata written =
                     producer.send(new ProducerRecord<>("paid", good)).get();
             producer.commitTransaction();
