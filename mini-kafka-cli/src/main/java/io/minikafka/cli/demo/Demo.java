@@ -127,7 +127,7 @@ final class Demo {
                 return;
             }
             if (takeover == null && ledger.arrived() >= (events.count() + 1) / 2) {
-                killOne(view);
+                killOne(view, stream);
             }
             if (takeover instanceof LeaderTakeover lost && lost.untilOwned().isEmpty()) {
                 lost.led(view.leaders(TOPIC), System.nanoTime());
@@ -157,16 +157,19 @@ final class Demo {
         }
     }
 
-    private void killOne(BrokerView view) throws DemoException, InterruptedException {
+    private void killOne(BrokerView view, EventStream stream) throws DemoException, InterruptedException {
         if (brokers.count() > 1) {
-            killLeader(view);
+            killLeader(view, stream.firstHeldEvent());
         } else {
             killConsumer(view);
+        }
+        if (takeover != null) {
+            stream.release();
         }
     }
 
     /** Kills the broker that leads the most partitions. */
-    private void killLeader(BrokerView view) throws DemoException, InterruptedException {
+    private void killLeader(BrokerView view, int firstHeldEvent) throws DemoException, InterruptedException {
         before = view.group(GROUP, PARTITIONS);
         List<Integer> leaders = view.leaders(TOPIC);
         int victim = Collections.max(leaders, Comparator.comparingInt(id -> Collections.frequency(leaders, id)));
@@ -174,7 +177,7 @@ final class Demo {
                 .filter(partition -> leaders.get(partition) == victim)
                 .boxed()
                 .collect(Collectors.toCollection(TreeSet::new));
-        takeover = new LeaderTakeover(victim, led, System.nanoTime());
+        takeover = new LeaderTakeover(victim, led, firstHeldEvent, System.nanoTime());
         brokers.kill(victim);
         console.step(String.format(
                 Locale.ROOT,

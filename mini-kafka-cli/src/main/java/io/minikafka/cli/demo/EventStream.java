@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicIntegerArray;
@@ -19,7 +20,8 @@ import java.util.concurrent.atomic.AtomicReference;
 
 /**
  * Sends the events with two producers. All events of a key go through the same producer, so they stay in order. They are
- * spread evenly over a given time.
+ * spread evenly over a given time. The last two fifths wait for {@link #release}, so that events are left for the time after the
+ * kill, however late the demo is.
  *
  * <p>Threads: one for each producer, which {@link #close} ends. Any thread may read the counters.
  */
@@ -33,6 +35,7 @@ final class EventStream implements AutoCloseable {
     private final AtomicIntegerArray acknowledged; // for each partition
     private final AtomicInteger sent = new AtomicInteger();
     private final AtomicReference<String> failure = new AtomicReference<>(); // the first one
+    private final CountDownLatch released = new CountDownLatch(1);
 
     EventStream(Events events, String broker, int partitions, Duration length) {
         this.events = events;
@@ -50,6 +53,15 @@ final class EventStream implements AutoCloseable {
             threads.add(thread);
             thread.start();
         }
+    }
+
+    /** The first event that waits for {@link #release}. At least half of the events come before it. */
+    int firstHeldEvent() {
+        return (int) Math.ceil(events.count() * 0.6);
+    }
+
+    void release() {
+        released.countDown();
     }
 
     /** Fails if a producer has failed, because its events will never arrive. */
@@ -86,6 +98,9 @@ final class EventStream implements AutoCloseable {
         try (MiniKafkaProducer<byte[], byte[]> producer = new MiniKafkaProducer<>(settings, bytes, bytes)) {
             for (int event = 0; event < events.count(); event++) {
                 if (events.key(event) % PRODUCERS == number) {
+                    if (event >= firstHeldEvent()) {
+                        released.await();
+                    }
                     TimeUnit.NANOSECONDS.sleep(dueNanos(event) - (System.nanoTime() - startNanos));
                     producer.send(record(event), this::onAnswer);
                     sent.incrementAndGet();

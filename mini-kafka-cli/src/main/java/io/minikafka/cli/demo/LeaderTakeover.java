@@ -9,24 +9,32 @@ import java.util.Set;
 final class LeaderTakeover implements Takeover {
     private final int broker;
     private final Set<Integer> partitions;
+    private final int firstHeldEvent;
     private final long killedNanos;
     private Duration untilLed;
     private Duration untilFirstEvent;
 
-    /** @param partitions that it led */
-    LeaderTakeover(int broker, Set<Integer> partitions, long killedNanos) {
+    /**
+     * Begins at the kill.
+     *
+     * @param partitions that it led
+     * @param firstHeldEvent this event and the later ones are sent after the kill
+     */
+    LeaderTakeover(int broker, Set<Integer> partitions, int firstHeldEvent, long killedNanos) {
         this.broker = broker;
         this.partitions = Set.copyOf(partitions);
+        this.firstHeldEvent = firstHeldEvent;
         this.killedNanos = killedNanos;
     }
 
     @Override
     public void add(ConsumerReport report, long nowNanos) {
-        // What was fetched before the kill may still be processed.
-        if (untilLed != null
-                && untilFirstEvent == null
+        // What was fetched before the kill may still be processed. The clients may find a new leader before the demo
+        // does.
+        if (untilFirstEvent == null
                 && report instanceof ConsumerReport.Got got
-                && partitions.contains(got.partition())) {
+                && partitions.contains(got.partition())
+                && (untilLed != null || got.event() >= firstHeldEvent)) {
             untilFirstEvent = Duration.ofNanos(nowNanos - killedNanos);
         }
     }

@@ -18,6 +18,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The demo as a user runs it: real processes, real sockets, one of them killed. */
@@ -57,6 +59,23 @@ final class DemoTest {
                 .containsPattern("takeover  [\\d,]+ ms after the kill, first event after [\\d,]+ ms");
         assertThat(err()).isEmpty();
         assertThatNothingIsLeft();
+    }
+
+    /** The producers catch up in one burst, so the consumers could get all events before the demo looks again. */
+    @Test
+    @DisabledOnOs(OS.WINDOWS)
+    void aDemoThatStallsStillKillsHalfwayWithEventsLeft() throws Exception {
+        start();
+        awaitTraffic();
+
+        signal("-STOP");
+        assertThat(demo.waitFor(5, TimeUnit.SECONDS)).as("ends while stalled").isFalse(); // the length of the stream
+        signal("-CONT");
+
+        assertThat(endsWith()).as(output()).isZero();
+        assertThat(out())
+                .containsPattern("halfway, at event 2,\\d+: consumer-[12] is killed")
+                .containsPattern("takeover  [\\d,]+ ms after the kill, first event after [\\d,]+ ms");
     }
 
     @Test
@@ -148,6 +167,13 @@ final class DemoTest {
     private void awaitTraffic() throws IOException {
         await().atMost(Duration.ofSeconds(60)).until(() -> !demo.isAlive() || out().contains("producers begin"));
         assertThat(out()).as(output()).contains("producers begin");
+    }
+
+    private void signal(String name) throws IOException, InterruptedException {
+        assertThat(new ProcessBuilder("kill", name, Long.toString(demo.pid()))
+                        .start()
+                        .waitFor())
+                .isZero();
     }
 
     private int endsWith() throws InterruptedException {
