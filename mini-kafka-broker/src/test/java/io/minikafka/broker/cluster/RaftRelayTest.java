@@ -27,6 +27,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -73,6 +74,7 @@ final class RaftRelayTest {
     }
 
     @Test
+    @Tag("slow")
     void bothSidesGetAllBytesAndAreReadNoFasterThanTheOtherSideReads() throws Exception {
         try (Socket voter = connect();
                 Socket behind = log.accept()) {

@@ -6,9 +6,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.minikafka.broker.overload.ThreadCounts;
 import java.nio.file.Path;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+@Tag("slow")
 final class DefaultThreadsTest {
     /** Prints the numbers of event loops and of workers. */
     static final class Counts {

@@ -8,6 +8,7 @@ import io.minikafka.testing.Seeds;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -129,6 +130,7 @@ final class MemberVerdictsTest {
     }
 
     @Test
+    @Tag("slow")
     void aConsumerThatMakesProgressIsNeverStalled() {
         Seeds.range(40).forEach(seed -> playHealthy(new Random(seed)));
     }
@@ -156,6 +158,7 @@ final class MemberVerdictsTest {
     }
 
     @Test
+    @Tag("slow")
     void aConsumerThatHangsOrKeepsCrashingNeedsAttentionAtOrBeforeItsRecord() {
         Seeds.range(15).forEach(seed -> playStuck(new Random(seed)));
     }

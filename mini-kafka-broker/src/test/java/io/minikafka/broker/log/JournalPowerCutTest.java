@@ -19,11 +19,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Cuts the power before each file operation of an event, and of the writes after it. No record may be lost, and none may return. */
+@Tag("slow")
 final class JournalPowerCutTest {
     private enum Event {
         CHECKPOINT,

@@ -117,6 +117,7 @@ final class MetricsTest extends RunningBroker {
     }
 
     @Test
+    @Tag("slow")
     void aFetchIsNotSlowBecauseItWaitsForRecords() throws Exception {
         admin.createTopic("orders", 1);
         try (MiniKafkaConsumer<String, String> consumer = clients.consumer("fetch.max.wait.ms", "4000")) {

@@ -136,6 +136,7 @@ final class SearchTest extends HttpTestBase {
 
     @ParameterizedTest
     @ValueSource(strings = {"none", "gzip"})
+    @Tag("slow")
     void aSearchOfManyPartsFindsEachMatchOnce(String codec) throws IOException {
         InetSocketAddress broker = startWithTopic();
         int count = 12_000;

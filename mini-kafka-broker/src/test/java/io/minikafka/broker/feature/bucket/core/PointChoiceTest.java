@@ -9,6 +9,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -21,6 +22,7 @@ final class PointChoiceTest {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 30})
+    @Tag("slow")
     void aTimeIsFoundWithFewerThanAHundredRequests(int days) {
         store = new GeneratedHistory(new TreeMap<>(), days);
         long most = 0;
