@@ -3,7 +3,7 @@ package io.minikafka.it.bucket;
 import static io.minikafka.it.bucket.ClusterNodes.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.minikafka.doubles.BrokerProcess;
+import io.minikafka.doubles.ProcessCluster;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -92,20 +92,16 @@ final class ClusterFaultsTest {
     void aDirectoryThatIsNotSharedIsNoBucket() throws IOException {
         try (ClusterNodes nodes = new ClusterNodes(folder, 2)) {
             nodes.setAll("bucket.url", "file:///proc/self/cwd/bucket");
-            try (BrokerProcess first = launchInOwnDirectory(nodes, 1);
-                    BrokerProcess second = launchInOwnDirectory(nodes, 2)) {
-                first.awaitReady();
-                second.awaitReady();
+            try (ProcessCluster processes = nodes.asProcesses()) {
+                for (int id : List.of(1, 2)) {
+                    Path own = Files.createDirectory(folder.resolve("machine-" + id));
+                    processes.node(id).wrapper(List.of("env", "-C", own.toString()));
+                }
+                processes.start(1, 2);
 
                 assertNothingIsSaved(nodes, "broker 2 does not see", "share that directory");
             }
         }
-    }
-
-    private BrokerProcess launchInOwnDirectory(ClusterNodes nodes, int id) throws IOException {
-        Path own = Files.createDirectory(folder.resolve("machine-" + id));
-        return BrokerProcess.launch(
-                List.of("env", "-C", own.toString()), BrokerProcess.classPathAndMain(), folder, nodes.options(id));
     }
 
     @Test

@@ -5,7 +5,7 @@ import static io.minikafka.it.bucket.ClusterNodes.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.minikafka.doubles.BrokerProcess;
+import io.minikafka.doubles.ProcessCluster;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -15,7 +15,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
@@ -38,7 +37,7 @@ final class ClusterHistoryTest {
     @TempDir
     private Path folder;
 
-    private final Map<Integer, BrokerProcess> processes = new TreeMap<>();
+    private ProcessCluster processes;
     private ClusterNodes nodes;
 
     /** The newest of the numbers that a cluster must never give out twice. */
@@ -51,8 +50,8 @@ final class ClusterHistoryTest {
         nodes.setAll("log.retention.check.interval.ms", "100");
         // The test moves the leaders itself, and asks broker 1 for the offsets after the restore.
         nodes.setAll("auto.leader.rebalance.enable", "false");
-        launch(IDS);
-        awaitAllReady();
+        processes = nodes.asProcesses();
+        processes.start(1, 2, 3);
         nodes.createTopic("left", "1,2,3", TIERED);
         nodes.createTopic("right", "2,3,1", TIERED);
         nodes.createTopic("jobs", "3,1,2", TIERED);
@@ -64,28 +63,7 @@ final class ClusterHistoryTest {
 
     @AfterEach
     void stopCluster() {
-        processes.values().forEach(BrokerProcess::kill); // first, because close may throw
-        processes.values().forEach(BrokerProcess::close);
-    }
-
-    private void launch(List<Integer> ids) throws IOException {
-        for (int id : ids) {
-            processes.put(
-                    id, BrokerProcess.launch(List.of(), BrokerProcess.classPathAndMain(), folder, nodes.options(id)));
-        }
-    }
-
-    /** A broker waits for the others, so the cause of a failure may be in their logs. */
-    private void awaitAllReady() {
-        try {
-            processes.values().forEach(BrokerProcess::awaitReady);
-        } catch (AssertionError e) {
-            StringBuilder logs = new StringBuilder("the cluster did not start");
-            processes.forEach((id, process) -> logs.append("\nport " + nodes.port(id)
-                    + (ProcessHandle.of(process.pid()).isPresent() ? "" : ", exit status " + process.awaitEnd()) + ": "
-                    + process.err()));
-            throw new AssertionError(logs.toString(), e);
-        }
+        processes.close();
     }
 
     @Test
@@ -97,10 +75,9 @@ final class ClusterHistoryTest {
             nextNumbers(1);
             load.start();
             load.awaitProgress();
-            processes.get(1).kill(); // the driver
+            processes.kill(1); // the driver
             nodes.save(3);
-            launch(List.of(1));
-            processes.get(1).awaitReady();
+            processes.start(1);
             nodes.insist(2, "electLeaders", "{partitions:[{topic:'left',partition:0}],preferred:true}");
             eventually()
                     .untilAsserted(() -> assertThat(nodes.values(3, "prices"))
@@ -116,7 +93,7 @@ final class ClusterHistoryTest {
             savedMs = nodes.save(2);
             load.awaitProgress();
             lost = nextNumbers(2);
-            processes.values().forEach(BrokerProcess::kill);
+            processes.killAll();
         }
         long pointMs = nodes.newestPoint().timeMs();
 
@@ -153,14 +130,14 @@ final class ClusterHistoryTest {
         for (int id : IDS) {
             ClusterNodes.delete(nodes.data(id));
         }
-        nodes.setAll("log.cleaner.backoff.ms", "3600000"); // or the reader could miss tombstones
-        launch(IDS);
-        assertThat(processes.get(1).awaitEnd()).isEqualTo(1);
-        assertThat(processes.get(1).err()).contains("mini-kafka broker restore --take-over");
+        processes.set("log.cleaner.backoff.ms=3600000"); // or the reader could miss tombstones
+        processes.launch(1, 2, 3);
+        assertThat(processes.process(1).awaitEnd()).isEqualTo(1);
+        assertThat(processes.process(1).err()).contains("mini-kafka broker restore --take-over");
 
         nodes.restore(1, "--take-over");
-        launch(List.of(1));
-        awaitAllReady();
+        processes.launch(1);
+        processes.awaitReady(1, 2, 3);
     }
 
     private void assertWholeTransactions(KafkaConsumer<String, String> consumer, Set<Integer> acknowledged) {

@@ -13,6 +13,7 @@ import io.minikafka.broker.feature.bucket.core.Bucket;
 import io.minikafka.broker.feature.bucket.core.PointHead;
 import io.minikafka.broker.feature.bucket.restore.RestoreCommand;
 import io.minikafka.broker.feature.bucket.store.FolderStore;
+import io.minikafka.doubles.ProcessCluster;
 import io.minikafka.doubles.RawClient;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -89,6 +90,18 @@ final class ClusterNodes implements AutoCloseable {
         settingsOf(id).forEach((name, value) -> words.addAll(List.of("--set", name + "=" + value)));
         words.addAll(flags);
         return words;
+    }
+
+    /** Returns the same brokers as processes, with the settings that they have now. None is started. */
+    ProcessCluster asProcesses() {
+        ProcessCluster cluster = new ProcessCluster(folder, ports);
+        for (int id = 1; id <= ports.size(); id++) {
+            ProcessCluster.Node node = cluster.node(id);
+            settingsOf(id).forEach((name, value) -> node.set(name + "=" + value));
+            node.unset("cluster.brokers"); // it passes the same addresses with --cluster
+            flags.forEach(node::flag);
+        }
+        return cluster;
     }
 
     int port(int id) {

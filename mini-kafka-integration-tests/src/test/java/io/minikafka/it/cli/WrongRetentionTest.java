@@ -9,6 +9,7 @@ import io.minikafka.broker.cluster.FreePorts;
 import io.minikafka.cli.terminal.Interrupts;
 import io.minikafka.cli.terminal.Terminals;
 import io.minikafka.doubles.BrokerProcess;
+import io.minikafka.doubles.ProcessCluster;
 import io.minikafka.doubles.RawHttp;
 import java.io.File;
 import java.io.IOException;
@@ -20,9 +21,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
-import java.util.stream.Collectors;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -33,24 +31,20 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(600)
 @Tag("process")
 final class WrongRetentionTest extends CliTestBase {
-    private static final String FOR_EVER = "log.retention.ms=-1";
     private static final String FOR_A_DAY = "'retention.ms':'86400000'";
 
-    private final List<Integer> ports = FreePorts.choose(3);
-    private final Map<Integer, BrokerProcess> brokers = new TreeMap<>();
+    private ProcessCluster cluster;
 
     @AfterEach
     void killBrokers() {
-        brokers.values().forEach(BrokerProcess::kill); // first, because close may throw
-        brokers.values().forEach(BrokerProcess::close);
+        cluster.close();
     }
 
     @Test
     void oneBrokerDeletesNothingThatTheOthersKeep() throws Exception {
-        for (int id = 1; id <= 3; id++) {
-            launch(id, BrokerProcess.classPathAndMain(), FOR_EVER);
-        }
-        brokers.values().forEach(BrokerProcess::awaitReady);
+        cluster = new ProcessCluster(folder, FreePorts.choose(3))
+                .set("log.retention.check.interval.ms=100", "offsets.topic.num.partitions=1", "log.retention.ms=-1");
+        cluster.start(1, 2, 3);
         writeOldRecord("old", "");
         write("new", FOR_A_DAY, "{value:'a'}");
 
@@ -67,24 +61,14 @@ final class WrongRetentionTest extends CliTestBase {
 
         assertKept("old", "new", "stamped");
 
-        brokers.get(3).kill();
+        cluster.kill(3);
         insist("alterConfigs", "{brokers:[{set:{'log.retention.ms':'604800000'}}]}");
 
         eventually().until(() -> Files.notExists(firstSegment(1, "old")) && Files.notExists(firstSegment(2, "old")));
     }
 
-    private void launch(int id, List<String> program, String... settings) throws IOException {
-        List<String> words = new ArrayList<>(List.of("--broker-id", "" + id, "--port", "" + ports.get(id - 1)));
-        words.addAll(List.of("--data-dir", folder.resolve("broker-" + id).toString(), "--cluster", addresses()));
-        words.addAll(
-                List.of("--set", "log.retention.check.interval.ms=100", "--set", "offsets.topic.num.partitions=1"));
-        List.of(settings).forEach(setting -> words.addAll(List.of("--set", setting)));
-        brokers.put(id, BrokerProcess.launch(List.of(), program, folder, words));
-    }
-
     private void restartSecond(int daysAhead) throws Exception {
-        brokers.get(2).terminate();
-        brokers.get(2).close();
+        cluster.stop(2);
         List<String> program = new ArrayList<>(BrokerProcess.classPathAndMain());
         URI testClasses = ShiftedClockMain.class
                 .getProtectionDomain()
@@ -95,7 +79,8 @@ final class WrongRetentionTest extends CliTestBase {
         program.set(classPath, program.get(classPath) + File.pathSeparator + Path.of(testClasses));
         program.set(program.size() - 1, ShiftedClockMain.class.getName());
         program.add("" + daysAhead);
-        launch(2, program);
+        cluster.node(2).program(program).unset("log.retention.ms");
+        cluster.launch(2);
         eventually()
                 .until(
                         () -> insist("metadata", "{topics:['old','new']}").findValuesAsText("leader"),
@@ -107,19 +92,20 @@ final class WrongRetentionTest extends CliTestBase {
         for (String topic : List.of(name + "1", name + "2")) {
             writeOldRecord(topic, FOR_A_DAY);
             eventually()
-                    .until(() -> brokers.keySet().stream().allMatch(id -> Files.notExists(firstSegment(id, topic))));
+                    .until(() -> cluster.started().stream().allMatch(id -> Files.notExists(firstSegment(id, topic))));
         }
     }
 
     private void assertKept(String... topics) {
         for (String topic : topics) {
-            brokers.keySet().forEach(id -> assertThat(firstSegment(id, topic)).isNotEmptyFile());
+            cluster.started().forEach(id -> assertThat(firstSegment(id, topic)).isNotEmptyFile());
         }
     }
 
     private void assertNamed(String name, String message) {
         eventually().untilAsserted(() -> {
-            brokers.values()
+            cluster.started().stream()
+                    .map(cluster::process)
                     .forEach(broker -> assertThat(broker.out() + broker.err()).contains(message));
             assertThat(runAsIs(
                                     "",
@@ -128,7 +114,7 @@ final class WrongRetentionTest extends CliTestBase {
                                     "doctor",
                                     "--json",
                                     "--bootstrap-server",
-                                    addresses())
+                                    cluster.addresses())
                             .out())
                     .contains(message)
                     .doesNotContain("\"check\":\"clock\",\"level\":\"ok\"");
@@ -165,15 +151,11 @@ final class WrongRetentionTest extends CliTestBase {
     }
 
     private RawHttp connect() throws IOException {
-        return new RawHttp(new InetSocketAddress(InetAddress.getLoopbackAddress(), ports.get(1)));
+        return new RawHttp(new InetSocketAddress(InetAddress.getLoopbackAddress(), cluster.port(2)));
     }
 
     private Path firstSegment(int id, String topic) {
-        return folder.resolve("broker-" + id).resolve(topic + "-0").resolve("00000000000000000000.log");
-    }
-
-    private String addresses() {
-        return ports.stream().map(port -> "127.0.0.1:" + port).collect(Collectors.joining(","));
+        return cluster.data(id).resolve(topic + "-0").resolve("00000000000000000000.log");
     }
 
     private static ConditionFactory eventually() {

@@ -1,37 +1,23 @@
 package io.minikafka.it.clients;
 
-import io.minikafka.doubles.BrokerProcess;
+import io.minikafka.doubles.ProcessCluster;
 import io.minikafka.doubles.StablePort;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 
 /** A broker as users start it, on a folder and a port that stay the same through restarts. */
 public final class RestartedBroker implements AutoCloseable {
-    private final Path data;
-    private final List<String> words = new ArrayList<>();
-    private final int port;
-    private BrokerProcess process;
+    private final ProcessCluster broker;
 
     /** {@code settings} are of the form {@code key=value}. */
     public RestartedBroker(Path folder, String... settings) throws IOException {
-        this(folder, 1, freePort(), List.of(settings));
-    }
-
-    /** One broker of several, which have to know each other's ports. */
-    public RestartedBroker(Path folder, int id, int port, List<String> settings) {
-        this.data = folder.resolve("data");
-        this.port = port;
-        words.addAll(List.of("--broker-id", Integer.toString(id), "--port", Integer.toString(port)));
-        for (String setting : settings) {
-            words.addAll(List.of("--set", setting));
-        }
+        broker = new ProcessCluster(folder, List.of(freePort())).set(settings);
+        broker.node(1).data(folder.resolve("data"));
     }
 
     private static int freePort() throws IOException {
@@ -46,34 +32,27 @@ public final class RestartedBroker implements AutoCloseable {
 
     /** Returns the milliseconds until it said that it is ready. */
     public long start() {
-        close(); // reports a failed assertion of the previous process
         long began = System.nanoTime();
-        try {
-            process = BrokerProcess.start(data, words.toArray(new String[0]));
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        broker.start(1);
         return Duration.ofNanos(System.nanoTime() - began).toMillis();
     }
 
     public String address() {
-        return "127.0.0.1:" + port;
+        return broker.addresses();
     }
 
     /** kill -9. */
     public void kill() {
-        process.kill();
+        broker.killAll();
     }
 
     /** SIGTERM: a clean stop. Returns its exit status. */
     public int stop() {
-        return process.terminate();
+        return broker.process(1).terminate();
     }
 
     @Override
     public void close() {
-        if (process != null) {
-            process.close();
-        }
+        broker.close();
     }
 }

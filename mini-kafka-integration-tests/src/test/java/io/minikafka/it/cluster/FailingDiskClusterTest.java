@@ -1,9 +1,12 @@
 package io.minikafka.it.cluster;
 
-import static io.minikafka.it.cluster.ProcessCluster.eventually;
+import static io.minikafka.it.cluster.Operator.awaitInSync;
+import static io.minikafka.it.cluster.Operator.eventually;
+import static io.minikafka.it.cluster.Operator.get;
+import static io.minikafka.it.cluster.Operator.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.minikafka.doubles.BrokerProcess;
+import io.minikafka.doubles.ProcessCluster;
 import io.minikafka.it.AcknowledgedRecords;
 import io.minikafka.it.FailingDisk;
 import io.minikafka.it.compatibility.KafkaClients;
@@ -50,7 +53,7 @@ final class FailingDiskClusterTest {
 
     @BeforeEach
     void choosePorts() {
-        cluster = new ProcessCluster(folder);
+        cluster = Operator.newCluster(folder);
     }
 
     @AfterEach
@@ -71,7 +74,7 @@ final class FailingDiskClusterTest {
         victim = broker;
         healthy = Stream.of(1, 2, 3).filter(id -> id != victim).toList();
         disk = FailingDisk.mountAt(folder.resolve("broker-" + victim));
-        cluster.start(BrokerProcess.classPathAndMain(), 1, 2, 3);
+        cluster.start(1, 2, 3);
         clients = new KafkaClients(cluster.addresses(healthy));
         producer = clients.producer();
     }
@@ -90,7 +93,7 @@ final class FailingDiskClusterTest {
         }
         AcknowledgedRecords records = new AcknowledgedRecords(topic, partitions);
         records.write(producer, 100);
-        cluster.awaitInSync();
+        awaitInSync(cluster);
         return records;
     }
 
@@ -129,16 +132,16 @@ final class FailingDiskClusterTest {
 
         eventually()
                 .untilAsserted(() -> assertThat(
-                                cluster.run(healthy.get(0), "doctor", "").out())
+                                run(cluster, healthy.get(0), "doctor", "").out())
                         .contains("the disk of broker " + victim + " hangs"));
         eventually()
                 .untilAsserted(() -> assertThat(
-                                cluster.get(healthy.get(0), "/metrics") + cluster.get(healthy.get(1), "/metrics"))
+                                get(cluster, healthy.get(0), "/metrics") + get(cluster, healthy.get(1), "/metrics"))
                         .contains("minikafka_disk_hanging{broker=\"" + victim + "\"} 1"));
 
         disk.set(FailingDisk.Mode.NORMAL);
 
-        cluster.awaitInSync();
+        awaitInSync(cluster);
         records.write(producer, 10);
         records.assertAllAreRead(clients);
     }
@@ -180,8 +183,8 @@ final class FailingDiskClusterTest {
         cluster.kill(victim);
         records.write(producer, 50);
         disk.reboot();
-        cluster.start(BrokerProcess.classPathAndMain(), victim);
-        cluster.awaitInSync();
+        cluster.start(victim);
+        awaitInSync(cluster);
 
         awaitRepair("orders");
         records.assertAllAreRead(clients);

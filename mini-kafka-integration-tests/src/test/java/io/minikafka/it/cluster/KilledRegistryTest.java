@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.minikafka.broker.cluster.FreePorts;
 import io.minikafka.common.formats.WireFormat;
-import io.minikafka.doubles.BrokerProcess;
+import io.minikafka.doubles.ProcessCluster;
 import io.minikafka.doubles.RawClient;
 import java.io.IOException;
 import java.net.SocketTimeoutException;
@@ -15,12 +15,11 @@ import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -35,20 +34,24 @@ final class KilledRegistryTest {
     @TempDir
     private Path folder;
 
-    private final Map<Integer, BrokerProcess> brokers = new TreeMap<>();
+    private ProcessCluster cluster;
+
+    @BeforeEach
+    void start() {
+        cluster = new ProcessCluster(folder, FreePorts.choose(3));
+        cluster.start(1, 2, 3);
+    }
 
     @AfterEach
     void stop() {
-        brokers.values().forEach(BrokerProcess::kill); // first, because close may throw
-        brokers.values().forEach(BrokerProcess::close);
+        cluster.close();
     }
 
     @Test
     void eachAnsweredIdKeepsItsSchemaOnEveryBroker() throws Exception {
-        startCluster();
         int leader = awaitReplicatedTopic();
         Map<Integer, Integer> sizes = new ConcurrentHashMap<>(); // by id
-        try (RawClient client = brokers.get(leader % 3 + 1).connect()) {
+        try (RawClient client = cluster.process(leader % 3 + 1).connect()) {
             AtomicInteger last = new AtomicInteger(Integer.MAX_VALUE);
             CompletableFuture<Void> registering = CompletableFuture.runAsync(
                     () -> {
@@ -61,14 +64,14 @@ final class KilledRegistryTest {
                     task -> new Thread(task, "registering").start());
             await().atMost(LIMIT).until(() -> sizes.size() >= 10 || registering.isDone());
 
-            brokers.get(leader).kill();
+            cluster.kill(leader);
             last.set(sizes.size() + 10);
 
             registering.get();
         }
 
         for (int id : List.of(leader % 3 + 1, (leader + 1) % 3 + 1)) {
-            try (RawClient client = brokers.get(id).connect()) {
+            try (RawClient client = cluster.process(id).connect()) {
                 sizes.forEach((schemaId, size) -> await().atMost(LIMIT)
                         .pollDelay(Duration.ZERO)
                         .untilAsserted(() -> assertDecodes(client, schemaId, size)));
@@ -76,29 +79,9 @@ final class KilledRegistryTest {
         }
     }
 
-    private void startCluster() throws IOException {
-        List<Integer> ports = FreePorts.choose(3);
-        String all = ports.stream().map(port -> "127.0.0.1:" + port).collect(Collectors.joining(","));
-        for (int id = 1; id <= 3; id++) {
-            brokers.put(
-                    id,
-                    BrokerProcess.launch(
-                            folder,
-                            "--broker-id",
-                            "" + id,
-                            "--port",
-                            "" + ports.get(id - 1),
-                            "--data-dir",
-                            folder.resolve("broker-" + id).toString(),
-                            "--cluster",
-                            all));
-        }
-        brokers.values().forEach(BrokerProcess::awaitReady);
-    }
-
     /** Returns its leader. */
     private int awaitReplicatedTopic() throws IOException {
-        try (RawClient client = brokers.get(1).connect()) {
+        try (RawClient client = cluster.process(1).connect()) {
             return await().atMost(LIMIT)
                     .until(
                             () -> {

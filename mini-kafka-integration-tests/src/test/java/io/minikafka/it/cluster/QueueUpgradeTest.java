@@ -1,8 +1,13 @@
 package io.minikafka.it.cluster;
 
+import static io.minikafka.it.cluster.Operator.awaitInSync;
+import static io.minikafka.it.cluster.Operator.eventually;
+import static io.minikafka.it.cluster.Operator.ok;
+import static io.minikafka.it.cluster.Operator.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.minikafka.doubles.BrokerProcess;
+import io.minikafka.doubles.ProcessCluster;
 import io.minikafka.it.cli.CliTestBase;
 import io.minikafka.it.cli.Ran;
 import java.nio.file.Path;
@@ -29,40 +34,41 @@ final class QueueUpgradeTest {
 
     @Test
     void eachDeadLetterIsCopiedOnceByWhicheverReleaseIsAsked(@TempDir Path folder) throws Exception {
-        try (ProcessCluster cluster = new ProcessCluster(folder)) {
+        try (ProcessCluster cluster = Operator.newCluster(folder)) {
             cluster.start(old, 1, 2, 3);
-            assertThat(cluster.ok(1, "queues create mailers mails -p 3 -r 3")).contains("was created");
+            assertThat(ok(cluster, 1, "queues create mailers mails -p 3 -r 3")).contains("was created");
             die(cluster, 0, 8, 0);
-            assertThat(cluster.ok(2, "queues dead-letters mailers --where offset>5"))
+            assertThat(ok(cluster, 2, "queues dead-letters mailers --where offset>5"))
                     .hasLineCount(3);
-            assertThat(cluster.ok(3, "queues discard mailers --at 0:1 --yes")).contains("1 dead letter discarded");
-            assertThat(cluster.ok(1, "queues redrive mailers --max 3")).startsWith("3 dead letters copied");
+            assertThat(ok(cluster, 3, "queues discard mailers --at 0:1 --yes")).contains("1 dead letter discarded");
+            assertThat(ok(cluster, 1, "queues redrive mailers --max 3")).startsWith("3 dead letters copied");
             awaitCounts(cluster, 3, 4);
 
-            cluster.awaitInSync();
+            awaitInSync(cluster);
             cluster.stop(1);
             cluster.start(BrokerProcess.classPathAndMain(), 1);
-            cluster.awaitInSync();
+            awaitInSync(cluster);
             String request = "{\"groupId\":\"mailers\",\"action\":\"retry\"}";
-            assertThat(cluster.ok(1, "rpc settleDeadLetters " + request + " --json"))
+            assertThat(ok(cluster, 1, "rpc settleDeadLetters " + request + " --json"))
                     .contains("\"records\":4");
             awaitCounts(cluster, 7, 0);
 
             die(cluster, 8, 48, 350_000);
             CompletableFuture<Ran> redrive = CompletableFuture.supplyAsync(
-                    () -> cluster.run(1, "queues redrive mailers --timeout 10s", ""), task -> new Thread(task).start());
-            ProcessCluster.eventually()
+                    () -> run(cluster, 1, "queues redrive mailers --timeout 10s", ""),
+                    task -> new Thread(task).start());
+            eventually()
                     .pollInterval(Duration.ofMillis(10))
                     .until(() -> redrive.isDone()
-                            || cluster.ok(2, "transactions list").matches("(?is).*ongoing.*"));
+                            || ok(cluster, 2, "transactions list").matches("(?is).*ongoing.*"));
             cluster.kill(1);
             Ran killed = redrive.join();
             assertThat(killed.status() == 0 ? killed.out() : killed.err())
                     .containsPattern("^40 dead letters copied|stopped after [0-9]+ of 40 .* run the command again");
-            ProcessCluster.eventually().untilAsserted(() -> cluster.ok(2, "queues redrive mailers"));
+            eventually().untilAsserted(() -> ok(cluster, 2, "queues redrive mailers"));
 
             awaitCounts(cluster, 47, 0);
-            assertThat(cluster.run(2, "consume mails --json --isolation-level read_committed", "")
+            assertThat(run(cluster, 2, "consume mails --json --isolation-level read_committed", "")
                             .json())
                     .map(job -> job.get("key").asInt())
                     .containsExactlyInAnyOrderElementsOf(IntStream.range(0, 48)
@@ -73,8 +79,8 @@ final class QueueUpgradeTest {
     }
 
     private static void awaitCounts(ProcessCluster cluster, int ready, int pending) {
-        ProcessCluster.eventually()
-                .untilAsserted(() -> assertThat(cluster.ok(2, "queues list"))
+        eventually()
+                .untilAsserted(() -> assertThat(ok(cluster, 2, "queues list"))
                         .containsPattern("mailers +mails +0 +" + ready + " +0 +0 +" + pending + " "));
     }
 
@@ -84,6 +90,6 @@ final class QueueUpgradeTest {
                         + "{'key':'__dlq.errors.group','value':'mailers'},{'key':'__dlq.errors.topic','value':'mails'},"
                         + "{'key':'__dlq.errors.partition','value':'" + key % 3 + "'}]}\n")
                 .collect(Collectors.joining());
-        CliTestBase.ok(cluster.run(2, "produce dlq.mails --json", lines.replace('\'', '"')));
+        CliTestBase.ok(run(cluster, 2, "produce dlq.mails --json", lines.replace('\'', '"')));
     }
 }

@@ -4,16 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.minikafka.broker.cluster.FreePorts;
-import io.minikafka.doubles.BrokerProcess;
+import io.minikafka.doubles.ProcessCluster;
 import io.minikafka.doubles.RawClient;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
-import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -26,52 +24,34 @@ final class RepairProcessTest {
     @TempDir
     private Path folder;
 
-    private final List<Integer> ports = FreePorts.choose(3);
-    private final Map<Integer, BrokerProcess> brokers = new TreeMap<>();
+    private ProcessCluster cluster;
+
+    @BeforeEach
+    void start() {
+        cluster = new ProcessCluster(folder, FreePorts.choose(3));
+        cluster.start(1, 2, 3);
+    }
 
     @AfterEach
     void stop() {
-        brokers.values().forEach(BrokerProcess::kill); // first, because close may throw
-        brokers.values().forEach(BrokerProcess::close);
-    }
-
-    private void start(int... ids) throws IOException {
-        String all = ports.stream().map(port -> "127.0.0.1:" + port).collect(Collectors.joining(","));
-        for (int id : ids) {
-            brokers.put(
-                    id,
-                    BrokerProcess.launch(
-                            folder,
-                            "--broker-id",
-                            "" + id,
-                            "--port",
-                            "" + ports.get(id - 1),
-                            "--data-dir",
-                            folder.resolve("broker-" + id).toString(),
-                            "--cluster",
-                            all));
-        }
-        brokers.values().forEach(BrokerProcess::awaitReady);
+        cluster.close();
     }
 
     @Test
     void itCopiesTheRecordsAgainAndThenLeads() throws IOException {
-        start(1, 2, 3);
-        try (RawClient client = brokers.get(2).connect()) {
+        try (RawClient client = cluster.process(2).connect()) {
             DamagedTopic oldest = new DamagedTopic(folder, "oldest").write(client);
             DamagedTopic traceless = new DamagedTopic(folder, "traceless").write(client);
             DamagedTopic middle = new DamagedTopic(folder, "middle").write(client);
             DamagedTopic bit = new DamagedTopic(folder, "bit").write(client);
-            try (BrokerProcess first = brokers.remove(1)) {
-                first.terminate();
-            }
+            cluster.stop(1);
             Files.delete(oldest.segment(1, 0));
             Files.delete(oldest.segment(1, 20));
             traceless.deleteWithIndexes(1, 0);
             Files.delete(middle.segment(1, 40));
             bit.flip(1, 20, 100);
 
-            start(1);
+            cluster.start(1);
 
             for (DamagedTopic topic : List.of(oldest, traceless, middle, bit)) {
                 await().atMost(DamagedTopic.LIMIT)

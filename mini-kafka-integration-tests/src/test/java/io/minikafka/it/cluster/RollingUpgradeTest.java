@@ -1,9 +1,13 @@
 package io.minikafka.it.cluster;
 
-import static io.minikafka.it.cluster.ProcessCluster.eventually;
+import static io.minikafka.it.cluster.Operator.awaitInSync;
+import static io.minikafka.it.cluster.Operator.eventually;
+import static io.minikafka.it.cluster.Operator.ok;
+import static io.minikafka.it.cluster.Operator.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.minikafka.doubles.BrokerProcess;
+import io.minikafka.doubles.ProcessCluster;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -43,22 +47,22 @@ final class RollingUpgradeTest {
 
     @Test
     void clientsWorkInEachMixOfReleasesAndABrokerCanReturnToTheOldOne() throws Exception {
-        try (ProcessCluster cluster = new ProcessCluster(folder)) {
+        try (ProcessCluster cluster = Operator.newCluster(folder)) {
             cluster.start(old, 1, 2, 3);
-            cluster.ok(1, "topics create orders -r 3 -p " + PARTITIONS);
+            ok(cluster, 1, "topics create orders -r 3 -p " + PARTITIONS);
             writeAndRead(cluster);
-            eventually().untilAsserted(() -> cluster.ok(1, "cluster can-stop 1"));
-            assertThat(cluster.ok(1, "cluster remove 3 --dry-run")).startsWith("would move 0 replicas");
+            eventually().untilAsserted(() -> ok(cluster, 1, "cluster can-stop 1"));
+            assertThat(ok(cluster, 1, "cluster remove 3 --dry-run")).startsWith("would move 0 replicas");
 
             restart(cluster, 1, current);
-            eventually().untilAsserted(() -> cluster.ok(3, "cluster can-stop 2"));
+            eventually().untilAsserted(() -> ok(cluster, 3, "cluster can-stop 2"));
             restart(cluster, 2, current);
             restart(cluster, 2, old);
             restart(cluster, 3, current);
             restart(cluster, 2, current);
 
-            assertThat(cluster.ok(2, "consume orders").lines()).containsExactlyInAnyOrderElementsOf(written);
-            eventually().untilAsserted(() -> cluster.ok(2, "cluster can-stop 1"));
+            assertThat(ok(cluster, 2, "consume orders").lines()).containsExactlyInAnyOrderElementsOf(written);
+            eventually().untilAsserted(() -> ok(cluster, 2, "cluster can-stop 1"));
         }
         try (Stream<Path> files = Files.walk(folder)) {
             assertThat(files.map(file -> file.getFileName().toString()))
@@ -70,39 +74,40 @@ final class RollingUpgradeTest {
     /** The old broker drops {@code loseData} when it forwards the request, and reads a partition with a factor of its own. */
     @Test
     void aDeadBrokerWithTheLastReplicaIsRemovedThroughAnOldBroker() throws Exception {
-        try (ProcessCluster cluster = new ProcessCluster(folder)) {
+        try (ProcessCluster cluster = Operator.newCluster(folder)) {
             cluster.start(current, 1, 2, 3);
             cluster.start(old, 4);
-            cluster.ok(1, "topics create orders -r 2 -p 2");
-            cluster.ok(1, "cluster move orders-0 --to 3");
+            ok(cluster, 1, "topics create orders -r 2 -p 2");
+            ok(cluster, 1, "cluster move orders-0 --to 3");
             eventually()
                     .untilAsserted(() -> assertThat(
-                                    cluster.run(1, "cluster can-stop 3", "").out())
+                                    run(cluster, 1, "cluster can-stop 3", "").out())
                             .contains("unavoidable: orders-0")
                             .doesNotContain("no controller"));
             cluster.stop(3);
             eventually()
-                    .untilAsserted(() -> assertThat(cluster.run(4, "cluster remove 3 --dry-run", "")
+                    .untilAsserted(() -> assertThat(run(cluster, 4, "cluster remove 3 --dry-run", "")
                                     .err())
                             .contains("is dead and has the only complete replica of orders-0"));
 
-            assertThat(cluster.ok(4, "cluster remove 3 --lose-data -y")).contains("does not belong");
+            assertThat(ok(cluster, 4, "cluster remove 3 --lose-data -y")).contains("does not belong");
         }
     }
 
     /** While the broker is down, each write needs both others, whichever releases they have. */
     private void restart(ProcessCluster cluster, int id, List<String> program) throws Exception {
-        cluster.awaitInSync();
+        awaitInSync(cluster);
         cluster.stop(id);
         writeAndRead(cluster);
         cluster.start(program, id);
-        cluster.awaitInSync();
+        awaitInSync(cluster);
     }
 
     /** Writes a transaction to all partitions. A group must read exactly that, after its committed offsets. */
     private void writeAndRead(ProcessCluster cluster) {
         List<String> values = new ArrayList<>();
-        Map<String, Object> settings = Map.of("bootstrap.servers", cluster.bootstrap(), "transactional.id", "till");
+        Map<String, Object> settings =
+                Map.of("bootstrap.servers", cluster.addresses(cluster.started()), "transactional.id", "till");
         try (KafkaProducer<String, String> producer =
                 new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer())) {
             producer.initTransactions();
@@ -120,7 +125,7 @@ final class RollingUpgradeTest {
     private static List<String> read(ProcessCluster cluster) {
         List<String> values = new ArrayList<>();
         Map<String, Object> settings = Map.of(
-                "bootstrap.servers", cluster.bootstrap(),
+                "bootstrap.servers", cluster.addresses(cluster.started()),
                 "group.id", "billing",
                 "group.protocol", "consumer",
                 "isolation.level", "read_committed",

@@ -11,6 +11,7 @@ import io.minikafka.common.error.ErrorCode;
 import io.minikafka.common.tls.TrustStore;
 import io.minikafka.consumer.MiniKafkaConsumer;
 import io.minikafka.doubles.BrokerProcess;
+import io.minikafka.doubles.ProcessCluster;
 import io.minikafka.doubles.RawClient;
 import io.minikafka.doubles.RawHttp;
 import io.minikafka.it.clients.Clients;
@@ -33,11 +34,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Collectors;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLParameters;
@@ -68,23 +66,23 @@ final class SecureClusterTest {
     @TempDir
     private static Path folder;
 
-    private static final Map<Integer, BrokerProcess> BROKERS = new TreeMap<>();
-    private static List<Integer> ports;
+    private static ProcessCluster cluster;
     private static String admin;
     private static String ann;
 
     @BeforeAll
     static void startCluster() throws Exception {
-        ports = FreePorts.choose(IDS.size());
+        cluster = new ProcessCluster(folder, FreePorts.choose(IDS.size()))
+                .set("cluster.keystore.location=" + folder.resolve("cluster.p12"), "offsets.topic.num.partitions=4");
+        IDS.forEach(id -> cluster.node(id).flag("--secure"));
+        cluster.node(2).program(BrokerProcess.withNativeTls());
+        cluster.node(3).program(BrokerProcess.withNativeTls());
         ClusterKey.make(folder.resolve("cluster.p12"), folder.resolve("cluster.pem"));
-        for (int id : IDS) {
-            launch(id);
-        }
-        BROKERS.values().forEach(BrokerProcess::awaitReady);
-        assertThat(BROKERS.get(2).err()).contains("netty-tcnative encrypts connections");
-        assertThat(BROKERS.get(2).out()).contains("TLS certificate " + folder.resolve("cluster.pem"));
+        cluster.start(1, 2, 3);
+        assertThat(cluster.process(2).err()).contains("netty-tcnative encrypts connections");
+        assertThat(cluster.process(2).out()).contains("TLS certificate " + folder.resolve("cluster.pem"));
         List<Path> passwords = IDS.stream()
-                .map(id -> data(id).resolve("admin-password"))
+                .map(id -> cluster.data(id).resolve("admin-password"))
                 .filter(Files::exists)
                 .toList();
         assertThat(passwords).as("the first user is made once").hasSize(1);
@@ -115,39 +113,7 @@ final class SecureClusterTest {
 
     @AfterAll
     static void stopCluster() {
-        BROKERS.values().forEach(BrokerProcess::kill); // first, because close may throw
-        BROKERS.values().forEach(BrokerProcess::close);
-    }
-
-    private static Path data(int id) {
-        return folder.resolve("broker-" + id);
-    }
-
-    private static String addresses() {
-        return ports.stream().map(port -> "127.0.0.1:" + port).collect(Collectors.joining(","));
-    }
-
-    private static void launch(int id) throws IOException {
-        BROKERS.put(
-                id,
-                BrokerProcess.launch(
-                        List.of(),
-                        id == 1 ? BrokerProcess.classPathAndMain() : BrokerProcess.withNativeTls(),
-                        folder,
-                        List.of(
-                                "--broker-id",
-                                Integer.toString(id),
-                                "--port",
-                                Integer.toString(ports.get(id - 1)),
-                                "--data-dir",
-                                data(id).toString(),
-                                "--cluster",
-                                addresses(),
-                                "--secure",
-                                "--set",
-                                "cluster.keystore.location=" + folder.resolve("cluster.p12"),
-                                "--set",
-                                "offsets.topic.num.partitions=4")));
+        cluster.close();
     }
 
     private static SSLContext trusting() throws IOException, GeneralSecurityException {
@@ -160,7 +126,7 @@ final class SecureClusterTest {
     /** Each request pretends to come from a broker that speaks for admin, which must have no effect. */
     private static HttpResponse<String> http(int broker, String login, String path, String body) throws Exception {
         HttpRequest.Builder request = HttpRequest.newBuilder(
-                        URI.create("https://127.0.0.1:" + ports.get(broker - 1) + path))
+                        URI.create("https://127.0.0.1:" + cluster.port(broker) + path))
                 .header("Content-Type", "application/json")
                 .header(
                         "Mini-Kafka-User",
@@ -281,18 +247,18 @@ final class SecureClusterTest {
         requireNoError(rpc(2, admin, "createTopics", "{topics:[{name:'orders',partitions:1,replicationFactor:3}]}"));
         await().atMost(LIMIT).until(() -> partition("orders").get("isr").size() == IDS.size());
         try (MiniKafkaProducer<String, String> producer =
-                new Clients(addresses()).producer(login("acks", "all", "linger.ms", "0"))) {
+                new Clients(cluster.addresses()).producer(login("acks", "all", "linger.ms", "0"))) {
             int leader = partition("orders").get("leader").asInt();
             for (int i = 0; i < 100; i++) {
                 if (i == 50) {
-                    BROKERS.get(leader).kill();
+                    cluster.kill(leader);
                 }
                 producer.send(new ProducerRecord<>("orders", 0, null, "" + i)).get(60, TimeUnit.SECONDS);
             }
-            launch(leader);
-            BROKERS.get(leader).awaitReady();
+            cluster.start(leader);
         }
-        try (MiniKafkaConsumer<String, String> consumer = new Clients(addresses()).consumer(login("group.id", "g"))) {
+        try (MiniKafkaConsumer<String, String> consumer =
+                new Clients(cluster.addresses()).consumer(login("group.id", "g"))) {
             consumer.subscribe(List.of("orders"));
             List<String> read = new ArrayList<>();
             await().atMost(LIMIT).until(() -> {
@@ -348,7 +314,7 @@ final class SecureClusterTest {
     /** The codes of the errors, or 0, with which one connection of a client answers. */
     private static List<Integer> codes(List<List<String>> calls) throws Exception {
         List<Integer> codes = new ArrayList<>();
-        try (SSLSocket socket = (SSLSocket) trusting().getSocketFactory().createSocket("127.0.0.1", ports.get(0))) {
+        try (SSLSocket socket = (SSLSocket) trusting().getSocketFactory().createSocket("127.0.0.1", cluster.port(1))) {
             socket.setSoTimeout(30_000);
             DataInputStream in = new DataInputStream(socket.getInputStream());
             for (List<String> call : calls) {
@@ -381,7 +347,7 @@ final class SecureClusterTest {
 
     /** Sends bytes in a TLS connection that begins as one of a broker does. Returns the first byte of the answer. */
     private static int answer(SSLContext context, String protocol, byte[] request) throws IOException {
-        try (SSLSocket socket = (SSLSocket) context.getSocketFactory().createSocket("127.0.0.1", ports.get(0))) {
+        try (SSLSocket socket = (SSLSocket) context.getSocketFactory().createSocket("127.0.0.1", cluster.port(1))) {
             socket.setSoTimeout(30_000);
             SSLParameters parameters = socket.getSSLParameters();
             parameters.setApplicationProtocols(new String[] {protocol});
@@ -418,7 +384,7 @@ final class SecureClusterTest {
     /** As before the cluster had a key. */
     @Test
     void withoutTlsNobodyReachesTheMetadataLog() throws IOException {
-        try (RawHttp client = new RawHttp(new InetSocketAddress(InetAddress.getLoopbackAddress(), ports.get(0)))) {
+        try (RawHttp client = new RawHttp(new InetSocketAddress(InetAddress.getLoopbackAddress(), cluster.port(1)))) {
             client.send(new String(HTTP2, StandardCharsets.US_ASCII));
             assertThat(new String(client.readAll(), StandardCharsets.US_ASCII)).contains("this port speaks HTTP/1.1");
         }

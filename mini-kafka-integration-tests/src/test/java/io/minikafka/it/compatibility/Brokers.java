@@ -1,6 +1,6 @@
 package io.minikafka.it.compatibility;
 
-import io.minikafka.it.clients.RestartedBroker;
+import io.minikafka.doubles.ProcessCluster;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,6 +25,28 @@ public final class Brokers implements AutoCloseable {
 
     private final List<TestedBroker> all;
 
+    private record Member(ProcessCluster cluster, int id) implements TestedBroker {
+        @Override
+        public void start() {
+            cluster.start(id);
+        }
+
+        @Override
+        public void kill() {
+            cluster.process(id).kill();
+        }
+
+        @Override
+        public String address() {
+            return cluster.addresses(List.of(id));
+        }
+
+        @Override
+        public void close() {
+            cluster.close();
+        }
+    }
+
     private Brokers(List<TestedBroker> all) {
         this.all = all;
     }
@@ -36,16 +58,13 @@ public final class Brokers implements AutoCloseable {
 
     /** Ours, not yet started. */
     public static Brokers mini(Path folder, int count, String... settings) throws IOException {
-        List<Integer> ports = freePorts(count);
-        List<String> common = new ArrayList<>(QUICK);
-        if (count > 1) {
-            common.add("cluster.brokers="
-                    + ports.stream().map(port -> "127.0.0.1:" + port).collect(Collectors.joining(",")));
-        }
-        common.addAll(List.of(settings));
+        ProcessCluster cluster = new ProcessCluster(folder, freePorts(count))
+                .set(QUICK.toArray(new String[0]))
+                .set(settings);
         List<TestedBroker> all = new ArrayList<>();
         for (int id = 1; id <= count; id++) {
-            all.add(TestedBroker.of(new RestartedBroker(folderOf(folder, id), id, ports.get(id - 1), common)));
+            cluster.node(id).data(folderOf(folder, id).resolve("data"));
+            all.add(new Member(cluster, id));
         }
         return new Brokers(all);
     }

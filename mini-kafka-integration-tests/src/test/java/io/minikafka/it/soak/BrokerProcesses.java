@@ -8,18 +8,16 @@ import io.minikafka.common.api.CreateTopics;
 import io.minikafka.common.api.DescribeCluster;
 import io.minikafka.common.api.Metadata;
 import io.minikafka.doubles.BrokerProcess;
+import io.minikafka.doubles.ProcessCluster;
 import io.minikafka.doubles.RawClient;
 import io.minikafka.it.clients.Admin;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
@@ -30,19 +28,28 @@ final class BrokerProcesses implements AutoCloseable {
     private static final int REPLICAS = 3;
 
     private final List<Integer> ids;
-    private final Path folder;
-    private final Optional<CutNetwork> network;
-    private final List<Integer> ports;
-    private final Map<Integer, BrokerProcess> running = new TreeMap<>();
+    private final ProcessCluster cluster;
     private final Optional<SmallDisk> smallDisk;
 
     /** @param network for one broker more than {@code count}; if empty, they are at 127.0.0.1, and no disk gets full */
     BrokerProcesses(Path folder, int count, Optional<CutNetwork> network) throws IOException {
         this.ids = IntStream.rangeClosed(1, count).boxed().toList();
-        this.folder = folder;
-        this.network = network;
-        this.ports = FreePorts.choose(count + 1);
-        this.smallDisk = network.isPresent() ? Optional.of(new SmallDisk(disk(count))) : Optional.empty();
+        this.cluster = new ProcessCluster(folder, FreePorts.choose(count + 1), count)
+                .set(
+                        "protected.mode=" + network.isEmpty(),
+                        "log.segment.bytes=1048576",
+                        "offsets.topic.num.partitions=4");
+        List<String> program = new ArrayList<>(List.of("-Xmx192m"));
+        program.addAll(BrokerProcess.classPathAndMain());
+        for (int id = 1; id <= count + 1; id++) {
+            ProcessCluster.Node node = cluster.node(id).program(program).data(folder.resolve("disk-" + id + "/data"));
+            if (network.isPresent()) {
+                node.host(network.get().host(id)).wrapper(network.get().wrapper(id));
+            }
+        }
+        this.smallDisk = network.isPresent()
+                ? Optional.of(new SmallDisk(cluster.data(count).getParent()))
+                : Optional.empty();
     }
 
     /** Of those that belong to the cluster from the beginning. */
@@ -55,21 +62,13 @@ final class BrokerProcesses implements AutoCloseable {
         return ids.size() + 1;
     }
 
-    private String host(int id) {
-        return network.map(cut -> cut.host(id)).orElse("127.0.0.1");
-    }
-
     /** Of all brokers, for clients. */
     String addresses() {
-        return ids.stream().map(id -> host(id) + ":" + ports.get(id - 1)).collect(Collectors.joining(","));
-    }
-
-    private Path disk(int id) {
-        return folder.resolve("disk-" + id);
+        return cluster.addresses();
     }
 
     Path data(int id) {
-        return disk(id).resolve("data");
+        return cluster.data(id);
     }
 
     /** Of the last broker. */
@@ -83,58 +82,32 @@ final class BrokerProcesses implements AutoCloseable {
 
     /** Starts these brokers together, and returns when they are ready. */
     void start(List<Integer> ids) {
-        ids.forEach(this::launch);
-        ids.forEach(id -> running.get(id).awaitReady());
+        cluster.start(ids.stream().mapToInt(id -> id).toArray());
         ids.forEach(id -> System.err.println(
-                "  broker " + id + " started in " + running.get(id).ready().group("ms") + " ms"));
-    }
-
-    private void launch(int id) {
-        if (running.containsKey(id)) {
-            running.remove(id).close(); // reports a failed assertion of the previous process
-        }
-        List<String> program = new ArrayList<>(List.of("-Xmx192m"));
-        program.addAll(BrokerProcess.classPathAndMain());
-        List<String> words = List.of(
-                "--broker-id", Integer.toString(id),
-                "--host", host(id),
-                "--port", Integer.toString(ports.get(id - 1)),
-                "--data-dir", data(id).toString(),
-                "--cluster", addresses(),
-                "--set", "protected.mode=" + network.isEmpty(),
-                "--set", "log.segment.bytes=1048576",
-                "--set", "offsets.topic.num.partitions=4");
-        try {
-            List<String> wrapper = network.map(cut -> cut.wrapper(id)).orElse(List.of());
-            running.put(id, BrokerProcess.launch(wrapper, program, folder, words));
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+                "  broker " + id + " started in " + cluster.process(id).ready().group("ms") + " ms"));
     }
 
     /** kill -9. */
     void kill(int id) {
-        running.get(id).kill();
+        cluster.process(id).kill();
     }
 
     void pause(int id) {
-        running.get(id).pause();
+        cluster.process(id).pause();
     }
 
     void resume(int id) {
-        running.get(id).resume();
+        cluster.process(id).resume();
     }
 
     /** SIGTERM. Returns the exit status. */
     int stop(int id) {
-        return running.get(id).terminate();
+        return cluster.process(id).terminate();
     }
 
     /** Waits until a broker that was removed from the cluster has ended, and deletes what it leaves. */
     void awaitRemoval(int id) throws IOException {
-        try (BrokerProcess removed = running.remove(id)) {
-            removed.awaitEnd();
-        }
+        cluster.process(id).awaitEnd();
         BrokerFiles.delete(data(id));
     }
 
@@ -184,7 +157,7 @@ final class BrokerProcesses implements AutoCloseable {
     }
 
     private boolean knowsInSync(int id, String topic) throws IOException {
-        try (RawClient client = running.get(id).connect()) {
+        try (RawClient client = cluster.process(id).connect()) {
             JsonNode partitions = client.call("metadata", "{\"topics\":[\"" + topic + "\"]}")
                     .envelope()
                     .at("/result/topics/0/partitions");
@@ -197,8 +170,8 @@ final class BrokerProcesses implements AutoCloseable {
 
     @Override
     public void close() {
-        running.values().forEach(BrokerProcess::kill);
+        cluster.killAll();
         smallDisk.ifPresent(SmallDisk::close);
-        running.values().forEach(BrokerProcess::close); // last, because it may throw
+        cluster.close(); // last, because it may throw
     }
 }
