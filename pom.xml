@@ -228,16 +228,16 @@
         <maven.compiler.release>17</maven.compiler.release>
         <maven.compiler.testRelease>17</maven.compiler.testRelease>
 
-        <netty.version>4.2.20.Final</netty.version>
+        <netty.version>4.2.21.Final</netty.version>
         <!-- As Spring Boot 3.5.16 manages it: the clients are tested with it too. -->
         <netty41.version>4.1.135.Final</netty41.version>
-        <jackson.version>2.22.4</jackson.version>
+        <jackson.version>2.23.0</jackson.version>
         <slf4j.version>2.0.20</slf4j.version>
-        <logback.version>1.6.6</logback.version>
-        <micrometer.version>1.17.2</micrometer.version>
+        <logback.version>1.6.8</logback.version>
+        <micrometer.version>1.18.0</micrometer.version>
         <!-- As micrometer-registry-prometheus wants it. -->
-        <prometheus.version>1.7.0</prometheus.version>
-        <opentelemetry.version>1.67.0</opentelemetry.version>
+        <prometheus.version>1.10.0</prometheus.version>
+        <opentelemetry.version>1.68.0</opentelemetry.version>
         <jspecify.version>1.0.1</jspecify.version>
         <fastcsv.version>4.1.0</fastcsv.version>
         <picocli.version>4.7.7</picocli.version>
@@ -258,17 +258,17 @@
         <json-schema-validator.version>2.0.8</json-schema-validator.version>
         <hdrhistogram.version>2.2.2</hdrhistogram.version>
         <!-- The libraries that Kafka itself uses; each is loaded when its codec is first used. -->
-        <zstd.version>1.5.7-28</zstd.version>
-        <lz4.version>1.14.0</lz4.version>
+        <zstd.version>1.6.0-1</zstd.version>
+        <lz4.version>1.14.1</lz4.version>
         <snappy.version>1.1.10.12</snappy.version>
 
         <junit.version>6.1.3</junit.version>
         <assertj.version>3.27.7</assertj.version>
-        <awaitility.version>4.3.0</awaitility.version>
-        <archunit.version>1.5.0</archunit.version>
-        <asm.version>9.10.1</asm.version>
+        <awaitility.version>4.4.0</awaitility.version>
+        <archunit.version>1.5.1</archunit.version>
+        <asm.version>9.11.1</asm.version>
         <snakeyaml.version>2.7</snakeyaml.version>
-        <selenium.version>4.52.0</selenium.version>
+        <selenium.version>4.53.0</selenium.version>
         <!-- Its message specifications become the classes of mini-kafka-wire. Otherwise test scope only: the reference
              that our messages, record batches and files are checked against. -->
         <kafka.version>4.3.1</kafka.version>
@@ -731,12 +731,12 @@
                 <plugin>
                     <groupId>org.apache.maven.plugins</groupId>
                     <artifactId>maven-deploy-plugin</artifactId>
-                    <version>3.1.4</version>
+                    <version>3.2.0</version>
                 </plugin>
                 <plugin>
                     <groupId>org.apache.maven.plugins</groupId>
                     <artifactId>maven-source-plugin</artifactId>
-                    <version>3.3.1</version>
+                    <version>3.4.0</version>
                     <executions>
                         <execution>
                             <id>sources</id>
@@ -750,7 +750,7 @@
                 <plugin>
                     <groupId>org.apache.maven.plugins</groupId>
                     <artifactId>maven-javadoc-plugin</artifactId>
-                    <version>3.11.2</version>
+                    <version>3.12.0</version>
                     <executions>
                         <execution>
                             <!-- Takes seconds for each module: only mvn install makes it, before it installs, and CI. -->
@@ -787,11 +787,12 @@
                 <plugin>
                     <groupId>org.apache.maven.plugins</groupId>
                     <artifactId>maven-assembly-plugin</artifactId>
-                    <version>3.7.1</version>
+                    <version>3.8.0</version>
                 </plugin>
                 <plugin>
                     <groupId>org.apache.maven.plugins</groupId>
                     <artifactId>maven-antrun-plugin</artifactId>
+                    <!-- With exportAntProperties, 3.2.0 prints a warning for each property of this file. -->
                     <version>3.1.0</version>
                 </plugin>
                 <plugin>
