@@ -271,8 +271,9 @@
         <selenium.version>4.53.0</selenium.version>
         <!-- Its message specifications become the classes of mini-kafka-wire. Otherwise test scope only: the reference
              that our messages, record batches and files are checked against. -->
-        <kafka.version>4.3.1</kafka.version>
-        <!-- Clients that are still in use: the last of the two major versions before. -->
+        <kafka.version>4.4.0</kafka.version>
+        <!-- Clients that are still in use: the previous release, and the last of the two major versions before. -->
+        <kafka.previous.version>4.3.1</kafka.previous.version>
         <kafka.clients3.version>3.9.1</kafka.clients3.version>
         <kafka.clients2.version>2.8.2</kafka.clients2.version>
 

@@ -493,6 +493,11 @@
                                 <artifactItem>
                                     <groupId>org.apache.kafka</groupId>
                                     <artifactId>kafka-clients</artifactId>
+                                    <version>${kafka.previous.version}</version>
+                                </artifactItem>
+                                <artifactItem>
+                                    <groupId>org.apache.kafka</groupId>
+                                    <artifactId>kafka-clients</artifactId>
                                     <version>${kafka.clients3.version}</version>
                                 </artifactItem>
                                 <artifactItem>

@@ -258,14 +258,14 @@
                         </configuration>
                     </execution>
                     <execution>
-                        <!-- Kafka's plugin for a directory. In lib, the jar's logging configuration would apply to every benchmark. -->
+                        <!-- Kafka's plugin for a directory, which only one benchmark loads. -->
                         <id>tiered-storage</id>
                         <phase>package</phase>
                         <goals>
                             <goal>unpack</goal>
                         </goals>
                         <configuration>
-                            <artifact>org.apache.kafka:kafka-storage:${kafka.version}:jar:test</artifact>
+                            <artifact>org.apache.kafka:kafka-storage:${kafka.version}:jar:test-fixtures</artifact>
                             <includes>**/*.class</includes>
                             <outputDirectory>${project.build.directory}/tiered-storage</outputDirectory>
                         </configuration>

@@ -11,10 +11,10 @@
     </parent>
 
     <artifactId>junit-6</artifactId>
-    <name>Mini Kafka: sample with JUnit 6 and Kafka's clients 4.3</name>
+    <name>Mini Kafka: sample with JUnit 6 and Kafka's clients 4.4</name>
 
     <properties>
         <junit.version>6.1.3</junit.version>
-        <kafka.version>4.3.1</kafka.version>
+        <kafka.version>4.4.0</kafka.version>
     </properties>
 </project>

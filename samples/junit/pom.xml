@@ -17,7 +17,7 @@
         <mini-kafka.version>0.1.0-SNAPSHOT</mini-kafka.version>
         <!-- Each module sets these two. -->
         <junit.version>6.1.3</junit.version>
-        <kafka.version>4.3.1</kafka.version>
+        <kafka.version>4.4.0</kafka.version>
     </properties>
 
     <dependencyManagement>

@@ -15,7 +15,7 @@
         <dependency>
             <groupId>org.apache.kafka</groupId>
             <artifactId>connect-mirror</artifactId>
-            <version>4.3.1</version> <!-- kafka.version of the main build -->
+            <version>4.3.1</version> <!-- kafka.previous.version of the main build -->
         </dependency>
         <dependency>
             <groupId>org.slf4j</groupId>

@@ -50,7 +50,7 @@ final class ConfigDocTest {
                         `alterConfigs`. Most of them override a [broker setting](#broker), whose row gives the meaning, the default and the range.""", TopicConfig.KEYS)
                 + chapter("Group", """
                         Change group configs with `mini-kafka queues set`, `kafka-configs --entity-type groups` or `alterConfigs`. You can set them before
-                        the group exists, and they remain after it is deleted. The tables list all group configs of Apache Kafka 4.3.1 and those that
+                        the group exists, and they remain after it is deleted. The tables list all group configs of Apache Kafka 4.4.0 and those that
                         Mini Kafka adds. If a config that overrides a broker setting is unset, the broker setting applies.
 
                         A session timeout must be between `group.min.session.timeout.ms` and `group.max.session.timeout.ms`, and longer than the heartbeat

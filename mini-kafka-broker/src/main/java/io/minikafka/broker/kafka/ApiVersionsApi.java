@@ -3,6 +3,9 @@ package io.minikafka.broker.kafka;
 import io.minikafka.broker.connection.ClientName;
 import io.minikafka.broker.connection.ListenerScope;
 import io.minikafka.broker.transaction.TransactionVersion;
+import io.minikafka.common.api.ApiMethod;
+import io.minikafka.common.api.Metadata;
+import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import io.minikafka.wire.message.ApiVersionsRequest;
 import io.minikafka.wire.message.ApiVersionsResponse;
@@ -12,7 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** The first request of a connection: which APIs there are. */
+/** The first request of a connection: which APIs there are, and whether the client has reached the broker that it intended. */
 public final class ApiVersionsApi {
     /** Tools take it for the version of Kafka, and decide by it which of their functions they offer. */
     private static final String METADATA_VERSION = "metadata.version";
@@ -39,26 +42,59 @@ public final class ApiVersionsApi {
     /** To be raised with each change of the features: clients keep those that they know if the epoch is the same. */
     private static final long FEATURES_EPOCH = 4;
 
-    private ApiVersionsApi() {}
+    /** The node id of a client that does not know which broker it connects to. */
+    private static final int NO_NODE = -1;
 
-    public static void addTo(KafkaHandlers handlers) {
+    private final int brokerId;
+
+    public ApiVersionsApi(int brokerId) {
+        this.brokerId = brokerId;
+    }
+
+    public void addTo(KafkaHandlers handlers) {
         handlers.with(
                 KafkaApi.API_VERSIONS,
                 ApiVersionsRequest::new,
-                ApiVersionsApi::apiVersions,
+                this::apiVersions,
                 (request, call, failure) -> offer(failure.code(), call.client().scope()),
                 ApiVersionsResponse::write);
     }
 
-    private static void apiVersions(ApiVersionsRequest request, KafkaCall<ApiVersionsResponse> call) {
+    private void apiVersions(ApiVersionsRequest request, KafkaCall<ApiVersionsResponse> call) {
         if (!request.clientSoftwareName.isEmpty()) {
             String id = call.clientId().isEmpty() ? "" : " (" + call.clientId() + ")";
             call.client()
                     .named(ClientName.of(
                             Optional.of(request.clientSoftwareName + id), Optional.of(request.clientSoftwareVersion)));
         }
+        if ((request.clusterId == null) != (request.nodeId == NO_NODE)) {
+            throw new BrokerException(
+                    ErrorCode.KAFKA_INVALID_REQUEST,
+                    "ApiVersions has one of ClusterId and NodeId; allowed: both, or neither");
+        }
+        ListenerScope scope = call.client().scope();
+        if (request.clusterId == null || call.client().mustLogIn()) { // clients send the ids after they have logged in
+            call.reply(accepted(scope));
+            return;
+        }
+        call.ask(
+                ApiMethod.METADATA,
+                new Metadata.Request(Optional.of(List.of()), false),
+                cluster -> request.clusterId.equals(cluster.clusterId) && request.nodeId == brokerId
+                        ? accepted(scope)
+                        : misrouted(call));
+    }
+
+    /** The client's metadata is out of date, so it starts again from its bootstrap servers (KIP-1242). */
+    private static ApiVersionsResponse misrouted(KafkaCall<ApiVersionsResponse> call) {
         ApiVersionsResponse answer = new ApiVersionsResponse();
-        answer.apiKeys = versions(call.client().scope());
+        answer.errorCode = call.code(ErrorCode.REBOOTSTRAP_REQUIRED);
+        return answer;
+    }
+
+    private static ApiVersionsResponse accepted(ListenerScope scope) {
+        ApiVersionsResponse answer = new ApiVersionsResponse();
+        answer.apiKeys = versions(scope);
         answer.finalizedFeaturesEpoch = FEATURES_EPOCH;
         answer.supportedFeatures = new ArrayList<>();
         answer.finalizedFeatures = new ArrayList<>();
@@ -66,7 +102,7 @@ public final class ApiVersionsApi {
             answer.supportedFeatures.add(supported(name, version));
             answer.finalizedFeatures.add(finalized(name, version));
         });
-        call.reply(answer);
+        return answer;
     }
 
     private static ApiVersionsResponse.SupportedFeatureKey supported(String name, int version) {

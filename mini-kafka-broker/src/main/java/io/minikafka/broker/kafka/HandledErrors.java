@@ -98,7 +98,7 @@ import java.util.Set;
  * The errors that Kafka's clients handle in the response of each API. Clients have a fixed list for most APIs, and any other error ends
  * their poll loop or their transaction, even one that they retry elsewhere. So an error of shared code gets a substitute from the list.
  *
- * <p>The lists are those of kafka-clients 4.3.1, in the classes that each row names, without the temporary errors that librdkafka takes as
+ * <p>The lists are those of kafka-clients 4.4.0, in the classes that each row names, without the temporary errors that librdkafka takes as
  * final. A row also has the refusals that no retry can mend, such as INVALID_GROUP_ID: clients are right to give up on them.
  *
  * <p>Threads: any. A row does not change once it is in the table.
@@ -211,6 +211,8 @@ final class HandledErrors {
             case TXN_OFFSET_COMMIT -> // TransactionManager
                 ofCommit()
                         .withTransactions(NO_VERSION)
+                        .since(6, UNKNOWN_TOPIC_ID)
+                        .since(6, STALE_MEMBER_EPOCH)
                         .substitute(COORDINATOR_LOAD_IN_PROGRESS, CONCURRENT_TRANSACTIONS)
                         .substitute(UNKNOWN_TOPIC_OR_PARTITION, UNKNOWN_TOPIC_ID, INCONSISTENT_TOPIC_ID)
                         .substitute(

@@ -334,6 +334,9 @@ public sealed interface MetadataCommand
         }
 
         private int formatOfConfigs() {
+            if (MetadataFeatures.hasKafka44GroupConfig(set)) {
+                return MetadataFormat.KAFKA_4_4_CONFIGS;
+            }
             if (set.containsKey(GroupConfigs.ACCEPTED_GROWN_TOPICS)) {
                 return MetadataFormat.GROWN_TOPICS;
             }

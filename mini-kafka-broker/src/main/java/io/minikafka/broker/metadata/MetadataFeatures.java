@@ -2,6 +2,7 @@ package io.minikafka.broker.metadata;
 
 import io.minikafka.broker.storage.FolderFeature;
 import io.minikafka.common.api.NodeRole;
+import java.util.Collections;
 import java.util.EnumSet;
 import java.util.Map;
 import java.util.Set;
@@ -11,6 +12,15 @@ public final class MetadataFeatures {
     /** The least values of topic configs in the formats 1 and 2. */
     private static final Map<String, Long> FORMER_MINIMUMS =
             Map.of("max.message.bytes", 128L, "segment.index.bytes", 1024L, "retention.bytes", -1L);
+
+    private static final Set<String> KAFKA_4_4_GROUP_CONFIGS = Set.of(
+            "consumer.assignor.offload.enable",
+            "streams.acceptable.recovery.lag",
+            "streams.assignor.name",
+            "streams.assignor.offload.enable",
+            "streams.num.warmup.replicas",
+            "streams.rack.aware.assignment.tags",
+            "streams.task.offset.interval.ms");
 
     private MetadataFeatures() {}
 
@@ -99,6 +109,14 @@ public final class MetadataFeatures {
         if (configs.containsKey(GroupConfigs.DEAD_LETTER_USER)) {
             features.add(FolderFeature.DEAD_LETTER_USER);
         }
+        if (hasKafka44GroupConfig(configs)) {
+            features.add(FolderFeature.KAFKA_4_4_CONFIGS);
+        }
+    }
+
+    /** Older releases could not parse the configs of such a group. */
+    static boolean hasKafka44GroupConfig(Map<String, String> groupConfigs) {
+        return !Collections.disjoint(KAFKA_4_4_GROUP_CONFIGS, groupConfigs.keySet());
     }
 
     private static void addFormat(int format, Set<FolderFeature> features) {
@@ -107,6 +125,9 @@ public final class MetadataFeatures {
         }
         if (format >= MetadataFormat.TENTH) {
             features.add(FolderFeature.METADATA_FORMAT_10);
+        }
+        if (format >= MetadataFormat.ELEVENTH) {
+            features.add(FolderFeature.METADATA_FORMAT_11);
         }
     }
 
@@ -144,6 +165,8 @@ public final class MetadataFeatures {
                 case "confluent.key.schema.validation",
                         "confluent.value.schema.validation",
                         "schema.validation.content" -> features.add(FolderFeature.SCHEMAS);
+                case "remote.copy.lag.ms", "remote.copy.lag.bytes", "max.decompressed.message.bytes" ->
+                    features.add(FolderFeature.KAFKA_4_4_CONFIGS);
                 default -> {
                     if (isBelowFormerMinimum(config.getKey(), config.getValue())) {
                         features.add(FolderFeature.KAFKA_TOPIC_CONFIGS);

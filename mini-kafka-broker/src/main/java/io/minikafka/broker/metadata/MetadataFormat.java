@@ -98,10 +98,16 @@ public final class MetadataFormat {
     /** A topic can have a {@link TopicRestore}, and leaders fill it from the bucket. */
     public static final int RESTORED_TOPICS = 10;
 
-    public static final int NEWEST = TENTH;
+    /** The first format that release 64e12db1c does not know. It belongs to format 6 of the data folder. */
+    static final int ELEVENTH = 11;
+
+    /** Topics and groups can have the configs that Kafka 4.4 introduced. */
+    static final int KAFKA_4_4_CONFIGS = 11;
+
+    public static final int NEWEST = ELEVENTH;
 
     /** For each format of a data folder, from 1 on: the format that a broker needs for whatever such a folder may have. */
-    private static final int[] OF_FOLDERS = {FIRST, FIRST, MIRRORS, STORED_FORMAT, TENTH};
+    private static final int[] OF_FOLDERS = {FIRST, FIRST, MIRRORS, STORED_FORMAT, TENTH, ELEVENTH};
 
     private MetadataFormat() {}
 
@@ -150,6 +156,9 @@ public final class MetadataFormat {
     /** What a broker must have to serve a topic with these configs. */
     static int ofConfigs(Map<String, String> configs) {
         Set<FolderFeature> features = MetadataFeatures.of(configs);
+        if (features.contains(FolderFeature.KAFKA_4_4_CONFIGS)) {
+            return KAFKA_4_4_CONFIGS;
+        }
         if (features.contains(FolderFeature.BUCKET)) {
             return BUCKET;
         }

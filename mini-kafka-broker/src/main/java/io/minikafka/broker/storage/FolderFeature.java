@@ -36,7 +36,9 @@ public enum FolderFeature {
     DELETION_SETTINGS(5, "paused deletion, or a dynamic retention of offsets or restore points"),
     RESTORED_TOPICS(5, "a topic that was restored into a running broker"),
     JOURNAL(5, "a journal"),
-    METADATA_FORMAT_10(5, "metadata of format 10");
+    METADATA_FORMAT_10(5, "metadata of format 10"),
+    KAFKA_4_4_CONFIGS(6, "a topic or group config that Kafka 4.4 introduced"),
+    METADATA_FORMAT_11(6, "metadata of format 11");
 
     private final int format;
     private final String description;

@@ -16,7 +16,7 @@ import org.apache.kafka.common.record.internal.MemoryRecords.RecordFilter;
 import org.apache.kafka.common.record.internal.MemoryRecords.RecordFilter.BatchRetention;
 import org.apache.kafka.common.record.internal.MemoryRecords.RecordFilter.BatchRetentionResult;
 import org.apache.kafka.common.record.internal.Record;
-import org.apache.kafka.common.utils.BufferSupplier;
+import org.apache.kafka.common.utils.internals.BufferSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -189,7 +189,7 @@ final class BatchRewriterTest {
             }
         };
         return MemoryRecords.readableRecords(batch.slice())
-                .filterTo(filter, ByteBuffer.allocate(1 << 16), BufferSupplier.NO_CACHING)
+                .filterTo(filter, ByteBuffer.allocate(1 << 16), BufferSupplier.NO_CACHING, Integer.MAX_VALUE)
                 .outputBuffer()
                 .flip();
     }

@@ -6,7 +6,7 @@ import io.minikafka.testing.RandomValues;
 import io.minikafka.testing.Seeds;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
-import org.apache.kafka.common.utils.ByteUtils;
+import org.apache.kafka.common.utils.internals.ByteUtils;
 import org.junit.jupiter.api.Test;
 
 final class VarintTest {

@@ -25,13 +25,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Consumers of three generations keep running while their broker is stopped or killed, and started again. */
+/** Consumers of four versions keep running while their broker is stopped or killed, and started again. */
 @Timeout(180)
 @Tag("process")
 final class ConsumersThroughRestartTest {
     private static final Duration LIMIT = Duration.ofSeconds(60);
     private static final int PARTITIONS = 3;
-    private static final List<String> GROUPS = List.of("2.8.2", "3.9.1", "classic", "consumer");
+    private static final List<String> GROUPS = List.of("2.8.2", "3.9.1", "4.3.1", "classic", "consumer");
 
     /** The default of fetch.max.wait.ms. */
     private static final int IDLE_FETCH_MS = 500;

@@ -50,7 +50,7 @@ final class LoginsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"2.8.2", "3.9.1", "4.3.1"})
+    @ValueSource(strings = {"2.8.2", "3.9.1", "4.3.1", "4.4.0"})
     void kafkaClients(String version) throws Exception {
         String settings = String.join(
                 "\n",
@@ -64,7 +64,7 @@ final class LoginsTest {
                 "auto.offset.reset=earliest",
                 "group.id=" + KafkaClients.unique("logins"));
 
-        String said = version.startsWith("4")
+        String said = version.equals("4.4.0")
                 ? new SecureClient().apply(settings)
                 : new KafkaVersion(version).run(SecureClient.class, settings);
 

@@ -17,7 +17,6 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
-import org.apache.kafka.common.utils.AppInfoParser;
 
 /** Uses only what kafka-clients has had since 2.8. From a broker's address it makes a line about all that it did there. */
 public final class OldClient implements UnaryOperator<String> {
@@ -40,8 +39,7 @@ public final class OldClient implements UnaryOperator<String> {
             List<String> values = read(consumer, codecs.size());
             long committed =
                     consumer.committed(Set.of(partition)).get(partition).offset();
-            return AppInfoParser.getVersion() + " read " + values + ", committed " + committed + ", group "
-                    + describe(admin);
+            return ClientVersion.read() + " read " + values + ", committed " + committed + ", group " + describe(admin);
         } catch (InterruptedException | ExecutionException e) {
             throw new IllegalStateException(e);
         }

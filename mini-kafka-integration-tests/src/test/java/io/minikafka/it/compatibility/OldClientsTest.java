@@ -24,20 +24,20 @@ final class OldClientsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"2.8.2", "3.9.1"})
+    @ValueSource(strings = {"2.8.2", "3.9.1", "4.3.1"})
     void createATopicWriteWithEachCodecAndReadAsAGroup(String version) throws Exception {
         assertThat(run(OldClient.class, version))
                 .isEqualTo(version + " read [none, gzip, snappy, lz4, zstd], committed 5, group Stable with 1 member");
     }
 
-    /** They have the first protocol of transactions. */
+    /** Those before 4.0 have the first protocol of transactions. */
     @ParameterizedTest
-    @ValueSource(strings = {"2.8.2", "3.9.1"})
+    @ValueSource(strings = {"2.8.2", "3.9.1", "4.3.1"})
     void commitAndAbortTransactions(String version) throws Exception {
         assertThat(run(TransactionalClient.class, version)).isEqualTo(TRANSACTIONS);
     }
 
-    /** It has the second protocol. */
+    /** It has the second protocol, and commits offsets by topic id. */
     @Test
     void theNewestClientDoesTheSame() {
         assertThat(new TransactionalClient().apply(clients.address())).isEqualTo(TRANSACTIONS);

@@ -15,7 +15,6 @@ import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
-import org.apache.kafka.common.utils.AppInfoParser;
 
 /**
  * Uses only what kafka-clients has had since 2.8. From a file of settings it makes a line about what it wrote and read, with each of the
@@ -41,7 +40,7 @@ public final class SecureClient implements UnaryOperator<String> {
             }
             values.add(writeAndRead(client, config.getProperty("group.id") + "-" + mechanism, mechanism));
         }
-        return AppInfoParser.getVersion() + " read " + values;
+        return ClientVersion.read() + " read " + values;
     }
 
     private static String module(String mechanism, Properties config) {

@@ -242,7 +242,7 @@ final class ConsoleViewTest extends ConsoleTestBase {
             browser.awaitText(".history", "joined");
             browser.awaitText(".history", "nobody → samsa (");
             visit("broker");
-            browser.awaitText("#connections tbody", "apache-kafka-java (samsa)4.3.1");
+            browser.awaitText("#connections tbody", "apache-kafka-java (samsa)4.4.0");
             browser.awaitText("#connections tbody", "(grete)" + SoftwareVersion.CURRENT);
             browser.assertNoComplaints();
         }

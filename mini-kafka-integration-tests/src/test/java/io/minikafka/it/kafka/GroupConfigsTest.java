@@ -28,6 +28,7 @@ import org.apache.kafka.common.acl.AccessControlEntry;
 import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.acl.AclPermissionType;
+import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.GroupAuthorizationException;
 import org.apache.kafka.common.errors.InvalidConfigurationException;
@@ -131,18 +132,25 @@ final class GroupConfigsTest extends KafkaTestBase {
     @Test
     void eachGroupConfigOfKafkaIsThereWithItsTypeAndDefault() throws Exception {
         Config ours = describe(admin);
+        Map<String, String> differing = Map.of(
+                "streams.initial.rebalance.delay.ms", "100",
+                "streams.assignor.name", "sticky",
+                "errors.deadletterqueue.copy.record.enable", "true");
 
         assertThat(GroupConfigKeys.ALL).extracting(Key::name).containsAll(GroupConfig.configNames());
         for (var kafkas : GroupConfig.CONFIG_DEF.configKeys().values()) {
             ConfigEntry entry = ours.get(kafkas.name);
             assertThat(entry.type().name()).as(kafkas.name).isEqualTo(kafkas.type.name());
-            assertThat(entry.synonyms().get(entry.synonyms().size() - 1).value())
+            String ofKafka = ConfigDef.convertToString(kafkas.defaultValue, kafkas.type);
+            var synonyms = entry.synonyms(); // an empty default is not among them
+            assertThat(
+                            synonyms.isEmpty()
+                                    ? ""
+                                    : synonyms.get(synonyms.size() - 1).value())
                     .as(kafkas.name)
-                    .isEqualTo(
-                            kafkas.name.equals("streams.initial.rebalance.delay.ms")
-                                    ? "100"
-                                    : kafkas.defaultValue.toString());
-            set(admin, MAILERS, kafkas.name, kafkas.defaultValue.toString()).get();
+                    .isEqualTo(differing.getOrDefault(kafkas.name, ofKafka));
+            set(admin, MAILERS, kafkas.name, ofKafka == null ? entry.value() : ofKafka)
+                    .get();
         }
     }
 

@@ -26,6 +26,7 @@ import org.apache.kafka.common.errors.GroupNotEmptyException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.apache.kafka.common.message.ConsumerGroupHeartbeatRequestData;
 import org.apache.kafka.common.message.DeleteGroupsRequestData;
+import org.apache.kafka.common.message.DeleteGroupsResponseData;
 import org.apache.kafka.common.message.DescribeGroupsRequestData;
 import org.apache.kafka.common.message.FindCoordinatorRequestData;
 import org.apache.kafka.common.message.HeartbeatRequestData;
@@ -170,14 +171,14 @@ final class KafkaGroupsWithoutMembersTest extends KafkaTestBase {
     }
 
     @Test
-    void aMemberOfAGroupThatDoesNotExistHasAnIllegalGenerationInATransaction() {
+    void aMemberOfAGroupThatDoesNotExistIsToldSoInATransaction() {
         @SuppressWarnings({"deprecation", "removal"}) // the group of a real member exists
         var sender = new ConsumerGroupMetadata("billing", 1, "gone", Optional.empty());
 
         try (var producer = transactionalProducer()) {
             assertThatThrownBy(
                             () -> producer.sendOffsetsToTransaction(Map.of(ORDERS, new OffsetAndMetadata(5)), sender))
-                    .hasMessageContaining(Errors.ILLEGAL_GENERATION.message());
+                    .hasMessageContaining(Errors.GROUP_ID_NOT_FOUND.message());
         }
     }
 
@@ -270,6 +271,19 @@ final class KafkaGroupsWithoutMembersTest extends KafkaTestBase {
 
         assertThat(call(new DeleteGroupsRequest.Builder(request), 2).errorCounts())
                 .isEqualTo(Map.of(Errors.NONE, 1));
+    }
+
+    @Test
+    void version3OfDeleteGroupsHasNoMessageForOrdinaryErrors() throws IOException {
+        commit("billing", "", -1, 7);
+        var request = new DeleteGroupsRequestData().setGroupsNames(List.of("billing", "missing"));
+
+        var response = (DeleteGroupsResponseData)
+                call(new DeleteGroupsRequest.Builder(request), 3).data();
+
+        assertThat(response.results().find("billing").errorCode()).isZero();
+        assertThat(response.results().find("missing").errorCode()).isEqualTo(Errors.GROUP_ID_NOT_FOUND.code());
+        assertThat(response.results().find("missing").errorMessage()).isNull();
     }
 
     @Test

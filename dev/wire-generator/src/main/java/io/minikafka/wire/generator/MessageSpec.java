@@ -46,7 +46,9 @@ final class MessageSpec {
         for (JsonNode struct : json.path("commonStructs")) {
             String structName = struct.get("name").asText();
             List<FieldSpec> fields = FieldSpec.listOf(struct.get("fields"));
-            commonStructs.add(new StructSpec(structName, name + "." + structName, versions, this, true, fields));
+            VersionRange used =
+                    versions.and(VersionRange.of(struct.get("versions").asText()));
+            commonStructs.add(new StructSpec(structName, name + "." + structName, used, this, true, fields));
         }
     }
 

@@ -67,7 +67,7 @@ public final class KafkaService implements ProtocolService {
         this.maxRequestBytes = writer.maxRequestBytes();
         // A hook needs requests that name all partitions.
         this.sessions = dispatcher.isHooked() ? new SessionBudget(0) : handlers.sessionBudget();
-        ApiVersionsApi.addTo(handlers);
+        new ApiVersionsApi(brokerId).addTo(handlers);
         new SaslApi(logins).addTo(handlers);
         new CoordinatorApi(coordinators.finder()).addTo(handlers);
         new MetadataApi(topics).addTo(handlers);
@@ -75,7 +75,7 @@ public final class KafkaService implements ProtocolService {
         new FetchApi(topics, dispatcher.requests()::nanos).addTo(handlers);
         new OffsetApi(new OffsetLookup(topics)).addTo(handlers);
         new TransactionApi(coordinators.transactions(), topics).addTo(handlers);
-        new TxnOffsetCommitApi(new TransactionalOffsets(coordinators.entry(), groups)).addTo(handlers);
+        new TxnOffsetCommitApi(new TransactionalOffsets(coordinators.entry(), groups), topics).addTo(handlers);
         new TransactionAdminApi(coordinators.transactions()).addTo(handlers);
         new WriteTxnMarkersApi(coordinators.entry(), topics).addTo(handlers);
         new ClassicGroupApi(groups).addTo(handlers);

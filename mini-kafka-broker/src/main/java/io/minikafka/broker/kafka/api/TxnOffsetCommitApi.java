@@ -3,6 +3,8 @@ package io.minikafka.broker.kafka.api;
 import io.minikafka.broker.kafka.KafkaApi;
 import io.minikafka.broker.kafka.KafkaCall;
 import io.minikafka.broker.kafka.KafkaHandlers;
+import io.minikafka.broker.metadata.TopicIds;
+import io.minikafka.broker.topic.TopicRegistry;
 import io.minikafka.broker.transaction.ProducerIdAndEpoch;
 import io.minikafka.broker.transaction.TransactionSender;
 import io.minikafka.broker.transaction.TransactionVersion;
@@ -12,23 +14,35 @@ import io.minikafka.common.api.OffsetCommit;
 import io.minikafka.common.error.ErrorCode;
 import io.minikafka.wire.message.TxnOffsetCommitRequest;
 import io.minikafka.wire.message.TxnOffsetCommitRequest.TxnOffsetCommitRequestPartition;
+import io.minikafka.wire.message.TxnOffsetCommitRequest.TxnOffsetCommitRequestTopic;
 import io.minikafka.wire.message.TxnOffsetCommitResponse;
 import io.minikafka.wire.message.TxnOffsetCommitResponse.TxnOffsetCommitResponsePartition;
 import io.minikafka.wire.message.TxnOffsetCommitResponse.TxnOffsetCommitResponseTopic;
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Supplier;
+import java.util.Set;
+import java.util.function.Function;
 
 /** TxnOffsetCommit: offsets of a group that count when a transaction is committed. */
 final class TxnOffsetCommitApi {
     /** From this version on the offsets of a group enter the transaction by themselves. */
     private static final int TRANSACTION_V2 = 5;
 
-    private final TransactionalOffsets offsets;
+    /** From this version on topics have ids instead of names. */
+    private static final int TOPIC_IDS = 6;
 
-    TxnOffsetCommitApi(TransactionalOffsets offsets) {
+    /** From this version on a member of a group that does not exist gets GROUP_ID_NOT_FOUND. */
+    private static final int GROUP_NOT_FOUND = 6;
+
+    private final TransactionalOffsets offsets;
+    private final TopicRegistry topics;
+
+    TxnOffsetCommitApi(TransactionalOffsets offsets, TopicRegistry topics) {
         this.offsets = offsets;
+        this.topics = topics;
     }
 
     void addTo(KafkaHandlers handlers) {
@@ -38,15 +52,22 @@ final class TxnOffsetCommitApi {
                 this::commit,
                 (request, call, failure) -> {
                     short code = call.code(failure.code());
-                    return committed(request, () -> code);
+                    return committed(request, topic -> code);
                 },
                 TxnOffsetCommitResponse::write);
     }
 
     private void commit(TxnOffsetCommitRequest request, KafkaCall<TxnOffsetCommitResponse> call) {
-        List<OffsetCommit.Partition> partitions = request.topics.stream()
-                .flatMap(topic -> topic.partitions.stream().map(partition -> partition(topic.name, partition)))
-                .toList();
+        boolean byId = call.version() >= TOPIC_IDS;
+        List<OffsetCommit.Partition> partitions = new ArrayList<>();
+        Set<TxnOffsetCommitRequestTopic> unknown = new HashSet<>();
+        for (TxnOffsetCommitRequestTopic topic : request.topics) {
+            Optional<String> name = byId ? topics.topicName(topic.topicId) : Optional.of(topic.name);
+            Optional<String> id = byId ? Optional.of(TopicIds.text(topic.topicId)) : Optional.empty();
+            name.ifPresentOrElse(
+                    known -> topic.partitions.forEach(partition -> partitions.add(partition(known, id, partition))),
+                    () -> unknown.add(topic));
+        }
         TransactionSender sender = new TransactionSender(
                 request.transactionalId,
                 new ProducerIdAndEpoch(request.producerId, request.producerEpoch),
@@ -54,37 +75,45 @@ final class TxnOffsetCommitApi {
         OffsetCommit.Request commit = new OffsetCommit.Request(
                 request.groupId,
                 request.memberId,
-                request.generationId,
+                request.generationIdOrMemberEpoch,
                 Optional.ofNullable(request.groupInstanceId),
                 partitions);
-        Optional<ErrorCode> withoutGroup = Optional.of(ErrorCode.ILLEGAL_GENERATION);
-        call.replyWith(offsets.commit(call.client().access(), sender, commit, withoutGroup), result -> {
+        ErrorCode withoutGroup =
+                call.version() >= GROUP_NOT_FOUND ? ErrorCode.GROUP_ID_NOT_FOUND : ErrorCode.ILLEGAL_GENERATION;
+        call.replyWith(offsets.commit(call.client().access(), sender, commit, Optional.of(withoutGroup)), result -> {
             Iterator<OffsetCommit.Committed> next = result.partitions.iterator();
-            return committed(request, () -> call.code(next.next().error));
+            return committed(
+                    request,
+                    topic -> unknown.contains(topic)
+                            ? call.code(ErrorCode.UNKNOWN_TOPIC_ID)
+                            : call.code(next.next().error));
         });
     }
 
-    private static OffsetCommit.Partition partition(String topic, TxnOffsetCommitRequestPartition partition) {
+    private static OffsetCommit.Partition partition(
+            String topic, Optional<String> topicId, TxnOffsetCommitRequestPartition partition) {
         return new OffsetCommit.Partition(
                 new TopicPartition(topic, partition.partitionIndex),
-                Optional.empty(),
+                topicId,
                 partition.committedOffset,
                 partition.committedLeaderEpoch,
                 partition.committedMetadata == null ? "" : partition.committedMetadata);
     }
 
-    /** @param code of each partition, in the order of the request */
-    private static TxnOffsetCommitResponse committed(TxnOffsetCommitRequest request, Supplier<Short> code) {
+    /** @param code is called with the topic of each partition, in the order of the request */
+    private static TxnOffsetCommitResponse committed(
+            TxnOffsetCommitRequest request, Function<TxnOffsetCommitRequestTopic, Short> code) {
         TxnOffsetCommitResponse answer = new TxnOffsetCommitResponse();
         answer.topics = request.topics.stream()
                 .map(topic -> {
                     TxnOffsetCommitResponseTopic element = new TxnOffsetCommitResponseTopic();
                     element.name = topic.name;
+                    element.topicId = topic.topicId;
                     element.partitions = topic.partitions.stream()
                             .map(partition -> {
                                 TxnOffsetCommitResponsePartition outcome = new TxnOffsetCommitResponsePartition();
                                 outcome.partitionIndex = partition.partitionIndex;
-                                outcome.errorCode = code.get();
+                                outcome.errorCode = code.apply(topic);
                                 return outcome;
                             })
                             .toList();

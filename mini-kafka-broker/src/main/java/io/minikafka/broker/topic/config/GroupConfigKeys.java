@@ -17,6 +17,7 @@ public final class GroupConfigKeys {
 
     private static final String BY_DURATION = "by_duration:";
     private static final String AT_ONCE = "Without effect: the coordinator decides when to assign partitions";
+    private static final String NO_WARM_UP = "Without effect: there are no warm-up tasks";
 
     static final Key<String> OFFSET_RESET = new Key<>(
             "share.auto.offset.reset",
@@ -120,12 +121,23 @@ public final class GroupConfigKeys {
             SHARE_ASSIGNMENT_MS,
             new Key<>("share.assignor.offload.enable", "true", Parser.bool(), AT_ONCE),
             CONSUMER_ASSIGNMENT_MS,
+            new Key<>("consumer.assignor.offload.enable", "true", Parser.bool(), AT_ONCE),
             STREAMS_SESSION_MS,
             STREAMS_HEARTBEAT_MS,
             inherited("streams.num.standby.replicas", NOT_NEGATIVE),
             inherited("streams.initial.rebalance.delay.ms", NOT_NEGATIVE),
             ACCEPTED_GROWN_TOPICS,
-            STREAMS_ASSIGNMENT_MS);
+            STREAMS_ASSIGNMENT_MS,
+            new Key<>("streams.assignor.offload.enable", "true", Parser.bool(), AT_ONCE),
+            new Key<>("streams.assignor.name", "sticky", Parser.oneOf("sticky"), "The only assignor"),
+            new Key<>(
+                    "streams.rack.aware.assignment.tags",
+                    "",
+                    Parser.anyNumberOf(Parser.word()),
+                    "Without effect: the assignor ignores client tags"),
+            new Key<>("streams.num.warmup.replicas", "2", NOT_NEGATIVE, NO_WARM_UP),
+            new Key<>("streams.acceptable.recovery.lag", "10000", Parser.int64(0, Long.MAX_VALUE), NO_WARM_UP),
+            new Key<>("streams.task.offset.interval.ms", "60000", GroupDefaults.POSITIVE, NO_WARM_UP));
 
     private GroupConfigKeys() {}
 

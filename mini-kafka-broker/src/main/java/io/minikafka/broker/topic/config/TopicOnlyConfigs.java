@@ -61,6 +61,8 @@ final class TopicOnlyConfigs {
             Parser.bool(),
             "Whether remote.storage.enable may be turned off, which deletes the records that are only in the bucket");
 
+    private static final String NO_LAG = "Without effect: uploads are not delayed";
+
     static final List<Key<?>> KEYS = List.of(
             CONSUMED_BY,
             DEAD_LETTERS,
@@ -71,7 +73,14 @@ final class TopicOnlyConfigs {
             ThrottledReplicas.FOLLOWERS,
             REMOTE_STORAGE,
             COPY_DISABLED,
-            DELETE_ON_DISABLE);
+            DELETE_ON_DISABLE,
+            new Key<>("remote.copy.lag.ms", "0", Parser.int64(-1, Long.MAX_VALUE), NO_LAG),
+            new Key<>("remote.copy.lag.bytes", "-1", Parser.int64(-1, Long.MAX_VALUE), NO_LAG),
+            new Key<>(
+                    "max.decompressed.message.bytes",
+                    "2147483639",
+                    Parser.int32(1, 2_147_483_639),
+                    "Only the default is accepted, because the broker has its own limit"));
 
     private TopicOnlyConfigs() {}
 }

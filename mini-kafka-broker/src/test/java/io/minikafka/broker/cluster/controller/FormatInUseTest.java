@@ -33,11 +33,14 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** The controller admits no broker that is older than what the cluster uses. */
 final class FormatInUseTest {
     private static final int OF_26A612FE = 3;
     private static final int OF_8D47A080 = 8;
+    private static final int OF_64E12DB1C = 10;
     private static final int NEWEST = MetadataFormat.NEWEST;
     private static final MetadataCommand KEEP_FOREVER =
             new MetadataCommand.AlterBrokerConfigs(BrokerConfigs.ALL, Map.of("log.retention.ms", "-1"), Set.of());
@@ -130,6 +133,36 @@ final class FormatInUseTest {
 
         assertThat(image.mayHaveStreamsGroups()).isTrue();
         assertThat(MetadataFeatures.of(StandaloneImage.toSave(image))).contains(FolderFeature.STREAMS_GROUPS);
+    }
+
+    static Stream<MetadataCommand> configsOfKafka44() {
+        Stream<MetadataCommand> ofTopics = Stream.of(
+                        "remote.copy.lag.ms", "remote.copy.lag.bytes", "max.decompressed.message.bytes")
+                .map(name ->
+                        new MetadataCommand.CreateTopic(new TopicImage("orders", "id", 1, 1, Map.of(name, "1"), 0)));
+        Stream<MetadataCommand> ofGroups = Stream.of(
+                        "consumer.assignor.offload.enable",
+                        "streams.acceptable.recovery.lag",
+                        "streams.assignor.name",
+                        "streams.assignor.offload.enable",
+                        "streams.num.warmup.replicas",
+                        "streams.rack.aware.assignment.tags",
+                        "streams.task.offset.interval.ms")
+                .map(name -> new MetadataCommand.AlterGroupConfigs("counts", Map.of(name, "1"), Set.of()));
+        return Stream.concat(ofTopics, ofGroups);
+    }
+
+    @ParameterizedTest
+    @MethodSource("configsOfKafka44")
+    void aConfigThatKafka44IntroducedWaitsForAllBrokersAndRaisesBothFormats(MetadataCommand command) {
+        image = cluster(NEWEST, OF_64E12DB1C);
+        assertThat(change(command)).isPresent();
+        assertThat(register(2, NEWEST)).isEmpty();
+
+        assertThat(change(command)).isEmpty();
+
+        assertRefusedWithoutAMark(OF_64E12DB1C);
+        assertThat(MetadataFeatures.of(image)).contains(FolderFeature.KAFKA_4_4_CONFIGS);
     }
 
     @Test
