@@ -18,7 +18,7 @@
         <minikafka.forks>3</minikafka.forks>
         <maven.install.skip>true</maven.install.skip>
         <maven.deploy.skip>true</maven.deploy.skip>
-        <spring-boot.version>4.1.1</spring-boot.version>
+        <spring-boot.version>4.2.0</spring-boot.version>
         <mockito.version>5.24.0</mockito.version>
         <!-- Not skipTests: with that one, a run of these tests skips those of the modules that it needs. -->
         <skipCompatibilityTests>false</skipCompatibilityTests>
@@ -133,9 +133,10 @@
             <scope>test</scope>
         </dependency>
         <dependency>
+            <!-- This plugin and kafka-clients-integration-tests were not available in kafka.version. -->
             <groupId>org.apache.kafka</groupId>
             <artifactId>connect-file</artifactId>
-            <version>${kafka.version}</version>
+            <version>${kafka.previous.version}</version>
             <scope>test</scope>
         </dependency>
         <dependency>
@@ -149,7 +150,7 @@
         <dependency>
             <groupId>org.apache.kafka</groupId>
             <artifactId>kafka-clients-integration-tests</artifactId>
-            <version>${kafka.version}</version>
+            <version>${kafka.previous.version}</version>
             <classifier>test</classifier>
             <scope>test</scope>
             <exclusions>
@@ -176,7 +177,7 @@
             <groupId>org.apache.kafka</groupId>
             <artifactId>kafka-clients</artifactId>
             <version>${kafka.version}</version>
-            <classifier>test</classifier>
+            <classifier>test-fixtures</classifier>
             <scope>test</scope>
             <exclusions>
                 <exclusion>
@@ -189,7 +190,7 @@
             <groupId>org.apache.kafka</groupId>
             <artifactId>kafka-server</artifactId>
             <version>${kafka.version}</version>
-            <classifier>test</classifier>
+            <classifier>test-fixtures</classifier>
             <scope>test</scope>
             <exclusions>
                 <exclusion>
@@ -202,7 +203,7 @@
             <groupId>org.apache.kafka</groupId>
             <artifactId>kafka-server-common</artifactId>
             <version>${kafka.version}</version>
-            <classifier>test</classifier>
+            <classifier>test-fixtures</classifier>
             <scope>test</scope>
             <exclusions>
                 <exclusion>
@@ -215,7 +216,7 @@
             <groupId>org.apache.kafka</groupId>
             <artifactId>kafka-metadata</artifactId>
             <version>${kafka.version}</version>
-            <classifier>test</classifier>
+            <classifier>test-fixtures</classifier>
             <scope>test</scope>
             <exclusions>
                 <exclusion>
@@ -228,7 +229,7 @@
             <groupId>org.apache.kafka</groupId>
             <artifactId>kafka-group-coordinator</artifactId>
             <version>${kafka.version}</version>
-            <classifier>test</classifier>
+            <classifier>test-fixtures</classifier>
             <scope>test</scope>
             <exclusions>
                 <exclusion>
@@ -262,11 +263,11 @@
             </exclusions>
         </dependency>
         <dependency>
-            <!-- For LocalTieredStorage. Its log4j2.yaml turns logging off, so it must follow the other test jars. -->
+            <!-- For LocalTieredStorage. -->
             <groupId>org.apache.kafka</groupId>
             <artifactId>kafka-storage</artifactId>
             <version>${kafka.version}</version>
-            <classifier>test</classifier>
+            <classifier>test-fixtures</classifier>
             <scope>test</scope>
             <exclusions>
                 <exclusion>
@@ -312,8 +313,9 @@
                         <id>default-test</id>
                         <configuration>
                             <excludes>
-                                <!-- The profile kafka-tests runs them. -->
+                                <!-- The profile kafka-tests runs the first two. -->
                                 <exclude>**/contracts/*</exclude>
+                                <exclude>kafka/**</exclude>
                                 <exclude>**/*$*</exclude>
                             </excludes>
                         </configuration>
@@ -384,6 +386,26 @@
                                         <include>**/contracts/*Test.java</include>
                                         <include>**/OffsetsFormatterTest.java</include>
                                     </includes>
+                                </configuration>
+                            </execution>
+                        </executions>
+                    </plugin>
+                    <plugin>
+                        <groupId>org.apache.maven.plugins</groupId>
+                        <artifactId>maven-dependency-plugin</artifactId>
+                        <executions>
+                            <execution>
+                                <!-- kafka_2.13 no longer has this class, and the previous kafka-clients-integration-tests does not have it yet. -->
+                                <id>transactions-test</id>
+                                <phase>process-test-classes</phase>
+                                <goals>
+                                    <goal>unpack</goal>
+                                </goals>
+                                <configuration>
+                                    <artifact>org.apache.kafka:kafka_2.13:${kafka.previous.version}:jar:test</artifact>
+                                    <includes>kafka/api/TransactionsTest.class</includes>
+                                    <outputDirectory>${project.build.testOutputDirectory}</outputDirectory>
+                                    <overWriteReleases>true</overWriteReleases>
                                 </configuration>
                             </execution>
                         </executions>

@@ -109,8 +109,9 @@ final class ComparisonTest {
                 new GroupQuestions(clients, admin, answers).ask();
                 new ClusterQuestions(clients, admin, answers).ask();
                 WireQuestions wire = new WireQuestions(clients, answers);
-                wire.ask();
+                wire.ask(admin);
                 new TransactionQuestions(clients, admin, answers).ask();
+                new TxnOffsetQuestions(clients, admin, wire, answers).ask();
                 new ShareQuestions(clients, admin, answers).ask();
                 new StreamsConfigQuestions(new StreamsSetup(clients, admin, wire), answers).ask();
             }

@@ -13,13 +13,17 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.concurrent.Callable;
+import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.consumer.ConsumerGroupMetadata;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.common.message.DeleteGroupsRequestData;
 import org.apache.kafka.common.message.OffsetFetchRequestData;
 import org.apache.kafka.common.message.OffsetFetchRequestData.OffsetFetchRequestGroup;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.AbstractRequest;
 import org.apache.kafka.common.requests.AbstractResponse;
+import org.apache.kafka.common.requests.ApiVersionsRequest;
+import org.apache.kafka.common.requests.DeleteGroupsRequest;
 import org.apache.kafka.common.requests.OffsetFetchRequest;
 import org.apache.kafka.common.requests.OffsetFetchResponse;
 import org.apache.kafka.common.requests.RequestHeader;
@@ -37,13 +41,19 @@ final class WireQuestions {
         this.answers = answers;
     }
 
-    void ask() {
+    void ask(Admin admin) throws Exception {
         answers.see("ApiVersions in a version to come", this::versions);
         answers.see("ApiVersions of a client with a strange name", () -> {
             try (Socket socket = connect()) {
                 byte[] body = "\0\6a b c\0021\0".getBytes(StandardCharsets.US_ASCII); // both texts after their lengths
                 return error(call(socket, API_VERSIONS, 3, body));
             }
+        });
+        routing(admin);
+        answers.see("DeleteGroups for an unknown group", () -> {
+            var request =
+                    new DeleteGroupsRequest.Builder(new DeleteGroupsRequestData().setGroupsNames(List.of("none")));
+            return send(request.build((short) 3)).errorCounts();
         });
         answers.see("an unknown API", answer(999, 0));
         answers.see("an API between brokers", answer(4, 0));
@@ -54,6 +64,24 @@ final class WireQuestions {
         members("classic");
         members("consumer");
         answers.see("offsets for a member of an unknown group", offsets("none", "nobody", 1));
+    }
+
+    private void routing(Admin admin) throws Exception {
+        String cluster = admin.describeCluster().clusterId().get();
+        int node = admin.describeCluster().nodes().get().iterator().next().id();
+        answers.see("ApiVersions for this broker", routed(cluster, node));
+        answers.see("ApiVersions for another broker", routed(cluster, node + 1));
+        answers.see("ApiVersions for another cluster", routed("other", node));
+        answers.see("ApiVersions for any broker", routed(null, -1));
+        answers.see("ApiVersions with only a cluster id", routed(cluster, -1));
+        answers.see("ApiVersions with only a node id", routed(null, node));
+    }
+
+    private Callable<?> routed(String clusterId, int nodeId) {
+        ApiVersionsRequest.Builder request = new ApiVersionsRequest.Builder();
+        request.setClusterId(clusterId);
+        request.setNodeId(nodeId);
+        return () -> send(request.build((short) 5)).errorCounts();
     }
 
     private void members(String protocol) {

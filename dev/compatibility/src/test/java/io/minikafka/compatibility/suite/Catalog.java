@@ -25,20 +25,25 @@ final class Catalog {
 
     private static final Pattern CLIENT_TESTS = Pattern.compile(
             "org/apache/kafka/clients/((consumer/|producer/|Transactions)\\w+|ClientRebootstrap)Test\\.class"
-                    + "|kafka/api/(PlaintextProducerSend|Transactions|TransactionsBounce)Test\\.class");
-    /** A nested class only repeats the tests of its outer class with another setting. */
-    private static final Pattern OUTER_CLASSES = Pattern.compile("[^$]*Test\\.class");
+                    + "|kafka/api/(PlaintextProducerSend|TransactionsBounce)Test\\.class");
+    /**
+     * A nested class only repeats the tests of its outer class with another setting. ClientTelemetryTest cannot be loaded
+     * without a tool of the previous release, and is about client metrics, which Mini Kafka does not support.
+     */
+    private static final Pattern OUTER_CLASSES = Pattern.compile("(?!.*/ClientTelemetryTest)[^$]*Test\\.class");
 
     private Catalog() {}
 
     /** The test methods for the {@link Subject} in {@code kafka-clients-integration-tests} and {@code kafka_2.13}, with their full names. */
     static Map<TestId, String> methods() throws IOException {
         boolean ofClients = Subject.CURRENT == Subject.CLIENTS;
-        List<String> files = Stream.concat(
+        List<String> files = Stream.of(
                         filesBeside("org/apache/kafka/clients/ClientsTestUtils.class")
                                 .filter((ofClients ? CLIENT_TESTS : OUTER_CLASSES).asMatchPredicate()),
                         filesBeside("kafka/server/GroupCoordinatorBaseRequestTest.class")
-                                .filter((ofClients ? CLIENT_TESTS : GROUP_REQUESTS).asMatchPredicate()))
+                                .filter((ofClients ? CLIENT_TESTS : GROUP_REQUESTS).asMatchPredicate()),
+                        ofClients ? Stream.of("kafka/api/TransactionsTest.class") : Stream.<String>empty())
+                .flatMap(part -> part)
                 .sorted()
                 .toList();
         Map<TestId, String> methods = new LinkedHashMap<>();

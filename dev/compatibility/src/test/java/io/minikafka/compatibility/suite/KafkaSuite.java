@@ -1,5 +1,6 @@
 package io.minikafka.compatibility.suite;
 
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -38,6 +39,8 @@ public final class KafkaSuite {
                 .addShutdownHook(
                         new Thread(() -> ProcessHandle.current().children().forEach(ProcessHandle::destroy)));
 
+        String classPath =
+                PreviousTests.link(logs.resolve("linked")) + File.pathSeparator + System.getProperty("java.class.path");
         int count = Math.min(
                 chosen.size(),
                 Integer.getInteger("processes", Runtime.getRuntime().availableProcessors()));
@@ -47,7 +50,7 @@ public final class KafkaSuite {
             List<String> batch = IntStream.iterate(number, i -> i < chosen.size(), i -> i + count)
                     .mapToObj(i -> all.get(chosen.get(i)))
                     .toList();
-            jobs.add(() -> run(logs, name, batch));
+            jobs.add(() -> run(logs, name, classPath, batch));
         }
         ExecutorService processes = Executors.newCachedThreadPool();
         List<Outcome> outcomes = new ArrayList<>();
@@ -83,7 +86,7 @@ public final class KafkaSuite {
                 .toList();
     }
 
-    private static List<Outcome> run(Path logs, String name, List<String> methods)
+    private static List<Outcome> run(Path logs, String name, String classPath, List<String> methods)
             throws IOException, InterruptedException {
         Path outcomes = Files.writeString(logs.resolve(name + ".txt"), "");
         Path temporary = Files.createTempDirectory("kafka-tests-");
@@ -96,7 +99,7 @@ public final class KafkaSuite {
                 "-Djava.io.tmpdir=" + temporary,
                 "-Dsubject=" + Subject.CURRENT,
                 "-cp",
-                System.getProperty("java.class.path"),
+                classPath,
                 Batch.class.getName(),
                 outcomes.toString()));
         command.addAll(methods);

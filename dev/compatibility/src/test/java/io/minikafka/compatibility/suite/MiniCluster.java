@@ -118,6 +118,21 @@ final class MiniCluster implements ClusterInstance {
     }
 
     @Override
+    public void restartBroker(int id, Map<String, Object> overrides) {
+        throw new UnsupportedOperationException("no test of the suite restarts a broker with other settings");
+    }
+
+    @Override
+    public void restartBrokersWithSwappedClientListenerPorts(int first, int second) {
+        throw new UnsupportedOperationException("no test of the suite swaps the ports of brokers");
+    }
+
+    @Override
+    public Map<String, Object> setClientSslConfig(Map<String, Object> configs) {
+        return configs; // no listener has TLS
+    }
+
+    @Override
     public void waitForReadyBrokers() throws InterruptedException {
         if (nodes.size() == 1) {
             return;

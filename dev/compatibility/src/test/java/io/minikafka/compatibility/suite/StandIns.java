@@ -12,10 +12,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Properties;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
-import kafka.log.LogManager;
 import kafka.network.SocketServer;
 import kafka.raft.KafkaRaftManager;
 import kafka.server.BrokerServer;
@@ -35,13 +33,13 @@ import org.apache.kafka.metadata.KRaftMetadataCache;
 import org.apache.kafka.metadata.LeaderAndIsr;
 import org.apache.kafka.raft.LogOffsetMetadata;
 import org.apache.kafka.raft.RaftLog;
+import org.apache.kafka.storage.internals.log.LogManager;
 import org.apache.kafka.storage.internals.log.ProducerStateEntry;
 import org.apache.kafka.storage.internals.log.ProducerStateManager;
 import org.apache.kafka.storage.internals.log.UnifiedLog;
 import org.mockito.invocation.InvocationOnMock;
 import org.mockito.stubbing.Answer;
 import scala.Option;
-import scala.jdk.javaapi.CollectionConverters;
 import scala.jdk.javaapi.OptionConverters;
 
 /**
@@ -68,8 +66,7 @@ final class StandIns {
                         method("metadataCache", call -> metadata(cluster, node)),
                         method(
                                 "groupCoordinator",
-                                call -> returning(
-                                        GroupCoordinator.class, "groupMetadataTopicConfigs", new Properties())),
+                                call -> returning(GroupCoordinator.class, "groupMetadataTopicConfigs", Map.of())),
                         // Without a loader, Kafka's helpers do not wait for an offset of its metadata log.
                         method("sharedServer", call -> returning(SharedServer.class, "loader", null))));
     }
@@ -115,16 +112,13 @@ final class StandIns {
 
     private static LogManager logs(MiniCluster cluster, Node node) {
         // Tests look into these directories for a file of Kafka's cleaner.
-        Object noDirectories = CollectionConverters.asScala(List.of());
         return of(
                 LogManager.class,
                 Map.of(
-                        "getLog$default$2",
-                        call -> false,
                         "getLog",
-                        call -> log(cluster, node, call),
+                        call -> OptionConverters.toJava(log(cluster, node, call)),
                         "liveLogDirs",
-                        call -> noDirectories));
+                        call -> List.of()));
     }
 
     private static ReplicaManager replicas(MiniCluster cluster, Node node) {

@@ -9,7 +9,10 @@
  * <p>A test is skipped as not applicable if it needs the internals, the plugins or an older feature level of Kafka's
  * broker, if it connects to a fixed port, or if Kafka marks it as flaky.
  *
- * <p>The tests are unmodified, but their environment differs:
+ * <p>{@code kafka-clients-integration-tests} and {@code TransactionsTest} come from Kafka's previous release, and run with the clients
+ * of the current one. {@code PreviousTests} links them to the helpers that have moved since.
+ *
+ * <p>Otherwise the tests are unmodified, but their environment differs:
  *
  * <ul>
  *   <li>A test runs only once where Kafka repeats it for separate and combined controllers, or in a nested class. A
