@@ -17,6 +17,8 @@
         <minikafka.integrationForks>3</minikafka.integrationForks>
         <minikafka.forks>${minikafka.integrationForks}</minikafka.forks>
         <minikafka.quick>quick &amp; !(slow | ${minikafka.suites})</minikafka.quick>
+        <!-- The quick tests include none that must run alone. The profiles below enable that execution. -->
+        <minikafka.alonePhase>none</minikafka.alonePhase>
     </properties>
 
     <dependencies>
@@ -405,6 +407,7 @@
                         <goals>
                             <goal>test</goal>
                         </goals>
+                        <phase>${minikafka.alonePhase}</phase>
                         <configuration>
                             <groups>(${minikafka.tags}) &amp; (soak | overload)</groups>
                             <forkCount>1</forkCount>
@@ -570,4 +573,35 @@
             </plugin>
         </plugins>
     </build>
+
+    <profiles>
+        <profile>
+            <id>full</id>
+            <properties>
+                <minikafka.alonePhase>test</minikafka.alonePhase>
+            </properties>
+        </profile>
+        <profile>
+            <id>named-tests</id>
+            <activation>
+                <property>
+                    <name>test</name>
+                </property>
+            </activation>
+            <properties>
+                <minikafka.alonePhase>test</minikafka.alonePhase>
+            </properties>
+        </profile>
+        <profile>
+            <id>tagged-tests</id>
+            <activation>
+                <property>
+                    <name>minikafka.tags</name>
+                </property>
+            </activation>
+            <properties>
+                <minikafka.alonePhase>test</minikafka.alonePhase>
+            </properties>
+        </profile>
+    </profiles>
 </project>
