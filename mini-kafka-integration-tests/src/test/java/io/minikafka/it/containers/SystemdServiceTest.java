@@ -183,6 +183,19 @@ final class SystemdServiceTest {
     }
 
     @Test
+    void theCommandInItsRefusalRestoresItToo() throws IOException {
+        loseTheDiskOfABrokerWithABucket();
+        String refusal = machine.run(
+                "systemctl stop mini-kafka; journalctl -o cat -u mini-kafka | grep 'has a backup' | tail -n 1");
+
+        machine.run("set -a; . /etc/mini-kafka/environment; " + found("mini-kafka broker restore [^\"]+", refusal));
+
+        restart();
+        assertServesTheRecord();
+        assertSavesAgain();
+    }
+
+    @Test
     void aRestoreWithoutTheSettingsOfTheServiceSaysSo() throws IOException {
         install("/new.deb");
 

@@ -10,6 +10,8 @@ import io.minikafka.common.error.BrokerException;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -30,11 +32,20 @@ final class FirstStart {
                 PointId newest = TakeOver.idOf(bucket, bucket.newestNumber());
                 throw Failures.lasting(
                         config.dataDir() + " is empty, but " + settings.url() + " has a backup. To get its"
-                                + " data back, run \"mini-kafka broker restore --take-over\" with the options of this broker, or"
+                                + " data back, run \"" + restoreCommand(config) + "\" with the variables and the other"
+                                + " options of this broker, or"
                                 + " start it with bucket.restore=" + newest + " if no other brokers use that bucket. To"
                                 + " begin without data, choose another bucket.url");
             }
         }
+    }
+
+    /** Its paths are absolute, because the operator's working directory is not that of a service. */
+    private static String restoreCommand(BrokerConfig config) {
+        String directory = config.dataDir().toAbsolutePath().toString();
+        return Stream.concat(config.invocation().fileArguments().stream(), Stream.of("--data-dir", directory))
+                .map(word -> word.contains(" ") ? "'" + word + "'" : word)
+                .collect(Collectors.joining(" ", "mini-kafka broker restore --take-over ", ""));
     }
 
     /** The store may be starting together with the broker. */
