@@ -54,6 +54,7 @@ public final class ProcessCluster implements AutoCloseable {
 
         public Node host(String address) {
             host = address;
+            flags.addAll(List.of("--host", address));
             return this;
         }
 
@@ -137,7 +138,7 @@ public final class ProcessCluster implements AutoCloseable {
     private List<String> options(int id) {
         Node node = node(id);
         List<String> words = new ArrayList<>(List.of("--broker-id", "" + id, "--data-dir", node.data.toString()));
-        words.addAll(List.of("--host", node.host, "--port", "" + node.port));
+        words.addAll(List.of("--port", "" + node.port));
         if (nodes.size() > 1) {
             words.addAll(List.of("--cluster", addresses()));
         }
