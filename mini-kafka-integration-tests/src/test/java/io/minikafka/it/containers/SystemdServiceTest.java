@@ -30,6 +30,7 @@ final class SystemdServiceTest {
     private static final String LOG =
             "journalctl -o cat _SYSTEMD_INVOCATION_ID=$(systemctl show -P InvocationID mini-kafka)";
     private static final String INDENTED_BLOCK = "(?m)(^    .*\r?\n)+";
+    private static final String OWN_UNIT = "/etc/systemd/system/mini-kafka.service";
     private static final String DELETED = " is deleted by systemd whenever the service stops (PrivateTmp)";
 
     @TempDir(factory = TempDirFactory.Standard.class) // too large for the memory
@@ -172,6 +173,45 @@ final class SystemdServiceTest {
     }
 
     @Test
+    void anUpgradeDoesNotEraseABucketInAPrivateTmp() throws IOException {
+        install("/old.deb");
+        machine.run("echo bucket.url=file:///tmp/backup >>" + SETTINGS + """
+
+                mkdir /etc/systemd/system/mini-kafka.service.d
+                printf '[Service]\\nExecStartPre=mkdir -p /tmp/backup\\n' >/etc/systemd/system/mini-kafka.service.d/bucket.conf
+                systemctl daemon-reload
+                """);
+        restart();
+        produce();
+        machine.run("mini-kafka bucket save");
+        String oldProcess = property("MainPID");
+
+        String printed = machine.run("apt-get install -y -o Dpkg::Options::=--force-confold /new.deb");
+
+        assertThat(property("MainPID")).isEqualTo(oldProcess);
+        machine.run(found("mini-kafka bucket save && cp -a \\S+ \\S+", printed));
+        machine.run("sed -i 's#^bucket.url=.*#" + found("bucket.url=[\\w:/-]+", printed) + "#' " + SETTINGS);
+        restart();
+        assertServesTheRecord();
+        machine.run("mini-kafka bucket save; mini-kafka bucket verify file:///srv/mini-kafka-bucket");
+    }
+
+    @Test
+    void aFirstInstallationAdvisesNoRestartThatErasesRecords() throws IOException {
+        install("/old.deb");
+        choose("log.dirs=/tmp/kraft-combined-logs");
+        restart();
+        machine.run("{ cat /lib/systemd/system/mini-kafka.service; echo '# own'; } >" + OWN_UNIT);
+
+        // Without the former version as an argument, the script acts as it does beside the unit of the archive.
+        String printed = machine.run("dpkg-deb -e /new.deb /srv/control; /srv/control/postinst configure 2>&1");
+
+        assertThat(printed)
+                .contains("overrides the unit", "systemd deletes its data directory")
+                .doesNotContain("systemctl restart");
+    }
+
+    @Test
     void theManualRestoresItAfterTheLossOfItsDisk() throws IOException {
         loseTheDiskOfABrokerWithABucket();
 
@@ -223,11 +263,11 @@ final class SystemdServiceTest {
 
     @Test
     void theInstallationWarnsOfAUnitThatOverridesItsOwn() throws IOException {
-        Files.copy(Path.of("../config/mini-kafka.service"), machine.file("/etc/systemd/system/mini-kafka.service"));
+        Files.copy(Path.of("../config/mini-kafka.service"), machine.file(OWN_UNIT));
 
         String printed = install("/new.deb");
 
-        assertThat(printed).contains("/etc/systemd/system/mini-kafka.service overrides");
+        assertThat(printed).contains(OWN_UNIT + " overrides");
         assertThat(property("ExecStart")).contains("/opt/mini-kafka/");
         machine.run(found(INDENTED_BLOCK, printed).replace("\r", "")); // apt gives dpkg a terminal
         assertThat(awaitReady()).contains("data in /var/lib/mini-kafka,");
