@@ -83,6 +83,9 @@ final class DirectoryChecks {
     }
 
     private Optional<Path> bucketDirectory() {
+        if (given.text(BUCKET_URL).isEmpty()) {
+            return Optional.empty(); // a broker without a bucket does not load its classes
+        }
         try {
             return BucketConfig.of(Map.of(BUCKET_URL, given.text(BUCKET_URL))).flatMap(BucketConfig::directory);
         } catch (ConfigException e) {
@@ -90,7 +93,7 @@ final class DirectoryChecks {
         }
     }
 
-    /** Whoever names the directory on the command line has the unit before their eyes, and may want a broker that forgets. */
+    /** An option on the command line is taken as deliberate, so it gets only a warning. */
     private static boolean refuses(SystemdService service, Risk risk, Optional<Value> value) {
         return service.isTheBroker()
                 && risk != Risk.TEMPORARY

@@ -15,7 +15,7 @@ final class SettingsFiles {
     private static final String NAME_OF_PATH = ".*\\.(dirs?|location|file|url)";
 
     /** Two backslashes, one after a drive, or one that begins no escape which a path needs. */
-    private static final String SEPARATOR = "\\\\\\\\|(?<=\\b[A-Za-z]:)\\\\|\\\\(?![\\s:=#!]|u\\p{XDigit}{4}|$)";
+    private static final String SEPARATOR = "\\\\\\\\|(?<=\\b[A-Za-z]:)\\\\|\\\\(?![\\s:=#!/]|u\\p{XDigit}{4}|$)";
 
     private final List<String> problems;
     private final List<Value> misread = new ArrayList<>();

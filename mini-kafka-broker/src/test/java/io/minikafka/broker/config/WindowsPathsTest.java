@@ -48,6 +48,7 @@ final class WindowsPathsTest {
                 "data.dir=C:\\\\kafka\\\\data",
                 "data.dir=C\\:\\\\my\\ data",
                 "data.dir=d\\u0061ta",
+                "data.dir=kafka\\/data",
                 "data.dir=kafka/\\\n  data",
                 "# C:\\kafka\\\ndata.dir=data",
                 "admin.password=c:\\left-as-it-is"

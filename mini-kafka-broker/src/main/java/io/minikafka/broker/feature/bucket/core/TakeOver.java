@@ -40,13 +40,11 @@ public final class TakeOver {
         return intact(bucket, number).map(PointHead::id).orElse(new PointId(number, PointId.NONE.tag()));
     }
 
-    /** Returns the restore point that the directory has to restore. No sweep has begun to delete it. */
-    public static PointHead run(
-            Bucket bucket, PointChoice choice, OwnerFile owner, InstantSource clock, RandomGenerator random) {
-        return run(bucket, choice, owner, clock, random, newest -> {});
-    }
-
-    /** The same. {@code guard} gets the restore point that the take-over is about to follow, and throws to fence nobody. */
+    /**
+     * Returns the restore point that the directory has to restore. No sweep has begun to delete it.
+     *
+     * @param guard gets the restore point that the take-over is about to follow. If it throws, no broker is fenced.
+     */
     public static PointHead run(
             Bucket bucket,
             PointChoice choice,

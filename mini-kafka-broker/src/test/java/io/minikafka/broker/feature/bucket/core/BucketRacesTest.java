@@ -185,7 +185,7 @@ final class BucketRacesTest {
     }
 
     private void takeOver(Bucket bucket, PointChoice choice) {
-        TakeOver.run(bucket, choice, new MemoryOwnerFile(), quiet.world.clock, quiet.world.random);
+        TakeOver.run(bucket, choice, new MemoryOwnerFile(), quiet.world.clock, quiet.world.random, followed -> {});
     }
 
     private Driver driverOn(Bucket bucket) {

@@ -255,7 +255,12 @@ final class BucketSimulation implements LongConsumer {
             Bucket bucket = store.connect(next, () -> world.move(null));
             world.attempt(() -> {
                 PointHead chosen = TakeOver.run(
-                        bucket, new PointChoice(atMs, false), next.owners.get(1), world.clock, world.random);
+                        bucket,
+                        new PointChoice(atMs, false),
+                        next.owners.get(1),
+                        world.clock,
+                        world.random,
+                        followed -> {});
                 Restored restored = chain.restore(bucket, chosen);
                 restored.leaveOldRecordsIn(bucket);
                 chain.tookOver(next, chosen);

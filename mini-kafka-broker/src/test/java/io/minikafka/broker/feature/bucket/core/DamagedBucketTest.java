@@ -155,7 +155,13 @@ final class DamagedBucketTest {
 
     private void takeOver() {
         PointChoice newest = new PointChoice(Long.MAX_VALUE, false);
-        TakeOver.run(quiet.bucket, newest, quiet.cluster.owners.get(1), quiet.world.clock, quiet.world.random);
+        TakeOver.run(
+                quiet.bucket,
+                newest,
+                quiet.cluster.owners.get(1),
+                quiet.world.clock,
+                quiet.world.random,
+                followed -> {});
         quiet.driver().resign();
     }
 
@@ -240,7 +246,8 @@ final class DamagedBucketTest {
         quiet.write(SimCluster.ORDERS);
 
         assertThatThrownBy(driver::round).hasMessageContaining("ignores If-None-Match");
-        assertThatThrownBy(() -> TakeOver.run(bucket, newest, new MemoryOwnerFile(), world.clock, world.random))
+        assertThatThrownBy(() ->
+                        TakeOver.run(bucket, newest, new MemoryOwnerFile(), world.clock, world.random, followed -> {}))
                 .hasMessageContaining("ignores If-None-Match");
         assertThat(bucket.newestNumber()).isEqualTo(3);
     }

@@ -113,7 +113,12 @@ final class FullStoreTest {
         full.free(catalog);
         world.nowMs += SimWorld.HISTORY_MS;
         TakeOver.run(
-                quiet.bucket, new PointChoice(Long.MAX_VALUE, false), new MemoryOwnerFile(), world.clock, world.random);
+                quiet.bucket,
+                new PointChoice(Long.MAX_VALUE, false),
+                new MemoryOwnerFile(),
+                world.clock,
+                world.random,
+                followed -> {});
         Set<String> before = Set.copyOf(quiet.objects.keySet());
 
         assertThatThrownBy(() -> full.free(catalog)).hasMessageContaining("is no longer the newest");
