@@ -13,6 +13,7 @@ final class KafkaApiTest {
     /** APIs whose highest version is not offered yet, with the reason. */
     private static final Map<KafkaApi, String> BEHIND = Map.of(
             KafkaApi.ADD_PARTITIONS_TO_TXN, "versions 4 and 5 are for brokers",
+            KafkaApi.STREAMS_GROUP_DESCRIBE, "version 1 is for descriptions of topologies, which are not stored",
             KafkaApi.INIT_PRODUCER_ID, "version 6 may still change in Apache Kafka");
 
     /** What the broker does not serve yet needs no classes: see {@code wire.apis} in the module mini-kafka-wire. */

@@ -29,6 +29,7 @@ final class OneTextReaderTest {
             "OpenFiles",
             "PendingSwap",
             "ProcessAge",
+            "SystemdService",
             "UnpackedLibraries");
 
     @Test

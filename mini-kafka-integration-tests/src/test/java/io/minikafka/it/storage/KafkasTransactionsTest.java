@@ -135,6 +135,7 @@ final class KafkasTransactionsTest {
             end(HANGING, (short) 0, ControlRecordType.COMMIT);
             write(HANGING, (short) 1);
             long end = kafkas.logEndOffset();
+            kafkas.prepareActiveSegmentForClose(); // trims the indexes, as a clean stop of Kafka does
             kafkas.close();
             return end;
         } finally {
