@@ -59,22 +59,34 @@ final class LeaderEpochs {
         }
     }
 
-    /** Finds the epochs before {@code endOffset} in the batch headers, for a log that has lost the file. */
+    /**
+     * Finds the epochs before {@code endOffset} in the batch headers, for a log that has lost the file. The CRC does not cover a batch's
+     * epoch. Epochs never fall along a log, so one that is above those of the next two batches is damaged, and is left out.
+     */
     static LeaderEpochs read(List<Segment> segments, long endOffset) throws IOException {
         LeaderEpochs epochs = new LeaderEpochs();
+        List<Entry> unconfirmed = new ArrayList<>();
         for (Segment segment : segments) {
             if (segment.baseOffset() < endOffset && segment.sealedBytes() > 0) {
-                epochs.read(segment, endOffset);
+                epochs.read(segment, endOffset, unconfirmed);
             }
         }
+        unconfirmed.forEach(batch -> epochs.appended(batch.epoch(), batch.startOffset()));
         return epochs;
     }
 
-    private void read(Segment segment, long endOffset) throws IOException {
+    /** @param unconfirmed the last two batches that were read */
+    private void read(Segment segment, long endOffset, List<Entry> unconfirmed) throws IOException {
         try (FileChannel channel = segment.openPrivately()) {
             BatchWalker walker = new BatchWalker(channel, 0, segment.sealedBytes(), BatchWalker.NEAR_BYTES);
             while (walker.advance() && walker.baseOffset() < endOffset) {
-                appended(walker.leaderEpoch(), walker.baseOffset());
+                if (unconfirmed.size() == 2) {
+                    Entry batch = unconfirmed.remove(0);
+                    if (batch.epoch() <= Math.max(unconfirmed.get(0).epoch(), walker.leaderEpoch())) {
+                        appended(batch.epoch(), batch.startOffset());
+                    }
+                }
+                unconfirmed.add(new Entry(walker.leaderEpoch(), walker.baseOffset()));
             }
         }
     }

@@ -188,6 +188,23 @@ final class DerivedFilesTest {
     }
 
     @Test
+    void rebuiltLeaderEpochsLeaveOutOneThatLaterBatchesContradict() throws IOException {
+        for (int epoch : new int[] {0, 0, 0, 1, 1}) {
+            test.log.append(Batches.batch(1, "a"), epoch);
+        }
+        test.reopenAfterCleanStop().flush();
+        Path segment = test.lastFile(SegmentFiles.LOG);
+        int secondBatch = (int) Files.size(segment) / 5;
+        int epochField = Long.BYTES + Integer.BYTES; // after the offset and the length
+
+        flip(segment, 8 * (secondBatch + epochField) + 4);
+        flip(test.folder.resolve(LeaderEpochs.FILE), 0);
+        PartitionLog log = test.reopenAfterCleanStop();
+
+        assertThat(IntStream.range(0, 5).map(offset -> log.epochs().at(offset))).containsExactly(0, 0, 0, 1, 1);
+    }
+
+    @Test
     void aRaisedStartOffsetDeletesNothingOnASingleBroker() throws IOException {
         for (int i = 0; i < 9; i++) {
             test.log.append(Batches.batch(1, "a"), 0);
