@@ -441,6 +441,8 @@
                             <excludes>
                                 <!-- Apache Kafka has no schema registry. -->
                                 <exclude>**/RegistryClientsTest*</exclude>
+                                <!-- Nor does it give verdicts. -->
+                                <exclude>**/ClientVerdictsTest*</exclude>
                             </excludes>
                         </configuration>
                     </execution>
