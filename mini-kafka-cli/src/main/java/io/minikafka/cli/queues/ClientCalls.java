@@ -88,6 +88,11 @@ final class ClientCalls implements QueueCalls, AutoCloseable {
     }
 
     @Override
+    public String user() {
+        return "this user";
+    }
+
+    @Override
     public boolean allows(AclOperation operation, ResourceType type, String name) {
         return true; // only the broker knows
     }

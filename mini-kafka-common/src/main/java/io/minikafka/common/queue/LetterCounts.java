@@ -105,7 +105,7 @@ public final class LetterCounts {
         CountDeadLetters.Group count(String groupId) {
             DescribeConfigs.Topic group = configs.get(groupId);
             if (group == null) {
-                String message = "this user has no permission to describe configs of group " + groupId;
+                String message = calls.user() + " has no permission to describe configs of group " + groupId;
                 return unknown(groupId, "", Optional.of(new RpcError(ErrorCode.GROUP_AUTHORIZATION_FAILED, message)));
             }
             String name = Lookups.value(group.configs, QueueDefaults.DEAD_LETTER_TOPIC);
@@ -132,7 +132,7 @@ public final class LetterCounts {
                     isEmpty ? Optional.of(Map.of()) : positions(topic, reasons);
             boolean mayRead = calls.allows(AclOperation.READ, ResourceType.TOPIC, topic.name);
             if (!mayRead && !isEmpty) {
-                reasons.add("this user has no permission to read topic " + topic.name);
+                reasons.add(calls.user() + " has no permission to read topic " + topic.name);
             }
             List<LetterRange> settled = new ArrayList<>();
             List<LetterPlace> oldest = new ArrayList<>();
@@ -167,7 +167,7 @@ public final class LetterCounts {
 
         private Optional<Map<TopicPartition, RedrivePosition>> positions(LetterTopic topic, List<String> reasons) {
             if (!calls.allows(AclOperation.DESCRIBE, ResourceType.GROUP, topic.redriveId())) {
-                reasons.add("this user has no permission to describe group " + topic.redriveId());
+                reasons.add(calls.user() + " has no permission to describe group " + topic.redriveId());
                 return Optional.empty();
             }
             try {

@@ -26,6 +26,9 @@ public interface QueueCalls {
     /** Sends a request with record batches, or for them, once to the leader of the partition. */
     <R extends ApiMessage> Response<R> callLeader(TopicPartition partition, ApiRequest<R> request, ByteBuffer batches);
 
+    /** How a message names the user. */
+    String user();
+
     /** Returns false if the user is known to lack a permission. The audit log does not show this question. */
     boolean allows(AclOperation operation, ResourceType type, String name);
 

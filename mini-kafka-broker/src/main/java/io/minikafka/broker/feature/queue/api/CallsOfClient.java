@@ -102,6 +102,11 @@ record CallsOfClient(Client client, Dispatcher dispatcher, Optional<Forwarder> f
     }
 
     @Override
+    public String user() {
+        return client.access().principal();
+    }
+
+    @Override
     public boolean allows(AclOperation operation, ResourceType type, String name) {
         return client.access().allows(operation, type, name);
     }
