@@ -145,11 +145,25 @@ public final class LogRegion implements AutoCloseable {
         ByteBuffer bytes = ByteBuffer.allocate(extent.bytes);
         readFully(bytes);
         bytes.flip();
-        Optional<BrokerException> refusal = segment == null || areIntact(bytes) ? Optional.empty() : reportFailure();
+        boolean isBeyondDoubt = segment == null || (areIntact(bytes) && hasEveryOffset(bytes));
+        Optional<BrokerException> refusal = isBeyondDoubt ? Optional.empty() : reportFailure();
         if (refusal.isPresent()) {
             throw refusal.get();
         }
         return bytes;
+    }
+
+    /** The CRC does not cover a batch's offset. Only a check of the log can tell a changed one from a gap that compaction has left. */
+    private boolean hasEveryOffset(ByteBuffer batches) {
+        long next = extent.firstOffset;
+        for (RecordBatch batch : RecordBatches.in(batches)) {
+            boolean isFirst = next == extent.firstOffset;
+            if (batch.lastOffset() < next || (isFirst ? batch.baseOffset() > next : batch.baseOffset() != next)) {
+                return false;
+            }
+            next = batch.nextOffset();
+        }
+        return true;
     }
 
     /** Whether the buffer has nothing but whole batches with the right CRC. */

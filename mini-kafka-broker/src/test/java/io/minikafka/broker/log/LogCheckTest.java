@@ -211,6 +211,25 @@ final class LogCheckTest {
                 .containsExactly(new Damage(18, isReplicated ? 19 : 20, Damage.Kind.CORRUPT));
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1, 2})
+    void aReaderInTheBrokerNoticesAChangedOffsetAmongTheNewestBatches(int damaged) throws IOException {
+        for (int i = 0; i < 3; i++) {
+            test.log.append(batch(test.clock.millis(), "a=" + i), 3);
+        }
+        byte[] bytes = Files.readAllBytes(segment(18));
+        bytes[bytes.length / 3 * damaged + Long.BYTES - 1] ^=
+                16; // the batch's offset falls by 16, and its CRC stays right
+        Files.write(segment(18), bytes, StandardOpenOption.WRITE);
+
+        assertThatThrownBy(() -> {
+                    try (LogRegion region = test.log.read(18, bytes.length, 21)) {
+                        region.readFully();
+                    }
+                })
+                .hasMessageContaining("another replica has to serve them");
+    }
+
     private void flipLastByte(long baseOffset) throws IOException {
         byte[] bytes = Files.readAllBytes(segment(baseOffset));
         bytes[bytes.length - 1] ^= 1;
