@@ -12,19 +12,16 @@ import io.minikafka.benchmarks.system.BrokerSystem;
 import io.minikafka.benchmarks.system.Kafka;
 import io.minikafka.benchmarks.system.MiniKafka;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.TimeUnit;
 
 /** Runs one benchmark in rounds: Mini Kafka, its peers, Mini Kafka and so on. The rounds of a warm-up do not count. */
 final class Runner {
-    /** A warm-up takes at least so many times the duration of a run: three rounds of a simple benchmark. */
-    private static final int WARM_UP_RUNS = 6;
-
     private final Path folder;
     private final int runs;
     private final int seconds;
@@ -47,7 +44,9 @@ final class Runner {
             for (Stand stand : stands) {
                 benchmark.prepare(stand);
             }
-            warmUp(benchmark, stands);
+            if (benchmark.warmsUp()) {
+                warmUp(benchmark, stands);
+            }
             for (int i = 1; i <= runs; i++) {
                 rounds.add(round("run " + i, benchmark, stands));
             }
@@ -80,10 +79,17 @@ final class Runner {
         return new Stand(system, clients, place.resolve(system.id()), seconds);
     }
 
+    /** One system after the other, since they need different numbers of runs. */
     private void warmUp(Benchmark benchmark, List<Stand> stands) throws Exception {
-        long leftNanos = benchmark.warmsUp() ? TimeUnit.SECONDS.toNanos(seconds) * WARM_UP_RUNS : 0;
-        while (leftNanos > 0) {
-            leftNanos -= round("warm-up", benchmark, stands).nanos;
+        for (Stand stand : stands) {
+            String system = stand.system().name();
+            WarmUp warmUp = new WarmUp(benchmark.metrics(), Duration.ofSeconds(seconds));
+            while (!warmUp.isOver()) {
+                Round round = round("warm-up", benchmark, List.of(stand));
+                warmUp.add(round.figures.get(system), Duration.ofNanos(round.nanos));
+            }
+            warmUp.unsettled()
+                    .forEach(metric -> System.out.println("  " + metric + " of " + system + " has not settled"));
         }
     }
 
