@@ -36,6 +36,11 @@ final class UncachedChannel extends FileChannel {
 
     /** Returns an ordinary channel if the file system has no direct I/O, or needs larger blocks for it. */
     static FileChannel open(Path file) throws IOException {
+        if (LocalFileSystem.isWindows()) {
+            // There, Java asks for direct I/O on a second handle, which it neither uses nor closes. The file could
+            // never be replaced.
+            return FileChannel.open(file, StandardOpenOption.READ);
+        }
         try {
             FileChannel direct = FileChannel.open(file, StandardOpenOption.READ, directOption());
             UncachedChannel channel = new UncachedChannel(direct);
