@@ -66,6 +66,23 @@ final class RestoreAtStartTest {
     }
 
     @Test
+    void aBrokerThatBeganWithoutItsBucketSaysWhyItIsNotRestored() throws IOException {
+        String id = loseABroker();
+        TestBroker.start(FileSystem.local(), BrokerClock.system(), folder.resolve("new"))
+                .close();
+
+        try (BackedUpBroker broker = restoring(id).start("new")) {
+            assertThatThrownBy(broker::save)
+                    .hasMessageContainingAll("move their data directories away", "bucket.restore skips");
+        }
+
+        Files.move(folder.resolve("new"), folder.resolve("aside"));
+        try (BackedUpBroker broker = restoring(id).start("new")) {
+            assertThat(broker.read("logs")).containsExactly("0:a", "1:b");
+        }
+    }
+
+    @Test
     void anInterruptedRestoreContinuesAndNoBrokerServesItsDirectory() throws IOException {
         String id = loseABroker();
         try (BackedUpBroker broker = restoring(id)) {

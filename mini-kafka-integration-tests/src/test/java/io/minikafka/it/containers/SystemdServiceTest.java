@@ -223,6 +223,16 @@ final class SystemdServiceTest {
     }
 
     @Test
+    void theManualStartsNoEmptyBrokerAfterAFailedRestore() throws IOException {
+        install("/new.deb");
+
+        String printed = machine.run("set +e\n" + commandsOfManual("### Restore the service") + "\ntrue");
+
+        assertThat(printed).contains("bucket.url is not set");
+        assertThat(property("ActiveState")).isEqualTo("inactive");
+    }
+
+    @Test
     void theCommandInItsRefusalRestoresItToo() throws IOException {
         loseTheDiskOfABrokerWithABucket();
         String refusal = machine.run(

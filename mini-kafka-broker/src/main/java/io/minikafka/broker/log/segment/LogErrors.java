@@ -4,6 +4,7 @@ import io.minikafka.common.TopicPartition;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import java.io.IOException;
+import java.nio.file.AccessDeniedException;
 
 /** The errors with which a log answers its clients. */
 public final class LogErrors {
@@ -14,6 +15,8 @@ public final class LogErrors {
     }
 
     public static BrokerException storageError(String what, IOException e) {
-        return new BrokerException(ErrorCode.KAFKA_STORAGE_ERROR, what + ": " + e.getMessage(), e);
+        // The message of that exception is only the file's name.
+        String cause = e instanceof AccessDeniedException ? "the broker's user has no permission for " : "";
+        return new BrokerException(ErrorCode.KAFKA_STORAGE_ERROR, what + ": " + cause + e.getMessage(), e);
     }
 }

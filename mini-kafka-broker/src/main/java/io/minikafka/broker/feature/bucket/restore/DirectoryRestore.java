@@ -71,7 +71,9 @@ final class DirectoryRestore {
                             + " that gets a new disk would take the bucket away from the others");
         }
         if (hasData()) {
-            skip(config.dataDir() + " has data", "; choose a new or empty directory with --data-dir");
+            skip(
+                    config.dataDir() + " has data",
+                    "; choose a new or empty directory with --data-dir, or move this one away");
             return;
         }
         bucket.requireKnownFormat();
