@@ -67,9 +67,9 @@ final class BrokerStartTest {
             int port = other.address().getPort();
 
             assertThatThrownBy(() -> Broker.start(config(folder, port)))
-                    .hasMessage("cannot listen at 127.0.0.1:" + port + ": Address already in use");
+                    .hasMessageMatching("cannot listen at 127.0.0.1:" + port + ": Address already in use(: bind)?");
             assertThatThrownBy(() -> Broker.start(config(folder.resolve("new"), port)))
-                    .hasMessage("cannot listen at 127.0.0.1:" + port + ": Address already in use");
+                    .hasMessageMatching("cannot listen at 127.0.0.1:" + port + ": Address already in use(: bind)?");
             assertThat(folder.resolve("new")).doesNotExist();
         }
         startAndStop();

@@ -10,10 +10,13 @@ import java.util.jar.JarOutputStream;
 import java.util.jar.Manifest;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The collector and the compiler that a real Java gets from the launcher. It prints them instead of running the jar. */
+@DisabledOnOs(value = OS.WINDOWS, disabledReason = "the launcher needs a POSIX shell")
 final class BrokerTuningTest extends LauncherFixture {
     private static final String TUNING = "config/broker-java.sh";
 

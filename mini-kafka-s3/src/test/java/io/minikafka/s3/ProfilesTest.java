@@ -18,6 +18,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.DisabledIfEnvironmentVariable;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -120,6 +122,7 @@ final class ProfilesTest {
             named = "HOME",
             matches = ".*",
             disabledReason = "it overrides user.home; Maven unsets it")
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "USERPROFILE overrides user.home")
     void anSsoProfileWorksAfterALogin() throws Exception {
         assertFails(() -> get("sso"), true, "SSO session.*aws sso login");
         logInUntil("2001-01-01T00:00:00Z");

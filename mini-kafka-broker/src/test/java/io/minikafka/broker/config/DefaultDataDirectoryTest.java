@@ -73,7 +73,7 @@ final class DefaultDataDirectoryTest {
     }
 
     @Test
-    @DisabledOnOs(OS.WINDOWS)
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "symbolic links need a privilege there")
     void aLinkToTheDefaultIsNoSecondDirectory() throws IOException {
         Path link = Files.createSymbolicLink(folder.resolve("link"), withData("default"));
 

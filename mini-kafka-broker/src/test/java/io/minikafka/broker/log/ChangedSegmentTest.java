@@ -21,6 +21,8 @@ import java.util.Queue;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Somebody cuts, extends, deletes or moves the segment to which a running broker writes. */
@@ -189,6 +191,7 @@ final class ChangedSegmentTest {
     }
 
     @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "it deletes or replaces a file that is open")
     void aSegmentThatWasDeletedIsNoticedBeforeItsRecordsCountAsSynced() throws IOException {
         test.log.flush();
         Files.delete(segment);

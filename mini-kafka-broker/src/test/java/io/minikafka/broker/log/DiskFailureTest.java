@@ -17,6 +17,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -33,6 +34,11 @@ final class DiskFailureTest {
     void openLogWithTwoRecords() {
         test = TestLog.opened(data, TestLog.SMALL);
         test.log.append(batch(100, "a", "b"), 0);
+    }
+
+    @AfterEach
+    void close() {
+        test.close();
     }
 
     @ParameterizedTest

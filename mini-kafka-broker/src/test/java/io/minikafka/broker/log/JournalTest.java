@@ -113,6 +113,7 @@ final class JournalTest {
     }
 
     @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "it deletes or replaces a file that is open")
     void noWriteToADeletedSegmentIsAcknowledged() throws IOException {
         Files.delete(logs.filled().log(A).folder().resolve(SEGMENT));
 
@@ -204,6 +205,7 @@ final class JournalTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "it deletes or replaces a file that is open")
     void theSegmentsAreSyncedIfSomebodyDeletesOrEmptiesTheJournal(boolean deletes) throws IOException {
         Path file = logs.filled().journalFiles().get(0);
         if (deletes) {

@@ -29,6 +29,8 @@ import java.util.Queue;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 final class LogManagerTest {
@@ -137,6 +139,7 @@ final class LogManagerTest {
     }
 
     @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "it deletes or replaces a file that is open")
     void aFlushThatEndsAfterATruncationWritesNoLeaderEpochs() throws IOException {
         PartitionLog log = logs.openLog(ORDERS, SPEC);
         log.append(batch(1, "a"), 3);
@@ -314,6 +317,7 @@ final class LogManagerTest {
     }
 
     @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "it deletes or replaces a file that is open")
     void aDeletedLogIsGoneAtOnceAndItsFilesLaterWhileReadersKeepTheirBytes() throws IOException {
         PartitionLog log = logs.openLog(ORDERS, SPEC);
         log.append(batch(1, "a"), 0);
@@ -380,7 +384,7 @@ final class LogManagerTest {
         assertThat(logs.openLogs(configs)).containsOnlyKeys(configs.keySet());
         assertThat(logs.onDisk()).hasSize(50);
         crash();
-        disk.failOpen(path -> path.toString().contains("many-17/"));
+        disk.failOpen(path -> path.getParent().endsWith("many-17"));
         start();
         assertThat(logs.openLogs(configs).values().stream().flatMap(log -> log.durability().outOfService().stream()))
                 .singleElement()

@@ -8,6 +8,9 @@ import io.minikafka.broker.log.segment.LogConfig;
 import io.minikafka.broker.storage.DataFolder;
 import io.minikafka.common.TopicPartition;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -18,6 +21,13 @@ final class NewLogPowerLossTest {
 
     @TempDir
     private Path temporary;
+
+    private final List<Runnable> closers = new ArrayList<>();
+
+    @AfterEach
+    void close() {
+        closers.forEach(Runnable::run);
+    }
 
     @Test
     void theStartSurvivesOnceRecordsAreDeleted() {
@@ -33,9 +43,10 @@ final class NewLogPowerLossTest {
         }
     }
 
-    private static PartitionLog open(PowerLossDisk disk) {
+    private PartitionLog open(PowerLossDisk disk) {
         DataFolder folder = DataFolder.open(disk.root().resolve("data"), 1, disk);
-        return LogManager.open(folder, TestLogs.context(disk, TestClock.standing(), Runnable::run))
-                .openLog(PARTITION, TestLogs.unreplicated("id", LogConfig.DEFAULT));
+        LogManager logs = LogManager.open(folder, TestLogs.context(disk, TestClock.standing(), Runnable::run));
+        closers.addAll(List.of(logs::closeAll, folder::close));
+        return logs.openLog(PARTITION, TestLogs.unreplicated("id", LogConfig.DEFAULT));
     }
 }

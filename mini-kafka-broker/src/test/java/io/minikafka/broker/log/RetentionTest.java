@@ -242,7 +242,9 @@ final class RetentionTest {
         assertThat(reopened.offsetForTimestamp(0, 35))
                 .map(TimestampOffset::offset)
                 .contains(17L);
-        assertThat(reopened.read(17, 100, 35).sizeInBytes()).isPositive();
+        try (LogRegion region = reopened.read(17, 100, 35)) {
+            assertThat(region.sizeInBytes()).isPositive();
+        }
     }
 
     @Test

@@ -11,6 +11,8 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.io.TempDirFactory;
 
@@ -29,6 +31,7 @@ final class FolderChecksTest {
     }
 
     @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "Windows has no POSIX owners")
     void aFileThatRootHasPutAmongThoseOfTheBrokerIsNamed() throws IOException {
         assumeTrue(System.getProperty("user.name").equals("root"), "only root can give files away");
         Path partition = Files.createDirectory(folder.resolve("orders-0"));

@@ -46,7 +46,7 @@ final class CodecLoadingTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"SNAPPY, libsnappyjava", "ZSTD, libzstd-jni"})
+    @CsvSource({"SNAPPY, snappyjava.", "ZSTD, libzstd-jni"})
     void aCodecWithoutNativeCodeForTheMachineIsUnsupportedAndSaysWhy(String codec, String nativeLibrary)
             throws Exception {
         try (Application application = new Application(jar -> true, file -> !file.contains(nativeLibrary))) {

@@ -22,7 +22,7 @@ final class TlsCommandsTest extends CliTestBase {
             Path settings = Files.writeString(
                     folder.resolve("client.properties"),
                     "security.protocol=SSL\nssl.truststore.type=PEM\nssl.truststore.location="
-                            + folder.resolve("tls/tls/broker.pem") + "\n");
+                            + escaped(folder.resolve("tls/tls/broker.pem")) + "\n");
             String address = "localhost:" + broker.address().getPort();
 
             Ran ran = run("doctor", "--command-config", settings.toString(), "--bootstrap-server", address);
@@ -74,8 +74,14 @@ final class TlsCommandsTest extends CliTestBase {
     }
 
     private String trusting(TestCertificate root) throws IOException {
-        String settings = "security.protocol=SSL\nssl.truststore.location=" + root.writeTo(folder.resolve("root.pem"));
+        String settings =
+                "security.protocol=SSL\nssl.truststore.location=" + escaped(root.writeTo(folder.resolve("root.pem")));
         return Files.writeString(folder.resolve("trusting.properties"), settings)
                 .toString();
+    }
+
+    /** A path of Windows as a properties file needs it. */
+    private static String escaped(Path path) {
+        return path.toString().replace("\\", "\\\\");
     }
 }

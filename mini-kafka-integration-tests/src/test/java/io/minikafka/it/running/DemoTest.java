@@ -63,7 +63,7 @@ final class DemoTest {
 
     /** The producers catch up in one burst, so the consumers could get all events before the demo looks again. */
     @Test
-    @DisabledOnOs(OS.WINDOWS)
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "Windows has no SIGSTOP")
     void aDemoThatStallsStillKillsHalfwayWithEventsLeft() throws Exception {
         start();
         awaitTraffic();

@@ -101,6 +101,7 @@ final class SegmentCacheTest {
         cache.finish(first);
         cache.prefetch(List.of(second));
         assertThat(downloads).hasSize(1);
+        downloads.remove().run(); // which closes its file
     }
 
     @Test
