@@ -54,7 +54,6 @@ public final class Benchmarks {
             "queue",
             "queue-cluster",
             "mirror",
-            "system-calls",
             "scale",
             "scale-cluster");
 
