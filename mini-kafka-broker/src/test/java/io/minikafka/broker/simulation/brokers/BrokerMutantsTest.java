@@ -57,13 +57,13 @@ final class BrokerMutantsTest {
                         LEADER,
                         "highWatermark.offset() >= offset",
                         "true",
-                        1),
+                        2),
                 new Mutant(
                         "a deposed leader acknowledges its waiting writes",
                         LEADER,
                         "write.completeExceptionally(why)",
                         "write.complete(null)",
-                        12),
+                        25),
                 new Mutant(
                         "a follower does not truncate",
                         FETCHER,
@@ -93,7 +93,7 @@ final class BrokerMutantsTest {
                         "transaction/MarkerRun.java",
                         "failed.add(partition);",
                         "",
-                        0),
+                        15),
                 new Mutant(
                         "a new leader does not load its groups",
                         "CoordinatorElections.java",
@@ -116,7 +116,7 @@ final class BrokerMutantsTest {
                         "topic/RetentionManager.java",
                         "partition.role().whenDeleted(offset)",
                         "CompletableFuture.completedFuture(null)",
-                        0),
+                        61),
                 FAULTS);
     }
 
