@@ -32,6 +32,9 @@ final class FolderLock implements AutoCloseable {
     /** Linux gives each start of the machine another id. */
     private static final Path BOOT_ID = Path.of("/proc/sys/kernel/random/boot_id");
 
+    /** Where this list is missing, tools take the process that is named in {@code .lock} for a running broker. */
+    private static final Path LOCKS = Path.of("/proc/locks");
+
     private final Path folder;
     private final FileChannel lockFile;
     private FileChannel metaFile;
@@ -197,6 +200,9 @@ final class FolderLock implements AutoCloseable {
     public void close() {
         try (lockFile;
                 FileChannel meta = metaFile) {
+            if (lockFile.isOpen() && !Files.isReadable(LOCKS)) {
+                noteOwner(folder.resolve(FILE), lockFile, "", line(1, lockFile));
+            }
             LOG.debug("{} is unlocked, {} too", folder, meta);
         } catch (IOException e) {
             throw new BrokerException(
