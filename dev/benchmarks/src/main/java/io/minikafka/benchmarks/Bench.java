@@ -37,7 +37,7 @@ import picocli.CommandLine.Parameters;
         sortOptions = false,
         description = {
             "Measures Mini Kafka beside Apache Kafka, Redis, NATS and RabbitMQ on this machine.",
-            "Without a name it runs a set of up to two hours, and replaces docs/reference/benchmarks.md. No other program should use the machine.",
+            "Without a name it runs a set that takes a few hours, and replaces docs/reference/benchmarks.md. No other program should use the machine.",
             "Single benchmarks change that page only at its commit and on its machine, or if it does not have them."
         })
 public final class Bench implements Callable<Integer> {

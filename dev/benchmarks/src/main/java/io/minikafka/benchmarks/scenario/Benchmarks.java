@@ -19,7 +19,7 @@ public final class Benchmarks {
     private static final int CONSUMED_1K = 2_000_000;
     private static final Goal HALF = Goal.factor(2);
 
-    /** Together they take up to two hours on two cores. The others differ little from one of them, or take long. */
+    /** Together they take a few hours on two cores. The others differ little from one of them, or take long. */
     private static final Set<String> SET = Set.of(
             "kafka-tools",
             "kafka-tools-cluster",
