@@ -2,10 +2,10 @@ package io.minikafka.broker.handler;
 
 import io.minikafka.broker.connection.OpenConnections;
 import io.minikafka.broker.metadata.BrokerIdentity;
+import io.minikafka.broker.metrics.LiveThreads;
 import io.minikafka.broker.stats.RequestStats;
 import io.minikafka.common.api.DescribeBroker;
 import java.lang.management.ManagementFactory;
-import java.lang.management.ThreadInfo;
 import java.lang.management.ThreadMXBean;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -34,18 +34,15 @@ public record BrokerDescription(
                 requests.batchingPauses());
     }
 
+    @SuppressWarnings("deprecation") // Java 17 lacks threadId()
     private static List<DescribeBroker.BrokerThread> threads() {
         ThreadMXBean bean = ManagementFactory.getThreadMXBean();
         boolean tellsCpu = bean.isThreadCpuTimeSupported() && bean.isThreadCpuTimeEnabled();
         List<DescribeBroker.BrokerThread> threads = new ArrayList<>();
-        for (ThreadInfo info : bean.getThreadInfo(bean.getAllThreadIds())) {
-            if (info != null) { // ended meanwhile
-                long nanos = tellsCpu ? bean.getThreadCpuTime(info.getThreadId()) : -1;
-                threads.add(new DescribeBroker.BrokerThread(
-                        info.getThreadName(),
-                        info.getThreadState().name(),
-                        nanos < 0 ? -1 : TimeUnit.NANOSECONDS.toMillis(nanos)));
-            }
+        for (Thread thread : LiveThreads.all()) {
+            long nanos = tellsCpu ? bean.getThreadCpuTime(thread.getId()) : -1;
+            threads.add(new DescribeBroker.BrokerThread(
+                    thread.getName(), thread.getState().name(), nanos < 0 ? -1 : TimeUnit.NANOSECONDS.toMillis(nanos)));
         }
         threads.sort(Comparator.comparing(thread -> thread.name));
         return threads;

@@ -1,6 +1,7 @@
 package io.minikafka.broker.tls;
 
 import io.minikafka.common.config.ConfigException;
+import io.minikafka.common.config.NativeExecutable;
 import io.minikafka.common.tls.TrustStore;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -12,7 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
-/** The program of the JDK that makes keys and certificates. */
+/** The program of the JDK that makes keys and certificates. The native executable contains it. */
 final class Keytool {
     private static final int DAYS = 3650;
     private static final int TIMEOUT_SECONDS = 60;
@@ -72,20 +73,26 @@ final class Keytool {
         return store;
     }
 
+    private static List<String> program() {
+        return NativeExecutable.path()
+                .map(executable -> List.of(executable, NativeExecutable.KEYTOOL))
+                .orElseGet(() -> List.of(
+                        Path.of(System.getProperty("java.home"), "bin", "keytool")
+                                .toString(),
+                        "-J-XX:+UseSerialGC", // these two halve what it computes, which is mostly its start
+                        "-J-XX:TieredStopAtLevel=1"));
+    }
+
     private static void run(List<String> options) throws IOException {
-        Path keytool = Path.of(System.getProperty("java.home"), "bin", "keytool");
-        List<String> command = new ArrayList<>(List.of(
-                keytool.toString(),
-                "-J-XX:+UseSerialGC", // these two halve what it computes, which is mostly its start
-                "-J-XX:TieredStopAtLevel=1"));
+        List<String> command = new ArrayList<>(program());
         command.addAll(options);
         Process process;
         try {
             process = new ProcessBuilder(command).redirectErrorStream(true).start();
         } catch (IOException e) {
             throw new ConfigException(
-                    "a certificate is made with the program keytool of the JDK, and " + keytool + " cannot be run: use"
-                            + " tls=on with ssl.certificate.location and ssl.key.location",
+                    "a certificate is made with the program keytool of the JDK, and " + command.get(0)
+                            + " cannot be run: use" + " tls=on with ssl.certificate.location and ssl.key.location",
                     e);
         }
         try {

@@ -1,30 +1,36 @@
 package io.minikafka.cli.demo;
 
 import io.minikafka.cli.tools.BrokerJvm;
+import io.minikafka.common.config.NativeExecutable;
 import java.io.File;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The Java command and class path of this program, which its child processes use, too. */
+/** The Java command and class path of this program, which its child processes use, too. Those of the native executable run that. */
 public record JavaProgram(Path java, String classPath) {
     /** The command that runs this program in a small virtual machine that starts fast. */
     List<String> command(List<String> args) {
-        List<String> command = new ArrayList<>(List.of(
-                java.toString(),
-                "-Xmx64m",
-                "-XX:+UseSerialGC",
-                "-XX:TieredStopAtLevel=1",
-                "-Xshare:auto",
-                "-cp",
-                classPath,
-                "io.minikafka.cli.Main"));
+        List<String> command = new ArrayList<>(NativeExecutable.path()
+                .map(List::of)
+                .orElseGet(() -> List.of(
+                        java.toString(),
+                        "-Xmx64m",
+                        "-XX:+UseSerialGC",
+                        "-XX:TieredStopAtLevel=1",
+                        "-Xshare:auto",
+                        "-cp",
+                        classPath,
+                        "io.minikafka.cli.Main")));
         command.addAll(args);
         return command;
     }
 
     /** The command of a broker, without its arguments. It lives for seconds, so the quick compiler is enough. */
     List<String> broker(String classPath, String archive) {
+        if (NativeExecutable.path().isPresent()) {
+            return command(List.of("broker"));
+        }
         Path jar = Path.of(classPath.split(File.pathSeparator, -1)[0]);
         List<String> command =
                 new ArrayList<>(List.of(java.toString(), BrokerJvm.options(jar), "-XX:TieredStopAtLevel=1"));

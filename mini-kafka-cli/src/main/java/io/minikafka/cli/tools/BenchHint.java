@@ -17,7 +17,7 @@ public final class BenchHint implements Callable<Integer> {
     public Integer call() {
         throw new CliException(
                 ExitCode.FAILED,
-                "this jar does not include bench",
-                ("./mini-kafka bench " + String.join(" ", names)).strip() + " builds and runs it");
+                "this program does not include bench",
+                ("./mini-kafka bench " + String.join(" ", names)).strip() + " builds and runs it in the source folder");
     }
 }

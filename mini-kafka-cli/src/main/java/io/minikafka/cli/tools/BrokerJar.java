@@ -3,6 +3,7 @@ package io.minikafka.cli.tools;
 import io.minikafka.cli.failure.CliException;
 import io.minikafka.cli.failure.ExitCode;
 import io.minikafka.cli.terminal.Interrupts;
+import io.minikafka.common.config.NativeExecutable;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -10,7 +11,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The runnable jar of the broker. Runs as a process with the same standard streams. */
+/** The runnable jar of the broker, or the broker in the native executable. Runs as a process with the same standard streams. */
 public final class BrokerJar {
     private static final String NAME = "mini-kafka-broker.jar";
 
@@ -67,13 +68,20 @@ public final class BrokerJar {
     }
 
     private List<String> command(List<String> jvmOptions, List<String> args) {
+        List<String> command = new ArrayList<>(NativeExecutable.path()
+                .map(executable -> List.of(executable, "broker"))
+                .orElseGet(() -> onJava(jvmOptions)));
+        command.addAll(args);
+        return command;
+    }
+
+    private List<String> onJava(List<String> jvmOptions) {
         if (!Files.exists(jar)) {
             throw new CliException(ExitCode.FAILED, "there is no " + jar, "./mini-kafka builds it, or mvn -B package");
         }
         List<String> command = new ArrayList<>(List.of(java.toString(), BrokerJvm.options(jar)));
         command.addAll(jvmOptions);
         command.addAll(List.of("-jar", jar.toString()));
-        command.addAll(args);
         return command;
     }
 }

@@ -21,7 +21,10 @@ public final class Plugin {
             try {
                 return Class.forName(className, true, own);
             } catch (ClassNotFoundException | LinkageError second) {
-                throw new ConfigException(key + " names " + className + ", which cannot be loaded: " + second, second);
+                String reason = NativeExecutable.path().isPresent()
+                        ? "the native executable loads no classes of users; " + NativeExecutable.REMEDY
+                        : second.toString();
+                throw new ConfigException(key + " names " + className + ", which cannot be loaded: " + reason, second);
             }
         }
     }
