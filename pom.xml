@@ -178,6 +178,14 @@
             </modules>
         </profile>
         <profile>
+            <!-- The Java code of the native executable and of its build. scripts/build-native.sh makes the executable of it. -->
+            <id>native</id>
+            <modules>
+                <module>mini-kafka-native</module>
+                <module>dev/native</module>
+            </modules>
+        </profile>
+        <profile>
             <!-- Compares with Apache Kafka, and runs Connect and Spring: 150 jars more. -->
             <id>compatibility</id>
             <modules>
@@ -217,7 +225,7 @@
         <minikafka.skipShade>false</minikafka.skipShade>
         <!-- JUnit tag expressions: the tests of all suites, those of "mvn verify", and those that this build runs.
              docs/internals/how-it-is-tested.md explains the tags. -->
-        <minikafka.suites>process | disk | foreign | browser | container | install | portable | soak | overload | mutant</minikafka.suites>
+        <minikafka.suites>process | disk | foreign | browser | container | install | native | portable | soak | overload | mutant</minikafka.suites>
         <minikafka.quick>!(slow | ${minikafka.suites})</minikafka.quick>
         <minikafka.tags>${minikafka.quick}</minikafka.tags>
         <!-- No line for each test class. The results of a module name each failure, with its message and line. -->
@@ -261,6 +269,8 @@
         <zstd.version>1.6.0-1</zstd.version>
         <lz4.version>1.14.1</lz4.version>
         <snappy.version>1.1.10.12</snappy.version>
+        <!-- The builder of the native executable. It refuses a JDK 25 whose update is older than its own. -->
+        <graalvm.version>25.0.2</graalvm.version>
 
         <junit.version>6.1.3</junit.version>
         <assertj.version>3.27.7</assertj.version>
