@@ -4,13 +4,8 @@ ARG BASE=eclipse-temurin:17-jre
 FROM $BASE
 # Our health check needs curl, and those of compose files also call wget. Temurin's images have both up to Java 21.
 RUN command -v curl || { apt-get update && apt-get install -y --no-install-recommends curl wget && rm -rf /var/lib/apt/lists/*; }
-RUN useradd --uid 10001 --no-create-home mini-kafka
-# A new volume gets the owner of the directory at which it is mounted. Other images of Kafka have their volumes at these.
-# A container that runs with another user id has the group 0.
-RUN install -d -o mini-kafka -g 0 -m 775 /var/lib/kafka /bitnami /bitnami/kafka /kafka
-RUN install -d -o mini-kafka -g 0 -m 770 /data /var/lib/kafka/data /bitnami/kafka/data
-# Each user may write to these, as to /tmp itself, because a container may run as another user.
-RUN install -d -o mini-kafka -m 1777 /tmp/kraft-combined-logs /tmp/kafka-logs
+COPY config/container-user.sh /opt/mini-kafka/
+RUN /opt/mini-kafka/container-user.sh
 COPY mini-kafka NOTICE /opt/mini-kafka/
 COPY licenses /opt/mini-kafka/licenses/
 COPY config/container-start.sh config/container-health.sh config/container-tools.sh config/container-links.sh \

@@ -1,5 +1,5 @@
 #!/bin/sh
-# Links the commands of other images of Kafka to the scripts of this one. The Dockerfile runs it.
+# Links the commands of other images of Kafka to the scripts of this one. Both Dockerfiles run it.
 set -euf
 
 link() {

@@ -35,6 +35,14 @@ for directory in /opt/bitnami/kafka/config "${KAFKA_MOUNTED_CONF_DIR:-/bitnami/k
 done
 options="${KAFKA_HEAP_OPTS:-} ${KAFKA_JVM_PERFORMANCE_OPTS:-} ${KAFKA_OPTS:-} $jaas ${MINI_KAFKA_OPTS:-}"
 
+# The heap gets half of the container. The broker's budget for network buffers is then a third, which leaves a sixth in reserve.
+# A lower MaxDirectMemorySize would lower the size of the largest batch.
+memory=-XX:MaxRAMPercentage=50
+
+if [ -x /opt/mini-kafka/lib/mini-kafka ]; then # the image of the native executable
+    MINI_KAFKA_OPTS="$memory $options" exec /opt/mini-kafka/mini-kafka broker "$@"
+fi
+
 # Java refuses to start with two collectors.
 if echo "$options ${JAVA_TOOL_OPTIONS:-}" | grep -Eq -- '-XX:\+Use(G1|Parallel|Z|Shenandoah|Epsilon)GC( |$)'; then
     options="-XX:-UseSerialGC $options"
@@ -42,9 +50,6 @@ fi
 
 # shellcheck source=config/container-java.sh
 . /opt/mini-kafka/container-java.sh
-# The heap gets half of the container. The broker's budget for network buffers is then a third, which leaves a sixth in reserve.
-# A lower MaxDirectMemorySize would lower the size of the largest batch.
-memory=-XX:MaxRAMPercentage=50
 defaults=$(grep -Ev '^(#|-Xm[sx])' /opt/mini-kafka/config/broker-jvm.options)
 # shellcheck source=config/broker-java.sh
 . /opt/mini-kafka/config/broker-java.sh

@@ -84,13 +84,16 @@ await_port() {
 # Runs the command line. The container's options for Java are for the broker: they have its heap, and agents that open ports.
 cli() {
     await_port
-    # shellcheck source=config/container-java.sh
-    . /opt/mini-kafka/container-java.sh
-    local options
-    mapfile -t options < <(JAVA_TOOL_OPTIONS='' JDK_JAVA_OPTIONS='' command_options)
-    env -u JAVA_TOOL_OPTIONS -u JDK_JAVA_OPTIONS -u _JAVA_OPTIONS \
-        java -Xmx128m -XX:+UseSerialGC -XX:-UsePerfData -XX:TieredStopAtLevel=1 "${options[@]}" \
-        -jar /opt/mini-kafka/lib/mini-kafka-cli.jar "$1" "$2" --bootstrap-server "$servers" "${config[@]}" \
+    local options program=(/opt/mini-kafka/mini-kafka)
+    if [ ! -x /opt/mini-kafka/lib/mini-kafka ]; then # only the image of the native executable has this file
+        # shellcheck source=config/container-java.sh
+        . /opt/mini-kafka/container-java.sh
+        mapfile -t options < <(JAVA_TOOL_OPTIONS='' JDK_JAVA_OPTIONS='' command_options)
+        program=(java -Xmx128m -XX:+UseSerialGC -XX:-UsePerfData -XX:TieredStopAtLevel=1 "${options[@]}"
+            -jar /opt/mini-kafka/lib/mini-kafka-cli.jar)
+    fi
+    env -u JAVA_TOOL_OPTIONS -u JDK_JAVA_OPTIONS -u _JAVA_OPTIONS -u MINI_KAFKA_OPTS \
+        "${program[@]}" "$1" "$2" --bootstrap-server "$servers" "${config[@]}" \
         --timeout "$((patience - SECONDS > 2 ? patience - SECONDS : 2))" "${@:3}"
 }
 

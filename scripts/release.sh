@@ -3,10 +3,11 @@
 set -euo pipefail
 umask 022
 
-usage='Usage: scripts/release.sh VERSION [DIRECTORY]
+usage='Usage: scripts/release.sh [--native] VERSION [DIRECTORY]
 
 Builds the last commit as VERSION, such as 1.2.0 or 1.2.0-rc.1. It runs no tests, and publishes nothing.
-DIRECTORY must be new or empty. The default is mini-kafka-distribution/target/release-VERSION.'
+DIRECTORY must be new or empty. The default is mini-kafka-distribution/target/release-VERSION.
+--native adds the native executable and its image. That needs buildah, and what scripts/build-native.sh --help names.'
 
 refuse() {
     echo "release.sh: $1" >&2
@@ -22,6 +23,10 @@ check_request() {
     for program in git mvn helm sha256sum; do
         command -v $program >/dev/null || refuse "$program is not on the PATH; a release needs git, Maven, Helm and sha256sum"
     done
+    if [ -n "$native" ]; then
+        command -v buildah >/dev/null || refuse "buildah is not on the PATH; --native needs it for the image"
+        "$checkout/scripts/build-native.sh" --check
+    fi
     [ -e "$checkout/.git" ] || refuse "$checkout is not a Git clone; a release is built from a commit"
     git -C "$checkout" diff --quiet HEAD || refuse "$checkout has changes that the release would lack; commit or stash them"
 }
@@ -37,10 +42,14 @@ copy_sources() {
 # Maven deploys to a directory. Tests are compiled because the test kit contains some of their classes.
 build() {
     mvn -B deploy -Prelease -pl '!mini-kafka-integration-tests' -DskipTests -Dmaven.install.skip \
-        "-Drevision=$version" "-Dcommit=$(git -C "$checkout" rev-parse --short=12 HEAD)" \
-        "-DaltDeploymentRepository=release::file:$work/deployed"
+        "${identity[@]}" "-DaltDeploymentRepository=release::file:$work/deployed"
     mv mini-kafka-distribution/target/mini-kafka*.{tar.gz,deb,cdx.json} "$files"
     helm package mini-kafka-distribution/helm/mini-kafka --version "$version" --app-version "$version" --destination "$files"
+}
+
+build_native() {
+    MAVEN_ARGUMENTS=${identity[*]} scripts/build-native.sh "$work/mini-kafka"
+    mini-kafka-native/package.sh "$work/mini-kafka" "$files/mini-kafka-$version.tar.gz" "$files"
 }
 
 # The public modules are the bill of materials and those that it lists.
@@ -51,9 +60,15 @@ collect_public_modules() {
     done
 }
 
+native=
+arguments=()
+for argument; do
+    if [ "$argument" = --native ]; then native=yes; else arguments+=("$argument"); fi
+done
+set -- "${arguments[@]}"
 case $#:${1:-}:${2:-}: in
     *:-h:* | *:--help:*) echo "$usage" && exit ;;
-    *:-*) refuse "the arguments are '$*'; the only option is --help" ;;
+    *:-*) refuse "the arguments are '$*'; the only options are --native and --help" ;;
     [12]:*) ;;
     *) echo "$usage" >&2 && exit 2 ;;
 esac
@@ -61,6 +76,7 @@ checkout=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
 version=$1
 directory=$(realpath -m -- "${2:-$checkout/mini-kafka-distribution/target/release-$version}")
 check_request
+identity=("-Drevision=$version" "-Dcommit=$(git -C "$checkout" rev-parse --short=12 HEAD)")
 mkdir -p "$directory"
 
 work=$(realpath "$(mktemp -d)")
@@ -70,6 +86,7 @@ mkdir "$work/sources" "$files"
 cd "$work/sources"
 copy_sources
 build
+[ -z "$native" ] || build_native
 collect_public_modules
 
 cd "$files"

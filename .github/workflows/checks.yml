@@ -8,6 +8,11 @@ on:
     - cron: '17 2 * * *'
   workflow_dispatch:
   workflow_call:
+    inputs:
+      native:
+        description: Whether to build and test the native executable, too
+        type: boolean
+        default: false
 
 permissions:
   contents: read
@@ -47,6 +52,15 @@ jobs:
       - name: Run all suites
         if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
         run: .ci/run --all
+      - uses: graalvm/setup-graalvm@v1 # sets GRAALVM_HOME
+        if: inputs.native
+        with:
+          distribution: graalvm-community
+          java-version: 25
+          set-java-home: false
+      - name: Check the native executable
+        if: inputs.native
+        run: PATH=$JAVA_HOME/bin:$PATH .ci/run native
       - uses: actions/upload-artifact@v5
         if: failure()
         with:

@@ -11,11 +11,13 @@ permissions:
 jobs:
   checks:
     uses: ./.github/workflows/checks.yml
+    with:
+      native: true
 
   build:
     needs: checks
-    runs-on: ubuntu-24.04 # has Maven and Helm
-    timeout-minutes: 30
+    runs-on: ubuntu-24.04 # has Maven, Helm and buildah
+    timeout-minutes: 90
     steps:
       - uses: actions/checkout@v5
         with:
@@ -24,7 +26,12 @@ jobs:
         with:
           distribution: temurin
           java-version: 17
-      - run: scripts/release.sh "${GITHUB_REF_NAME#v}" "$RUNNER_TEMP/release"
+      - uses: graalvm/setup-graalvm@v1 # sets GRAALVM_HOME
+        with:
+          distribution: graalvm-community
+          java-version: 25
+          set-java-home: false
+      - run: PATH=$JAVA_HOME/bin:$PATH scripts/release.sh --native "${GITHUB_REF_NAME#v}" "$RUNNER_TEMP/release"
       - uses: actions/upload-artifact@v5
         with:
           name: mini-kafka-${{ github.ref_name }}
