@@ -111,6 +111,12 @@ install_tools_of() {
             from_conda helm kubernetes-helm=4.2
             from_conda actionlint actionlint=1.7
             ;;
+        native)
+            have gcc || install gcc libc6-dev
+            [ -f "$(gcc -print-file-name=libz.a)" ] || install zlib1g-dev
+            have unzip || install unzip
+            have xz || install xz-utils
+            ;;
         portable)
             have bsdtar || install libarchive-tools
             have wine || install wine wine64

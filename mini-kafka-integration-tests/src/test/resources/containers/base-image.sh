@@ -1,17 +1,17 @@
 #!/bin/sh
-# Makes the base image unless the cache has it, and links to it: base-image.sh JAVA_HOME LINK
-# The image replaces Temurin's, so that the tests need no registry. It has this machine's distribution, which this Java fits.
+# Makes the base image unless the cache has it, and links to it: base-image.sh LINK [JAVA_HOME]
+# The image replaces Temurin's, or Debian's without JAVA_HOME, so that the tests need no registry. It has this machine's distribution, which this Java fits.
 # BuiltImage runs this script as root, in namespaces that end with it.
 set -eu
 umask 022
 
-java_home=$1
-link=$2
+link=$1
+java_home=${2:-}
 cache=${XDG_CACHE_HOME:-$HOME/.cache}/mini-kafka/base-images
 work=$cache/work
 # shellcheck source=/dev/null
 release=$(. /etc/os-release && echo "$VERSION_CODENAME")
-inputs=$(cat "$0" "$java_home/release")
+inputs=$(cat "$0" ${java_home:+"$java_home/release"})
 image=$cache/$release-$(printf '%s\n' "$inputs" | sha256sum | cut -c 1-16).tar
 
 buildah() {
@@ -34,9 +34,11 @@ make_image() {
     # With this variable, debootstrap mounts the device files that it cannot create in a user namespace.
     container=lxc unshare --mount debootstrap --variant=minbase --include=curl,ca-certificates,procps "$release" "$root"
     (cd "$root" && rm -rf var/cache/apt var/lib/apt/lists usr/share/doc usr/share/locale usr/share/man)
-    install_java "$root/opt/java/openjdk"
-    buildah config --env JAVA_HOME=/opt/java/openjdk --env LANG=C.UTF-8 \
-        --env PATH=/opt/java/openjdk/bin:/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin base
+    buildah config --env "PATH=${java_home:+/opt/java/openjdk/bin:}/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin" base
+    if [ -n "$java_home" ]; then
+        install_java "$root/opt/java/openjdk"
+        buildah config --env JAVA_HOME=/opt/java/openjdk --env LANG=C.UTF-8 base
+    fi
     buildah commit --format docker base "docker-archive:$work/image.tar:eclipse-temurin:17-jre"
     # The image gets its name only when it is complete, and never changes afterwards.
     sync "$work/image.tar"

@@ -3,14 +3,13 @@ package io.minikafka.docs;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.minikafka.broker.Broker;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.consumer.ConsumerRecord;
 import io.minikafka.consumer.MiniKafkaConsumer;
 import io.minikafka.doubles.StablePort;
 import io.minikafka.examples.ProducerExample;
 import io.minikafka.examples.TransactionExample;
-import io.minikafka.it.TestBroker;
+import io.minikafka.it.ServedBroker;
 import io.minikafka.it.clients.Clients;
 import java.io.IOException;
 import java.net.ServerSocket;
@@ -30,6 +29,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The commands and programs in docs/guides do what is said there. */
 @Timeout(600)
+@Tag("black-box")
 final class GuidesTest {
     private static final String JAVA_CLIENTS = "docs/guides/java-clients.md";
     private static final String HTTP = "docs/guides/http.md";
@@ -52,8 +52,8 @@ final class GuidesTest {
 
     @Test
     void theTransactionOfTheClientsPageWritesEachBillOnce() throws Exception {
-        try (Broker broker = TestBroker.start(folder.resolve("transactions"))) {
-            String address = "127.0.0.1:" + broker.address().getPort();
+        try (ServedBroker broker = ServedBroker.start(folder.resolve("transactions"))) {
+            String address = broker.bootstrapServers();
             ProducerExample.main(new String[] {address});
 
             TransactionExample.main(new String[] {address});
@@ -114,19 +114,19 @@ final class GuidesTest {
             return address.getPort();
         });
         ShownCommands.createLauncher(folder);
-        try (Broker broker = TestBroker.start(folder.resolve("data/broker-1"), "bucket.url=" + bucket)) {
-            new ShownCommands(folder, TestBroker.addressOf(broker))
+        try (ServedBroker broker = ServedBroker.start(folder.resolve("data/broker-1"), "bucket.url=" + bucket)) {
+            new ShownCommands(folder, broker.bootstrapServers())
                     .replacing("file:///mnt/backup", bucket)
                     .replacing("9192", Integer.toString(port))
                     .run("docs/operate/backup.md");
-            new ShownCommands(folder, TestBroker.addressOf(broker)).run("docs/operate/tiered-storage.md");
+            new ShownCommands(folder, broker.bootstrapServers()).run("docs/operate/tiered-storage.md");
         }
     }
 
     private void runCommandsOf(String guide) throws Exception {
         ShownCommands.createLauncher(folder);
-        try (Broker broker = TestBroker.start(folder.resolve("data/broker-1"))) {
-            new ShownCommands(folder, "127.0.0.1:" + broker.address().getPort()).run(guide);
+        try (ServedBroker broker = ServedBroker.start(folder.resolve("data/broker-1"))) {
+            new ShownCommands(folder, broker.bootstrapServers()).run(guide);
         }
     }
 
@@ -137,7 +137,7 @@ final class GuidesTest {
         List<String> blocks = Papers.blocks(HTTP, "python");
 
         assertThat(blocks).hasSize(1);
-        try (Broker broker = TestBroker.start(folder.resolve("data"), "num.partitions=6")) {
+        try (ServedBroker broker = ServedBroker.start(folder.resolve("data"), "num.partitions=6")) {
             Path program = folder.resolve("client.py");
             String port = Integer.toString(broker.address().getPort());
             Files.writeString(program, blocks.get(0).replace("9092", port));

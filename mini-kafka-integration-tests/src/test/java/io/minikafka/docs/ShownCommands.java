@@ -3,6 +3,7 @@ package io.minikafka.docs;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.minikafka.cli.Main;
+import io.minikafka.doubles.Executable;
 import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -113,10 +114,13 @@ public final class ShownCommands {
     }
 
     /** {@code ./mini-kafka} without building anything. */
-    static void createLauncher(Path folder) throws IOException {
+    public static void createLauncher(Path folder) throws IOException {
         String java = "exec '" + JAVA + "' -XX:TieredStopAtLevel=1 -cp \"$CLASSES\" ";
         String run = "[ \"$1\" != broker ] || { shift; " + java + "io.minikafka.broker.Main \"$@\"; }\n" + java
                 + Main.class.getName() + " \"$@\"";
+        if (Executable.file().isPresent()) {
+            run = "exec '" + String.join("' '", Executable.command()) + "' \"$@\"";
+        }
         Path launcher = Files.writeString(folder.resolve("mini-kafka"), "#!/bin/sh\n" + run + "\n");
         assertThat(launcher.toFile().setExecutable(true)).isTrue();
     }

@@ -75,7 +75,7 @@ public final class JavaProcess implements AutoCloseable {
                 "-Xlog:all=warning:stderr"));
         command.addAll(words);
         try {
-            Process process = new ProcessBuilder(command)
+            Process process = new ProcessBuilder(Executable.inPlaceOfJava(command))
                     .redirectError(ProcessBuilder.Redirect.appendTo(errors.toFile()))
                     .start();
             JavaProcess started = new JavaProcess(process, errors, onLine);

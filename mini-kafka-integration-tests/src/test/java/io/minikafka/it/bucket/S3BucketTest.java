@@ -30,6 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The packaged jars with a real S3 store. Each broker logs at the level DEBUG, and has only the environment that the test gives it. */
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
 @Tag("foreign")
+@Tag("black-box")
 final class S3BucketTest {
     private static final Path JAR = Path.of("../mini-kafka-broker/target/mini-kafka-broker.jar");
     private static final String ACCESS_KEY = "AWS_ACCESS_KEY_ID=" + SeaweedFs.ACCESS_KEY;

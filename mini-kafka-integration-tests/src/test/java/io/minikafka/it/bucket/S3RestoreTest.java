@@ -27,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The packaged {@code restore} with a real S3 store, behind a proxy that injects errors. */
 @Timeout(value = 10, unit = TimeUnit.MINUTES)
 @Tag("foreign")
+@Tag("black-box")
 final class S3RestoreTest {
     private static final Path JAR = Path.of("../mini-kafka-broker/target/mini-kafka-broker.jar");
     private static final int SEGMENTS = 20;

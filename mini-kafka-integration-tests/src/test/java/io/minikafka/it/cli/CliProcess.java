@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.minikafka.cli.Main;
+import io.minikafka.cli.terminal.Terminals;
+import io.minikafka.doubles.Executable;
+import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -37,6 +40,12 @@ public final class CliProcess implements AutoCloseable {
     /** Lets {@code adjust} redirect standard input and output, or change the environment. */
     public static CliProcess start(Path folder, String bootstrap, Consumer<ProcessBuilder> adjust, String... args)
             throws IOException {
+        Consumer<ProcessBuilder> address = builder -> builder.environment().put("MINI_KAFKA_BOOTSTRAP", bootstrap);
+        return start(folder, List.of(), address.andThen(adjust), args);
+    }
+
+    private static CliProcess start(Path folder, List<String> options, Consumer<ProcessBuilder> adjust, String... args)
+            throws IOException {
         List<String> command = new ArrayList<>();
         if (System.getProperty("os.name").equals("Linux")) {
             // A shell makes its background jobs ignore Ctrl-C, and their children inherit that.
@@ -44,15 +53,35 @@ public final class CliProcess implements AutoCloseable {
         }
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.addAll(List.of("-Xmx128m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"));
+        command.addAll(options);
         command.addAll(List.of("-cp", System.getProperty("java.class.path"), Main.class.getName()));
         command.addAll(List.of(args));
         Path out = Files.createTempFile(folder, "out", ".txt");
         Path err = Files.createTempFile(folder, "err", ".txt");
-        ProcessBuilder builder =
-                new ProcessBuilder(command).redirectOutput(out.toFile()).redirectError(err.toFile());
-        builder.environment().put("MINI_KAFKA_BOOTSTRAP", bootstrap);
+        ProcessBuilder builder = new ProcessBuilder(Executable.inPlaceOfJava(command))
+                .redirectOutput(out.toFile())
+                .redirectError(err.toFile());
         adjust.accept(builder);
         return new CliProcess(builder.start(), out, err);
+    }
+
+    /** Runs a command to its end, which takes its streams for terminals as given. */
+    static Ran run(String input, Terminals terminals, String... args) {
+        String streams = (terminals.in() ? "0" : "") + (terminals.out() ? "1" : "") + (terminals.err() ? "2" : "");
+        List<String> options =
+                List.of("-Dmini.kafka.terminals=" + streams, "-Duser.home=" + System.getProperty("user.home"));
+        try {
+            Path folder = Files.createTempDirectory(CliTestBase.folder, "command");
+            File typed = Files.writeString(folder.resolve("in"), input).toFile();
+            try (CliProcess command = start(folder, options, builder -> builder.redirectInput(typed), args)) {
+                return command.end();
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IllegalStateException(e);
+        }
     }
 
     public Process process() {

@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import io.minikafka.broker.Broker;
 import io.minikafka.cli.Main;
 import io.minikafka.cli.terminal.Terminals;
+import io.minikafka.doubles.Executable;
 import io.minikafka.it.TestBroker;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -173,7 +174,7 @@ final class CliProcessTest extends CliTestBase {
         command.addAll(javaOptions);
         command.addAll(List.of("-cp", System.getProperty("java.class.path"), Main.class.getName()));
         command.addAll(List.of(args));
-        ProcessBuilder builder = new ProcessBuilder(command).redirectInput(input);
+        ProcessBuilder builder = new ProcessBuilder(Executable.inPlaceOfJava(command)).redirectInput(input);
         builder.environment().put("MINI_KAFKA_BOOTSTRAP", address());
         builder.redirectError(folder.resolve("err-" + System.nanoTime()).toFile());
         Process process = builder.start();

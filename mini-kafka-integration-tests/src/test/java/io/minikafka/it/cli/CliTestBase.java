@@ -4,14 +4,14 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.minikafka.broker.Broker;
 import io.minikafka.cli.Program;
 import io.minikafka.cli.demo.JavaProgram;
 import io.minikafka.cli.terminal.Interrupts;
 import io.minikafka.cli.terminal.Output;
 import io.minikafka.cli.terminal.Streams;
 import io.minikafka.cli.terminal.Terminals;
-import io.minikafka.it.TestBroker;
+import io.minikafka.doubles.Executable;
+import io.minikafka.it.ServedBroker;
 import io.netty.util.LeakPresenceDetector;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -28,22 +28,24 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** One broker for all tests of a class, so each uses topics and groups of its own. */
 @Timeout(value = 120, unit = TimeUnit.SECONDS)
+@Tag("black-box")
 public abstract class CliTestBase {
     public static final Terminals PERSON = new Terminals(true, true, true);
 
     @TempDir
     public static Path folder;
 
-    private static Broker broker;
+    private static ServedBroker broker;
 
     @BeforeAll
     static void startsTheBroker() throws Exception {
-        broker = TestBroker.start(folder.resolve("data"), "offsets.topic.num.partitions=1");
+        broker = ServedBroker.start(folder.resolve("data"), "offsets.topic.num.partitions=1");
     }
 
     @AfterAll
@@ -53,7 +55,7 @@ public abstract class CliTestBase {
     }
 
     public static String address() {
-        return "127.0.0.1:" + broker.address().getPort();
+        return broker.bootstrapServers();
     }
 
     /** Without a terminal, as in a script. */
@@ -62,16 +64,22 @@ public abstract class CliTestBase {
     }
 
     public static Ran run(String input, Terminals terminals, String... args) {
-        return run(input, terminals, new Interrupts(), args);
+        return Executable.file().isEmpty()
+                ? run(input, terminals, new Interrupts(), args)
+                : CliProcess.run(input, terminals, withAddress(args));
     }
 
     public static Ran run(String input, Terminals terminals, Interrupts interrupts, String... args) {
+        return runAsIs(input, terminals, interrupts, withAddress(args));
+    }
+
+    private static String[] withAddress(String... args) {
         List<String> all = new ArrayList<>(List.of(args));
         boolean talks = !all.contains("--help") && !all.contains("completion") && !all.contains("--bootstrap-server");
         if (talks && all.size() > 1) {
             addOptions(all, "--bootstrap-server", address());
         }
-        return runAsIs(input, terminals, interrupts, all.toArray(new String[0]));
+        return all.toArray(new String[0]);
     }
 
     /** At the end, but before the words that belong to the program of a worker. */

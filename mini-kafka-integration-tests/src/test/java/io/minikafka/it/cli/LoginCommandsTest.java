@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.minikafka.broker.Broker;
 import io.minikafka.cli.Main;
+import io.minikafka.doubles.Executable;
 import io.minikafka.it.TestBroker;
 import java.io.File;
 import java.io.IOException;
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Commands for a broker that was started with {@code --secure}. */
 @Timeout(180)
 @Tag("process")
+@Tag("black-box")
 final class LoginCommandsTest {
     @TempDir
     Path folder;
@@ -216,7 +218,7 @@ password=${file:data/broker-1/admin-password}
                 Main.class.getName()));
         command.addAll(List.of(args));
         Path output = Files.createTempFile(folder, "command", ".out");
-        ProcessBuilder builder = new ProcessBuilder(command)
+        ProcessBuilder builder = new ProcessBuilder(Executable.inPlaceOfJava(command))
                 .directory(where.toFile())
                 .redirectErrorStream(true)
                 .redirectOutput(output.toFile());

@@ -34,6 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(180)
 @Tag("process")
 @Tag("representative")
+@Tag("black-box")
 final class KillBrokerLoopTest {
     private static final long SEED = 42;
     private static final int ROUNDS = 4;

@@ -39,6 +39,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Three brokers with Ratis change their key as docs/operate/cluster.md says. */
 @Timeout(400)
 @Tag("process")
+@Tag("black-box")
 final class KeyRotationTest {
     private static final List<Integer> IDS = List.of(1, 2, 3);
     private static final Duration LIMIT = Duration.ofSeconds(60);

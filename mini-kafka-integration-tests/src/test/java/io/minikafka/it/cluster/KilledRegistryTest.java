@@ -28,6 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Three processes. The leader of {@code __schemas} is killed while a client registers schemas at another one. */
 @Timeout(240)
 @Tag("process")
+@Tag("black-box")
 final class KilledRegistryTest {
     private static final Duration LIMIT = Duration.ofSeconds(90);
 

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Three processes with the default settings. The files of the preferred leader are damaged while it is stopped. */
 @Timeout(300)
 @Tag("process")
+@Tag("black-box")
 final class RepairProcessTest {
     @TempDir
     private Path folder;

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** An operator replaces one of three broker processes, and mistypes its id at first. */
 @Tag("process")
 @Timeout(600)
+@Tag("black-box")
 final class ReplacedBrokerTest {
     @TempDir
     private Path folder;

@@ -30,6 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("process")
 @Timeout(900)
 @EnabledIfSystemProperty(named = RollingUpgradeTest.RELEASE, matches = ".+")
+@Tag("black-box")
 final class RollingUpgradeTest {
     /** The directory with the jars of the last release. */
     static final String RELEASE = "minikafka.lastRelease";

@@ -56,6 +56,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  */
 @Timeout(180)
 @Tag("process")
+@Tag("black-box")
 final class SecureClusterTest {
     private static final List<Integer> IDS = List.of(1, 2, 3);
     private static final Duration LIMIT = Duration.ofSeconds(60);

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 @ExtendWith(SharedBroker.class)
 @Timeout(180)
 @Tag("process")
+@Tag("black-box")
 final class ExactlyOnceTest {
     private static final int KILLS = Integer.getInteger("minikafka.kills", 2);
 

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Timeout(90)
 @Tag("foreign")
 @Tag("representative")
+@Tag("black-box")
 final class KcatTest {
     private final KafkaClients clients;
     private Program kcat;

@@ -9,6 +9,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** A short {@link Chaos}; {@code soak.sh --languages} runs a long one. */
 @Timeout(180)
 @Tag("foreign")
+@Tag("black-box")
 final class KilledBrokerTest {
     private static final long SEED = 42;
 

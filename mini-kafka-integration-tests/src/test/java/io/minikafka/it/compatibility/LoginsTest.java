@@ -19,6 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Clients of all kinds log in over TLS with each mechanism, at a broker that began with {@code --secure}. */
 @Timeout(90)
 @Tag("foreign")
+@Tag("black-box")
 final class LoginsTest {
     private static final String PASSWORD = "correct, horse = battery";
 

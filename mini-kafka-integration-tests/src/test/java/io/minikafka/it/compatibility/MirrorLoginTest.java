@@ -34,6 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** What {@code mirror create} says about a source with logins and ACLs: the broker that {@code -Dminikafka.broker} names. */
 @Timeout(180)
 @Tag("process")
+@Tag("black-box")
 final class MirrorLoginTest {
     private static final String PASSWORD = "correct-horse-battery";
     private static final String SCRAM = "SCRAM-SHA-512";

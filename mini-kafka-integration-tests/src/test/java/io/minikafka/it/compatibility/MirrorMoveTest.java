@@ -33,6 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** A whole move into Mini Kafka, from the broker that {@code -Dminikafka.broker} names, while leaders on both sides are killed. */
 @Timeout(600)
 @Tag("process")
+@Tag("black-box")
 final class MirrorMoveTest {
     private static final int COUNTED = 200;
     private static final String GROUP = "group.id=moving";

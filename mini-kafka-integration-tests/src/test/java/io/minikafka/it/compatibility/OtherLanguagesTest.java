@@ -25,6 +25,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(SharedBroker.class)
 @Timeout(90)
 @Tag("foreign")
+@Tag("black-box")
 final class OtherLanguagesTest {
     private static final String PYTHON = "/usr/bin/python3"; // the one for which Debian packages the libraries
 

@@ -44,6 +44,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(SharedBroker.class)
 @Timeout(300)
 @Tag("foreign")
+@Tag("black-box")
 final class RegistryClientsTest {
     private static final List<String> FORMATS = List.of("avro", "protobuf", "json");
     private static final String AVRO = """

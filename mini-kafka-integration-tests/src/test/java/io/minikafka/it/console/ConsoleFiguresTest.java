@@ -8,6 +8,7 @@ import org.junit.jupiter.api.Test;
 
 /** The figures that pages show first, and their age. */
 @Tag("browser")
+@Tag("black-box")
 final class ConsoleFiguresTest extends ConsoleTestBase {
     @Test
     void aTopicBeginsWithItsRecordsAndItsRetention() {

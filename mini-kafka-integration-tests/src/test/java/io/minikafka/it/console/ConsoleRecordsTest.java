@@ -21,6 +21,7 @@ import org.openqa.selenium.Keys;
 
 /** How the console shows, finds, saves and sends records that have no schema. */
 @Tag("browser")
+@Tag("black-box")
 final class ConsoleRecordsTest extends ConsoleTestBase {
     private static final String ORDER = """
         {"id": 12345678901234567891, "customer": {"name": "<b>Ann</b>"},

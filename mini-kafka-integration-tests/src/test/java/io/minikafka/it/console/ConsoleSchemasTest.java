@@ -17,6 +17,7 @@ import org.openqa.selenium.Keys;
 
 /** The pages about schemas, and records that have one. */
 @Tag("browser")
+@Tag("black-box")
 final class ConsoleSchemasTest extends ConsoleTestBase {
     private static final String ODD = "<img src=x>/a?b#c%";
     private static final String BIG = "9007199254740993";

@@ -1,7 +1,6 @@
 package io.minikafka.it.console;
 
-import io.minikafka.broker.Broker;
-import io.minikafka.it.TestBroker;
+import io.minikafka.it.ServedBroker;
 import io.netty.util.LeakPresenceDetector;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -25,7 +24,7 @@ abstract class ConsoleTestBase {
     @TempDir
     static Path folder;
 
-    private Broker broker;
+    private ServedBroker broker;
     Rpc rpc;
     Browser browser;
     Examples examples;
@@ -40,7 +39,7 @@ abstract class ConsoleTestBase {
     }
 
     final void startBroker(int port) throws IOException {
-        broker = TestBroker.start(
+        broker = ServedBroker.start(
                 folder.resolve("data"), "port=" + port, "num.network.threads=1", "offsets.topic.num.partitions=1");
     }
 

@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Test;
 /** How the console shows topics together with their mirrors, schemas and queues, and the text of users in them. */
 @Tag("browser")
 @Tag("representative")
+@Tag("black-box")
 final class ConsoleTopicsTest extends ConsoleTestBase {
     private static final String OVERRIDE = Character.toString(0x202e);
     private static final String SHOWN_OVERRIDE = "\\" + "u202e";

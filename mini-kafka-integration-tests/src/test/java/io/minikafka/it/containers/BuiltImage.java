@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.minikafka.common.SoftwareVersion;
+import io.minikafka.doubles.Executable;
 import io.minikafka.doubles.RawClient;
 import io.minikafka.testing.Prerequisite;
 import java.io.File;
@@ -21,7 +22,8 @@ import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
 /**
- * The image that buildah builds from the archive's Dockerfile before the tests of a class. If the machine cannot build or run
+ * The image that buildah builds from the archive's Dockerfile before the tests of a class, or in the suite {@code native}
+ * the image of the executable. If the machine cannot build or run
  * it, the tests are skipped, unless {@code -Dminikafka.tools=required}.
  */
 final class BuiltImage implements BeforeAllCallback, AfterAllCallback {
@@ -65,8 +67,19 @@ final class BuiltImage implements BeforeAllCallback, AfterAllCallback {
         missing().ifPresent(BuiltImage::skipOrFail);
         directory = Files.createTempDirectory("mini-kafka-image-");
         Path base = directory.resolve("base.tar");
-        runScript(List.of(), "base-image.sh", javaHome(javaVersion), base);
-        runScript(List.of("--net"), "build-image.sh", base, ARCHIVE, directory);
+        if (Executable.file().isPresent()) {
+            runScript(List.of(), "base-image.sh", base);
+            runScript(
+                    List.of("--net"),
+                    "build-image.sh",
+                    base,
+                    ARCHIVE,
+                    directory,
+                    Executable.file().get());
+        } else {
+            runScript(List.of(), "base-image.sh", base, javaHome(javaVersion));
+            runScript(List.of("--net"), "build-image.sh", base, ARCHIVE, directory);
+        }
         config = RawClient.JSON
                 .readTree(directory.resolve("image.json").toFile())
                 .requiredAt("/Docker/config");

@@ -24,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The Dockerfile, the compose files and the StatefulSet work as docs/operate/containers.md says. */
 @Tag("container")
 @Timeout(600)
+@Tag("black-box")
 final class ContainersTest {
     private static final String ALL_READ = "each record once";
     private static final int STOPPED_BY_SIGTERM = 143;
@@ -68,6 +69,7 @@ final class ContainersTest {
     }
 
     @Test
+    @Tag("java-only")
     void theBrokerAndTheCommandLineStartFromTheArchivesOfTheImage() throws Exception {
         String log = "MINI_KAFKA_OPTS=-Xlog:class+load";
 
@@ -79,6 +81,7 @@ final class ContainersTest {
     }
 
     @Test
+    @Tag("java-only")
     void theHeapOfALargeContainerIsHalfOfItsMemory() throws Exception {
         String options = "MINI_KAFKA_OPTS=-XX:MaxRAM=128g -XX:+PrintCommandLineFlags";
 
@@ -123,6 +126,7 @@ final class ContainersTest {
     }
 
     @Test
+    @Tag("java-only")
     void optionsThatDoNotFitTheArchiveCauseNoMessage() throws Exception {
         for (String option : List.of("-Xshare:off", "-XX:-UseCompressedOops", "-XX:+UseZGC -Xmx256m")) {
             assertThat(ended("env", "KAFKA_OPTS=" + option, "container-start.sh", "--version")
@@ -181,6 +185,7 @@ final class ContainersTest {
     }
 
     @Test
+    @Tag("java-only")
     void theJarAtItsFormerPathStartsABrokerOfACluster() throws Exception {
         Container container = run(Map.of(), Map.of());
         String command =

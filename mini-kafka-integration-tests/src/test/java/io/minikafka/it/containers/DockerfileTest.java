@@ -16,6 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("container")
 @Tag("representative")
 @Timeout(600)
+@Tag("black-box")
 final class DockerfileTest {
     @RegisterExtension
     private static final BuiltImage IMAGE = new BuiltImage();

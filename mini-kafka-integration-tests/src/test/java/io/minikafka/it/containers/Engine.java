@@ -3,6 +3,7 @@ package io.minikafka.it.containers;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.minikafka.doubles.Executable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -200,7 +201,8 @@ final class Engine implements AutoCloseable {
         Map<String, String> variables = new TreeMap<>(image.environment());
         variables.putIfAbsent(
                 "HOME", user.startsWith(image.user() + ":") ? image.account().home() : "/");
-        variables.put("MINI_KAFKA_OPTS", "-XX:TieredStopAtLevel=1 -Xmx128m"); // spares the machine of the test
+        // These spare the machine of the test.
+        variables.put("MINI_KAFKA_OPTS", (Executable.file().isEmpty() ? "-XX:TieredStopAtLevel=1 " : "") + "-Xmx128m");
         variables.putAll(spec.environment());
         List<String> command = new ArrayList<>(
                 List.of("chroot", "--userspec=" + user, image.root().toString(), "/usr/bin/env", "-i"));

@@ -19,7 +19,7 @@ import java.util.List;
 final class Machine implements AutoCloseable {
     /** Arguments: the Java of the image, the folder, the release. The image has one layer. */
     private static final String UNPACK = """
-            sh src/test/resources/containers/base-image.sh "$1" "$2/base.tar"
+            sh src/test/resources/containers/base-image.sh "$2/base.tar" "$1"
             mkdir -m 755 "$2/root" "$2/root/release"
             tar -xOf "$2/base.tar" --wildcards '*.tar' | tar -x --numeric-owner --exclude='dev/*' -C "$2/root"
             cp "$3"/mini-kafka* "$2/root/release"

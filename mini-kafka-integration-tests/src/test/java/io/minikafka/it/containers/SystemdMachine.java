@@ -17,7 +17,7 @@ import java.util.concurrent.atomic.AtomicReference;
 final class SystemdMachine implements AutoCloseable {
     private static final String SCRIPTS = "src/test/resources/containers/";
     private static final String UNPACK = """
-            sh "$0/base-image.sh" "$1" "$2/base.tar"
+            sh "$0/base-image.sh" "$2/base.tar" "$1"
             sh "$0/systemd-root.sh" "$2/base.tar" "$2/root"
             echo '127.0.0.1 localhost mini-kafka-test' >"$2/root/etc/hosts"
             """;

@@ -39,7 +39,7 @@ final class ReleaseToolsTest {
 
         assertThat(shell.run("bash", SCRIPT.toString(), "1.2.0", "--help")).startsWith("Usage:");
         assertThat(shell.run("sh", "-c", "bash \"$0\" 1.2.0 --dry-run; [ $? = 2 ]", SCRIPT.toString()))
-                .contains("the only option is --help");
+                .contains("the only options are --native and --help");
     }
 
     @Test

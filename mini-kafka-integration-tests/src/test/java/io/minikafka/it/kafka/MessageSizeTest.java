@@ -26,6 +26,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** A broker with a heap of 96 MiB warns of limits for batches that it cannot keep, and keeps the others. */
 @Timeout(120)
 @Tag("process")
+@Tag("black-box")
 final class MessageSizeTest {
     private static final String WARNING = "socket.request.max.bytes allow batches of ";
 

@@ -30,6 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Broker processes start with what people have for Apache Kafka: a file as in its release, and variables as for its image. */
 @Tag("process")
+@Tag("black-box")
 final class ServerPropertiesTest {
     private static final String SHARED = """
             controller.listener.names=CONTROLLER

@@ -9,6 +9,7 @@ import io.minikafka.broker.Broker;
 import io.minikafka.cli.Main;
 import io.minikafka.cli.terminal.Interrupts;
 import io.minikafka.cli.terminal.Terminals;
+import io.minikafka.doubles.Executable;
 import io.minikafka.it.TestBroker;
 import io.minikafka.it.cli.CliTestBase;
 import io.minikafka.it.cli.Ran;
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.condition.OS;
 /** {@code queues work}: its topics, its time limit, decoded values, and the reasons of dead letters. */
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "the jobs are scripts for sh")
 @Tag("process")
+@Tag("black-box")
 final class QueueWorkerTest extends CliTestBase {
     private static final Duration LONG = Duration.ofSeconds(60);
     private static final String PASSWORD = "correct horse battery";
@@ -151,7 +153,7 @@ final class QueueWorkerTest extends CliTestBase {
                 Main.class.getName()));
         command.addAll(List.of(work("leavers -n 1 --bootstrap-server " + address(), script)));
 
-        Process worker = new ProcessBuilder(command)
+        Process worker = new ProcessBuilder(Executable.inPlaceOfJava(command))
                 .directory(home.toFile())
                 .redirectError(log.toFile())
                 .start();

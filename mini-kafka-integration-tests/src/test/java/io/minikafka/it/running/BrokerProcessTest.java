@@ -39,6 +39,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The program as somebody runs it. */
 @Timeout(value = 120, unit = TimeUnit.SECONDS)
 @Tag("process")
+@Tag("black-box")
 final class BrokerProcessTest {
     private static final int TERMINATED = 143;
 

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.minikafka.doubles.Executable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The demo as a user runs it: real processes, real sockets, one of them killed. */
 @Timeout(180)
 @Tag("process")
+@Tag("black-box")
 final class DemoTest {
     private static final String CLASS_PATH = System.getProperty("java.class.path");
     private static final Pattern ADDRESS = Pattern.compile("(?:broker 1 is|3 brokers are) up at (\\S+),");
@@ -158,7 +160,7 @@ final class DemoTest {
                 "--broker-class-path",
                 CLASS_PATH));
         command.addAll(List.of(args));
-        demo = new ProcessBuilder(command)
+        demo = new ProcessBuilder(Executable.inPlaceOfJava(command))
                 .redirectOutput(folder.resolve("out").toFile())
                 .redirectError(folder.resolve("err").toFile())
                 .start();

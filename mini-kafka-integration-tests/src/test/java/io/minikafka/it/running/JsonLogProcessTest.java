@@ -17,6 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** With {@code log.format=json}, each line that the process prints is JSON. */
 @Timeout(180)
 @Tag("process")
+@Tag("black-box")
 final class JsonLogProcessTest {
     @TempDir
     private Path folder;

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.minikafka.doubles.BrokerProcess;
+import io.minikafka.doubles.Executable;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(120)
 @EnabledOnOs(value = OS.LINUX, disabledReason = "it needs the script command of util-linux")
 @Tag("process")
+@Tag("black-box")
 final class ReadyLineTest {
     @TempDir
     Path folder;
@@ -37,7 +39,7 @@ final class ReadyLineTest {
                 "0",
                 "--data-dir",
                 folder.resolve("data").toString()));
-        String command = words.stream()
+        String command = Executable.inPlaceOfJava(words).stream()
                 .map(word -> "'" + word.replace("'", "'\\''") + "'")
                 .collect(Collectors.joining(" ", "exec ", ""));
         ProcessBuilder builder = new ProcessBuilder("script", "-qec", command, "/dev/null").redirectErrorStream(true);

@@ -26,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** A broker as in a container of Docker Compose: its name has a {@code _}, and that of its machine does not resolve. */
 @Timeout(120)
 @Tag("process")
+@Tag("black-box")
 final class TlsHostNamesTest {
     private static final String NAME = "kafka_1";
 

@@ -28,6 +28,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** {@code ssl.enabled.protocols} and {@code ssl.cipher.suites}. */
 @Timeout(120)
 @Tag("process")
+@Tag("black-box")
 final class TlsNarrowingTest {
     private static final String NEW_128 = "TLS_AES_128_GCM_SHA256";
     private static final String NEW_256 = "TLS_AES_256_GCM_SHA384";

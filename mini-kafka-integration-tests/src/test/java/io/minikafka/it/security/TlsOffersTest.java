@@ -21,6 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** What a broker with {@code --secure} agrees to, asked in bytes, because Java's own client refuses to ask for what is weak. */
 @Timeout(90)
 @Tag("process")
+@Tag("black-box")
 final class TlsOffersTest {
     private static final int TLS_1_0 = 0x301;
     private static final int TLS_1_1 = 0x302;

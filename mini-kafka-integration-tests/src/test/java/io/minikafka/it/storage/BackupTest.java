@@ -35,6 +35,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** What docs/operate/backup.md promises of {@code config/backup.sh}. */
 @Timeout(value = 180, unit = TimeUnit.SECONDS)
 @Tag("process")
+@Tag("black-box")
 final class BackupTest {
     private static final Path SCRIPT = Path.of("..", "config", "backup.sh").toAbsolutePath();
 

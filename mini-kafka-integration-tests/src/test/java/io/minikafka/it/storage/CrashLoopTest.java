@@ -33,6 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The broker is killed again and again while several write, and keeps every promise that it made. */
 @Timeout(value = 180, unit = TimeUnit.SECONDS)
 @Tag("process")
+@Tag("black-box")
 final class CrashLoopTest {
     private static final int ROUNDS = 6;
     private static final int PARTITIONS = 3;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.minikafka.broker.Broker;
 import io.minikafka.doubles.BrokerProcess;
+import io.minikafka.doubles.Executable;
 import io.minikafka.doubles.RawClient;
 import io.minikafka.it.BrokerTestBase;
 import io.minikafka.it.Dump;
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** {@code dump-log} as a process of its own, on what a broker left behind and on what one is writing. */
 @Timeout(value = 120, unit = TimeUnit.SECONDS)
 @Tag("process")
+@Tag("black-box")
 final class DumpLogProcessTest {
     @TempDir
     private Path folder;
@@ -54,7 +56,7 @@ final class DumpLogProcessTest {
     private Dump run(List<String> command) throws IOException, InterruptedException {
         Path out = Files.createTempFile(folder, "dump", ".out");
         Path err = Files.createTempFile(folder, "dump", ".err");
-        Process process = new ProcessBuilder(command)
+        Process process = new ProcessBuilder(Executable.inPlaceOfJava(command))
                 .redirectOutput(out.toFile())
                 .redirectError(err.toFile())
                 .start();

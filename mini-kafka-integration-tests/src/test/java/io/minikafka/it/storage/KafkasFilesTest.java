@@ -44,6 +44,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Our broker and our dump on segments and indexes that Apache Kafka's own classes have written. */
 @Timeout(value = 60, unit = TimeUnit.SECONDS)
 @Tag("process")
+@Tag("black-box")
 final class KafkasFilesTest {
     private static final long SEED = 20_260_102;
     private static final long FIRST_TIMESTAMP = 1_700_000_000_000L;

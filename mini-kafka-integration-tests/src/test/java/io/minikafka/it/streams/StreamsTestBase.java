@@ -1,7 +1,6 @@
 package io.minikafka.it.streams;
 
-import io.minikafka.broker.Broker;
-import io.minikafka.it.TestBroker;
+import io.minikafka.it.ServedBroker;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -14,14 +13,14 @@ abstract class StreamsTestBase {
     @TempDir
     Path folder;
 
-    Broker broker;
+    ServedBroker broker;
     SummingApplication application;
 
     @BeforeEach
     final void startBroker() throws Exception {
-        broker = TestBroker.start(
+        broker = ServedBroker.start(
                 folder.resolve("data"), "offsets.topic.num.partitions=1", "transaction.state.log.num.partitions=1");
-        application = new SummingApplication(TestBroker.addressOf(broker), folder);
+        application = new SummingApplication(broker.bootstrapServers(), folder);
         application.createTopics();
     }
 
