@@ -16,7 +16,6 @@
 
     <properties>
         <jmh.version>1.37</jmh.version>
-        <xchart.version>3.8.8</xchart.version>
         <!-- "mvn verify" does not build this module, so .ci/run runs its tests with the suite "standard". -->
         <minikafka.quick>quick</minikafka.quick>
         <minikafka.tags>any() | none()</minikafka.tags>
@@ -179,11 +178,6 @@
         <dependency>
             <groupId>org.hdrhistogram</groupId>
             <artifactId>HdrHistogram</artifactId>
-        </dependency>
-        <dependency>
-            <groupId>org.knowm.xchart</groupId>
-            <artifactId>xchart</artifactId>
-            <version>${xchart.version}</version>
         </dependency>
         <!-- What both brokers' clients log goes to the file of their process. -->
         <dependency>

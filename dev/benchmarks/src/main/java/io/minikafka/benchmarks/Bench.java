@@ -37,8 +37,8 @@ import picocli.CommandLine.Parameters;
         sortOptions = false,
         description = {
             "Measures Mini Kafka beside Apache Kafka, Redis, NATS and RabbitMQ on this machine.",
-            "Without a name it runs a set that takes a few hours, and replaces docs/reference/benchmarks.md. No other program should use the machine.",
-            "Single benchmarks change that page only at its commit and on its machine, or if it does not have them."
+            "Without a name it runs a set that takes about two hours, and replaces docs/reference/benchmarks.md. No other program should use the machine.",
+            "A single benchmark of the set changes that page only at its commit and on its machine, or if the page lacks it."
         })
 public final class Bench implements Callable<Integer> {
     private static final int FAILED = 1;
@@ -58,7 +58,7 @@ public final class Bench implements Callable<Integer> {
     @Option(
             names = "--runs",
             paramLabel = "N",
-            defaultValue = "3",
+            defaultValue = "5",
             description = "Number of measured runs for each system, after the warm-up. Default: ${DEFAULT-VALUE}.")
     private int runs;
 
@@ -102,7 +102,7 @@ public final class Bench implements Callable<Integer> {
         if (list) {
             List<String> set = Benchmarks.set().stream().map(Benchmark::name).toList();
             all.forEach(benchmark -> System.out.printf(
-                    "%s %-21s %s%n", set.contains(benchmark.name()) ? "*" : " ", benchmark.name(), benchmark.what()));
+                    "%s %-22s %s%n", set.contains(benchmark.name()) ? "*" : " ", benchmark.name(), benchmark.what()));
             return 0;
         }
         List<String> known = all.stream().map(Benchmark::name).toList();
@@ -205,13 +205,16 @@ public final class Bench implements Callable<Integer> {
     /** Some benchmarks outside the set take very long. */
     private Duration timeLimit() {
         return names.isEmpty()
-                ? Duration.ofMinutes(2).plusSeconds((runs + 1L) * seconds * LONGEST_ROUND)
+                ? Duration.ofMinutes(2).plusSeconds((runs + 4L) * seconds * LONGEST_ROUND)
                 : Duration.ofDays(1);
     }
 
     /** Called after each benchmark, so that a later failure loses no results. */
     private void store(Results results, String benchmark, Results.Entry entry) throws IOException {
         if (noReport) {
+            return;
+        }
+        if (Benchmarks.set().stream().noneMatch(each -> each.name().equals(benchmark))) {
             return;
         }
         Optional<String> refusal = names.isEmpty() ? Optional.empty() : results.refusal(benchmark, entry);

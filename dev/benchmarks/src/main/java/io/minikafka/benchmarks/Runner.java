@@ -1,10 +1,10 @@
 package io.minikafka.benchmarks;
 
 import io.minikafka.benchmarks.machine.HotMemory;
+import io.minikafka.benchmarks.report.Verdicts;
 import io.minikafka.benchmarks.result.Goal;
 import io.minikafka.benchmarks.result.Measurement;
 import io.minikafka.benchmarks.result.Metric;
-import io.minikafka.benchmarks.result.Spread;
 import io.minikafka.benchmarks.scenario.Benchmark;
 import io.minikafka.benchmarks.scenario.Folders;
 import io.minikafka.benchmarks.scenario.Stand;
@@ -40,12 +40,13 @@ final class Runner {
         List<Stand> stands = new ArrayList<>(List.of(stand(benchmark, ours, place)));
         peers.forEach(peer -> stands.add(stand(benchmark, peer, place)));
         List<Round> rounds = new ArrayList<>();
+        Map<String, List<String>> unsettled = Map.of();
         try {
             for (Stand stand : stands) {
                 benchmark.prepare(stand);
             }
             if (benchmark.warmsUp()) {
-                warmUp(benchmark, stands);
+                unsettled = warmUp(benchmark, stands);
             }
             for (int i = 1; i <= runs; i++) {
                 rounds.add(round("run " + i, benchmark, stands));
@@ -56,15 +57,17 @@ final class Runner {
         Folders.delete(place);
 
         List<Measurement> measurements = new ArrayList<>();
-        Map<String, Goal> goals =
-                peers.stream().anyMatch(MiniKafka.class::isInstance) ? benchmark.baselineGoals() : Map.of();
+        Map<String, Goal> goals = peers.stream().anyMatch(peer -> peer.id().equals(MiniKafka.BASELINE))
+                ? benchmark.baselineGoals()
+                : Map.of();
         for (Metric declared : benchmark.metrics()) {
             Metric metric = declared.with(goals.getOrDefault(declared.name(), declared.goal()));
             Map<String, List<Double>> theirs = new HashMap<>();
             peers.forEach(peer -> theirs.put(peer.name(), values(rounds, peer, metric)));
             theirs.values().removeIf(List::isEmpty);
-            Measurement measurement = new Measurement(metric, values(rounds, ours, metric), theirs);
-            System.out.println("  " + told(measurement));
+            Measurement measurement = new Measurement(
+                    metric, values(rounds, ours, metric), theirs, unsettled.getOrDefault(metric.name(), List.of()));
+            System.out.println("  " + Verdicts.line(measurement));
             measurements.add(measurement);
         }
         return measurements;
@@ -74,13 +77,14 @@ final class Runner {
     private record Round(Map<String, Map<String, Double>> figures, long nanos) {}
 
     private Stand stand(Benchmark benchmark, BrokerSystem system, Path place) {
-        BrokerSystem owner = system instanceof MiniKafka ? new MiniKafka() : system; // a baseline serves our clients
+        BrokerSystem owner = system instanceof MiniKafka ? new MiniKafka() : system; // other builds serve our clients
         String clients = benchmark.usesKafkaClients() ? new Kafka().id() : owner.id();
         return new Stand(system, clients, place.resolve(system.id()), seconds);
     }
 
-    /** One system after the other, since they need different numbers of runs. */
-    private void warmUp(Benchmark benchmark, List<Stand> stands) throws Exception {
+    /** One system after the other, since they need different numbers of runs. Returns the systems that have not settled, by metric. */
+    private Map<String, List<String>> warmUp(Benchmark benchmark, List<Stand> stands) throws Exception {
+        Map<String, List<String>> unsettled = new HashMap<>();
         for (Stand stand : stands) {
             String system = stand.system().name();
             WarmUp warmUp = new WarmUp(benchmark.metrics(), Duration.ofSeconds(seconds));
@@ -89,8 +93,11 @@ final class Runner {
                 warmUp.add(round.figures.get(system), Duration.ofNanos(round.nanos));
             }
             warmUp.unsettled()
-                    .forEach(metric -> System.out.println("  " + metric + " of " + system + " has not settled"));
+                    .forEach(metric -> unsettled
+                            .computeIfAbsent(metric, name -> new ArrayList<>())
+                            .add(system));
         }
+        return unsettled;
     }
 
     private Round round(String title, Benchmark benchmark, List<Stand> stands) throws Exception {
@@ -111,19 +118,5 @@ final class Runner {
                 .map(round -> round.figures.get(system.name()).get(metric.name()))
                 .filter(Objects::nonNull)
                 .toList();
-    }
-
-    private static String told(Measurement measurement) {
-        Metric metric = measurement.metric();
-        StringBuilder told = new StringBuilder(String.format(
-                "%s: %.4g %s", metric.name(), Spread.of(measurement.ours()).median(), metric.unit()));
-        measurement
-                .peers()
-                .forEach((peer, values) -> told.append(
-                        String.format(", %s %.4g", peer, Spread.of(values).median())));
-        if (!measurement.peers().isEmpty()) {
-            told.append(String.format(", better by %.2f", measurement.factor()));
-        }
-        return told + (metric.goal().none() ? "" : measurement.reached() ? ", reached" : ", not reached");
     }
 }

@@ -1,32 +1,38 @@
 package io.minikafka.benchmarks.report;
 
 import io.minikafka.benchmarks.result.Spread;
+import java.math.BigDecimal;
+import java.math.MathContext;
 import java.util.Locale;
 
 /** Formats numbers for people. */
 final class Numbers {
+    /** Runs on one machine differ by a tenth, so a third digit would say nothing. */
+    private static final MathContext TWO_DIGITS = new MathContext(2);
+
     private Numbers() {}
 
-    /** Returns three significant digits: 1.64 M, 682 k, 27.4, 0.058. */
+    /** Returns two significant digits: 1.6 M, 680 k, 1,200, 27, 0.058. */
     static String of(double value) {
-        if (Double.isNaN(value)) {
+        if (!Double.isFinite(value)) {
             return "";
         }
-        if (value >= 1e6) {
-            return digits(value / 1e6) + " M";
+        BigDecimal rounded = new BigDecimal(Double.toString(value), TWO_DIGITS);
+        if (rounded.doubleValue() >= 1e6) {
+            return digits(rounded.movePointLeft(6)) + " M";
         }
-        return value >= 1e4 ? digits(value / 1e3) + " k" : digits(value);
+        return rounded.doubleValue() >= 1e4 ? digits(rounded.movePointLeft(3)) + " k" : digits(rounded);
     }
 
     /** Returns the median with the smallest and the largest value, or an empty text if there are no values. */
     static String of(Spread spread) {
-        return spread.min() == spread.max() || Double.isNaN(spread.median())
+        return of(spread.min()).equals(of(spread.max()))
                 ? of(spread.median())
                 : of(spread.median()) + " (" + of(spread.min()) + " to " + of(spread.max()) + ")";
     }
 
-    private static String digits(double value) {
-        int decimals = value >= 100 ? 0 : value >= 10 ? 1 : value >= 0.1 ? 2 : 3;
-        return String.format(Locale.ROOT, "%,." + decimals + "f", value);
+    private static String digits(BigDecimal value) {
+        return String.format(
+                Locale.ROOT, "%,." + Math.max(0, value.stripTrailingZeros().scale()) + "f", value);
     }
 }

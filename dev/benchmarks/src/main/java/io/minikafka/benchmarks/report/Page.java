@@ -1,6 +1,5 @@
 package io.minikafka.benchmarks.report;
 
-import io.minikafka.benchmarks.result.Metric;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.StringReader;
@@ -37,11 +36,6 @@ final class Page {
 
     private static String row(List<String> cells) {
         return "| " + String.join(" | ", cells) + " |\n";
-    }
-
-    static String label(Metric metric) {
-        String unit = metric.unit().equals("s/M") ? "seconds for a million records" : metric.unit();
-        return metric.name().equals(unit) ? unit : metric.name() + ", " + unit;
     }
 
     void line(String line) {

@@ -1,8 +1,9 @@
 package io.minikafka.benchmarks.report;
 
-import io.minikafka.benchmarks.result.Measurement;
+import static io.minikafka.benchmarks.result.Measurement.EXECUTABLE;
+import static io.minikafka.benchmarks.result.Measurement.OURS;
+
 import io.minikafka.benchmarks.result.Results;
-import io.minikafka.benchmarks.result.Spread;
 import io.minikafka.benchmarks.system.Kafka;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -15,23 +16,17 @@ final class ReadmeFigures {
     private static final String BEGIN = "<!-- figures of docs/reference/benchmarks.md: begin -->\n";
     private static final String END = "<!-- figures of docs/reference/benchmarks.md: end -->";
 
-    private record Figure(String benchmark, String metric, String said, String unit) {}
+    private record Figure(Headline headline, String system, String said) {}
 
     private static final List<Figure> FIGURES = List.of(
-            new Figure(
-                    "kafka-tools",
-                    "produced",
-                    "100-byte records written per second, a new `kafka-producer-perf-test`",
-                    ""),
-            new Figure(
-                    "kafka-synced",
-                    "records/s",
-                    "Records synced to disk per second, 300 partitions, a warm Kafka producer",
-                    ""),
-            new Figure("queue", "records/s", "Queue records processed per second, Kafka's share consumer", ""),
-            new Figure("latency-e2e", "p50", "Median end-to-end latency, each system's native clients", " µs"),
-            new Figure("start", "cold", "Time from startup to the first acknowledged record", " s"),
-            new Figure("memory", "idle", "Memory of an idle broker", " MB"));
+            new Figure(Headline.WRITTEN, OURS, "Records of 100 bytes written per second by Kafka's producer"),
+            new Figure(Headline.SYNCED, OURS, "The same, each synced to disk before it is acknowledged"),
+            new Figure(Headline.REPLICATED, OURS, "The same, to three brokers with three replicas instead of syncs"),
+            new Figure(Headline.QUEUE, OURS, "Queue records processed per second by Kafka's share consumer"),
+            new Figure(Headline.LATENCY, OURS, "Median end-to-end latency, with each system's own clients"),
+            new Figure(Headline.START, OURS, "Time from startup to the first acknowledged record"),
+            new Figure(Headline.START, EXECUTABLE, "The same, with the native executable"),
+            new Figure(Headline.MEMORY, OURS, "Memory of an idle broker"));
 
     private ReadmeFigures() {}
 
@@ -50,23 +45,16 @@ final class ReadmeFigures {
         String kafka = new Kafka().name();
         List<List<String>> rows = new ArrayList<>();
         for (Figure figure : FIGURES) {
-            Results.Entry entry = results.entries().get(figure.benchmark);
-            if (entry == null) {
-                continue;
-            }
-            for (Measurement measured : entry.measurements()) {
-                if (measured.metric().name().equals(figure.metric)) {
-                    rows.add(List.of(
-                            figure.said,
-                            median(measured.ours(), figure),
-                            median(measured.peers().getOrDefault(kafka, List.of()), figure)));
-                }
-            }
+            figure.headline
+                    .in(results)
+                    .filter(row -> row.measurement().systems().contains(figure.system))
+                    .ifPresent(row -> rows.add(List.of(figure.said, median(row, figure.system), median(row, kafka))));
         }
-        return Page.table(List.of("One broker", Report.OURS, kafka), rows);
+        return Page.table(List.of("Load", OURS, kafka), rows);
     }
 
-    private static String median(List<Double> values, Figure figure) {
-        return values.isEmpty() ? "" : Numbers.of(Spread.of(values).median()) + figure.unit;
+    private static String median(Row row, String system) {
+        String number = Numbers.of(row.runsOf(system).median());
+        return number.isEmpty() || row.unit().equals("records/s") ? number : number + " " + row.unit();
     }
 }

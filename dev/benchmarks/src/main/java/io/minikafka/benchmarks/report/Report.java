@@ -2,80 +2,124 @@ package io.minikafka.benchmarks.report;
 
 import io.minikafka.benchmarks.result.Measurement;
 import io.minikafka.benchmarks.result.Results;
-import io.minikafka.benchmarks.result.Spread;
 import io.minikafka.benchmarks.scenario.Benchmark;
 import io.minikafka.benchmarks.scenario.Benchmarks;
 import io.minikafka.benchmarks.system.BrokerSystem;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Properties;
 import java.util.stream.Collectors;
 
 /** Writes {@code docs/reference/benchmarks.md}. It contains measured values only; {@link Verdicts} has the goals. */
 public final class Report {
-    /** Among the facts about the machine, this name has the commit. */
-    static final String OURS = "Mini Kafka";
-
     private final Map<String, Results.Entry> entries;
     private final Results.Entry run;
-    private final List<Benchmark> measured;
     private final Properties sections;
     private final Page page = new Page();
+    private String title = ""; // of the last section
 
     private Report(Results results) throws IOException {
         entries = results.entries();
         run = results.first().orElseThrow();
-        measured = Benchmarks.all().stream()
-                .filter(benchmark -> entries.containsKey(benchmark.name()))
-                .toList();
         sections = Page.properties("sections.properties");
     }
 
-    /** Writes the page, the charts and the table of the README. There must be a result. */
+    /** Writes the page, its chart and the table of the README. There must be a result. */
     public static void write(Path docs, Results results) throws IOException {
         Report report = new Report(results);
-        report.head();
-        report.page.line("## Results\n");
+        report.page.line(Page.resource("head.md"));
         report.notMeasured();
-        report.measured.forEach(report::section);
-        report.charts(Charts.write(docs.resolve("images"), results, report.measured));
+        report.part("Warm brokers", true);
+        report.part("New processes", false);
+        report.method();
         report.page.write(docs.resolve("reference/benchmarks.md"));
+        Files.writeString(Files.createDirectories(docs.resolve("images")).resolve("benchmarks.svg"), Chart.of(results));
         ReadmeFigures.write(docs.resolveSibling("README.md"), results);
     }
 
-    private void head() throws IOException {
-        List<String> absent = systemsWithoutResults();
-        List<List<String>> facts = run.machine().entrySet().stream()
-                .filter(fact -> !fact.getKey().equals(OURS) && !absent.contains(fact.getKey()))
-                .map(fact -> List.of(fact.getKey(), fact.getValue()))
-                .toList();
-        page.line(Page.resource("head.md")
-                .replace("{run}", dateAndRuns(run))
-                .replace("{machine}", Page.table(List.of("component", "used"), facts)));
-        Benchmarks.systems().stream()
-                .filter(system -> !absent.contains(system.name()))
-                .forEach(system -> page.line("- **" + system.name() + "**: " + system.described() + "."));
-        page.line("");
+    private void notMeasured() {
+        String names = Benchmarks.set().stream()
+                .map(Benchmark::name)
+                .filter(name -> !entries.containsKey(name))
+                .collect(Collectors.joining(", "));
+        if (!names.isEmpty()) {
+            page.paragraph("These benchmarks were not measured: " + names + ".");
+        }
     }
 
-    private List<String> systemsWithoutResults() {
-        return Benchmarks.systems().stream()
-                .map(BrokerSystem::name)
-                .filter(name -> !name.equals(OURS))
-                .filter(name -> entries.values().stream()
-                        .noneMatch(entry -> peers(entry).contains(name)))
-                .toList();
+    private void part(String heading, boolean isWarm) {
+        page.line("## " + heading + "\n");
+        Benchmarks.set().stream()
+                .filter(benchmark -> benchmark.warmsUp() == isWarm && entries.containsKey(benchmark.name()))
+                .forEach(benchmark -> section(benchmark.name()));
     }
 
-    private static List<String> peers(Results.Entry entry) {
-        return entry.measurements().stream()
-                .flatMap(measurement -> measurement.peers().keySet().stream())
+    /** Neighbours with the same title share a heading. */
+    private void section(String name) {
+        Results.Entry entry = entries.get(name);
+        String previous = title;
+        title = sections.getProperty(name + ".title");
+        if (!title.equals(previous)) {
+            page.line("### " + title + "\n");
+        }
+        page.paragraph(sections.getProperty(name + ".method"));
+        if (!entry.hasConditionsOf(run)) {
+            page.paragraph("These figures were measured " + dateAndRuns(entry) + differences(entry) + ".");
+        }
+        String omitted = sections.getProperty(name + ".omitted", "");
+        List<Row> rows = entry.measurements().stream()
+                .filter(measurement -> !measurement.metric().name().matches(omitted))
+                .map(Row::new)
+                .toList();
+        page.line(table(name, rows));
+    }
+
+    private static String table(String name, List<Row> rows) {
+        List<String> systems = rows.stream()
+                .flatMap(row -> row.measurement().systems().stream())
                 .distinct()
                 .toList();
+        boolean hasFactors = rows.stream().anyMatch(row -> !row.factor().isEmpty());
+        List<String> titles = new ArrayList<>(List.of("`" + name + "`"));
+        titles.addAll(systems);
+        if (hasFactors) {
+            titles.add("factor");
+        }
+        List<List<String>> lines = new ArrayList<>();
+        for (Row row : rows) {
+            List<String> cells = new ArrayList<>(List.of(row.label()));
+            systems.forEach(system -> cells.add(row.cell(system)));
+            if (hasFactors) {
+                cells.add(row.factor());
+            }
+            lines.add(cells);
+        }
+        return Page.table(titles, lines);
+    }
+
+    private void method() throws IOException {
+        List<String> absent = Benchmarks.systems().stream()
+                .map(BrokerSystem::name)
+                .filter(name -> entries.values().stream()
+                        .flatMap(entry -> entry.measurements().stream())
+                        .noneMatch(measurement -> measurement.systems().contains(name)))
+                .toList();
+        List<List<String>> facts = run.machine().entrySet().stream()
+                .filter(fact -> !fact.getKey().startsWith(Measurement.OURS) && !absent.contains(fact.getKey()))
+                .map(fact -> List.of(fact.getKey(), fact.getValue()))
+                .toList();
+        String systems = Benchmarks.systems().stream()
+                .filter(system -> !absent.contains(system.name()))
+                .map(system -> "- **" + system.name() + "**: " + system.described() + ".\n")
+                .collect(Collectors.joining());
+        page.line(Page.resource("method.md")
+                .replace("{run}", dateAndRuns(run))
+                .replace("{machine}", Page.table(List.of("component", "used"), facts))
+                .replace("{systems}", systems));
     }
 
     private static String dateAndRuns(Results.Entry entry) {
@@ -85,66 +129,10 @@ public final class Report {
     private String differences(Results.Entry entry) {
         return entry.machine().entrySet().stream()
                 .filter(fact -> !fact.getValue().equals(run.machine().get(fact.getKey())))
-                .map(fact -> fact.getKey().equals(OURS)
+                .map(fact -> fact.getKey().startsWith(Measurement.OURS)
                         ? ", with a different build of Mini Kafka"
                         : ", with " + fact.getKey() + " " + fact.getValue())
+                .distinct()
                 .collect(Collectors.joining());
-    }
-
-    private void section(Benchmark benchmark) {
-        String name = benchmark.name();
-        Results.Entry entry = entries.get(name);
-        String what = benchmark.what();
-        String summary = what.substring(0, 1).toUpperCase(Locale.ROOT) + what.substring(1) + ".";
-        page.line("### " + sections.getProperty(name + ".title", name) + "\n");
-        page.paragraph(sections.getProperty(name + ".method", summary));
-        if (!entry.hasConditionsOf(run)) {
-            page.paragraph("These figures were measured " + dateAndRuns(entry) + differences(entry) + ".");
-        }
-        List<String> peers = peers(entry);
-        List<String> titles = new ArrayList<>(List.of("`" + name + "`", OURS));
-        titles.addAll(peers);
-        if (!peers.isEmpty()) {
-            titles.add("factor");
-        }
-        List<List<String>> rows = entry.measurements().stream()
-                .map(measurement -> cells(measurement, peers))
-                .toList();
-        page.line(Page.table(titles, rows));
-    }
-
-    private static List<String> cells(Measurement measurement, List<String> peers) {
-        List<String> cells = new ArrayList<>();
-        cells.add(Page.label(measurement.metric()));
-        cells.add(Numbers.of(Spread.of(measurement.ours()).median()));
-        peers.forEach(peer -> cells.add(Numbers.of(
-                Spread.of(measurement.peers().getOrDefault(peer, List.of())).median())));
-        if (!peers.isEmpty()) {
-            cells.add(factor(measurement.factor()));
-        }
-        return cells;
-    }
-
-    static String factor(double factor) {
-        return Double.isNaN(factor) ? "" : Numbers.of(factor) + " x";
-    }
-
-    private void notMeasured() {
-        List<String> absent = systemsWithoutResults();
-        if (!absent.isEmpty()) {
-            page.paragraph("The results include no comparison with " + String.join(" or ", absent) + ".");
-        }
-        String names = Benchmarks.set().stream()
-                .map(Benchmark::name)
-                .filter(name -> !entries.containsKey(name))
-                .collect(Collectors.joining(", "));
-        if (!names.isEmpty()) {
-            page.paragraph("These benchmarks of the standard set were not measured: " + names + ".");
-        }
-    }
-
-    private void charts(Map<String, String> charts) {
-        page.line("## Charts\n");
-        charts.forEach((file, title) -> page.line("![" + title + "](../images/" + file + ")\n"));
     }
 }

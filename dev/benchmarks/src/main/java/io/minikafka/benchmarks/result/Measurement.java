@@ -1,18 +1,37 @@
 package io.minikafka.benchmarks.result;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
+import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * The values of a metric in all measured runs, in their order.
  *
  * @param peers the values of the other systems by their names, as many as ours; empty if only Mini Kafka has this metric
+ * @param unsettled the systems whose runs still disagreed at the end of the warm-up
  */
-public record Measurement(Metric metric, List<Double> ours, Map<String, List<Double>> peers) {
+public record Measurement(
+        Metric metric,
+        List<Double> ours,
+        Map<String, List<Double>> peers,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> unsettled) {
+    public static final String OURS = "Mini Kafka";
+
+    /** It is among the peers, but no factor is about it. */
+    public static final String EXECUTABLE = "Mini Kafka, native";
+
+    public Measurement(Metric metric, List<Double> ours, Map<String, List<Double>> peers) {
+        this(metric, ours, peers, List.of());
+    }
+
     public Measurement {
+        unsettled = unsettled == null ? List.of() : List.copyOf(unsettled); // the file omits an empty list
         ours = List.copyOf(ours);
         peers = Collections.unmodifiableMap(new TreeMap<>(peers));
         for (Map.Entry<String, List<Double>> peer : peers.entrySet()) {
@@ -26,7 +45,34 @@ public record Measurement(Metric metric, List<Double> ours, Map<String, List<Dou
     /** How many times Mini Kafka is better than the best peer, as the ratio of the medians. NaN without a peer. */
     @JsonIgnore
     public double factor() {
-        return peers.values().stream().mapToDouble(this::factor).min().orElse(Double.NaN);
+        return best().map(this::factor).orElse(Double.NaN);
+    }
+
+    /** Whether the runs of Mini Kafka and of the best peer have a value in common, so that they prove no factor. */
+    public boolean overlaps() {
+        Spread own = Spread.of(ours);
+        return best().map(Spread::of)
+                .filter(peer -> peer.min() <= own.max() && own.min() <= peer.max())
+                .isPresent();
+    }
+
+    private Optional<List<Double>> best() {
+        return peers.keySet().stream()
+                .filter(name -> !name.equals(EXECUTABLE))
+                .map(peers::get)
+                .min(Comparator.comparingDouble(this::factor));
+    }
+
+    /** The names of the systems that have values, with ours first. */
+    public List<String> systems() {
+        return Stream.concat(Stream.of(OURS), peers.keySet().stream())
+                .sorted(Comparator.comparing(name -> !name.startsWith(OURS)))
+                .toList();
+    }
+
+    /** Empty if the system lacks this metric. */
+    public List<Double> of(String system) {
+        return system.equals(OURS) ? ours : peers.getOrDefault(system, List.of());
     }
 
     private double factor(List<Double> peer) {

@@ -9,51 +9,37 @@ import io.minikafka.benchmarks.system.Nats;
 import io.minikafka.benchmarks.system.RabbitMq;
 import io.minikafka.benchmarks.system.Redis;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 
-/** All benchmarks, in the order in which they run and appear in the report. */
+/** All benchmarks, and the set of those that are on the page. */
 public final class Benchmarks {
     private static final int CONSUMED_SMALL = 10_000_000;
     private static final int CONSUMED_1K = 2_000_000;
     private static final Goal HALF = Goal.factor(2);
 
-    /** Together they take a few hours on two cores. The others differ little from one of them, or take long. */
-    private static final Set<String> SET = Set.of(
-            "kafka-tools",
-            "kafka-tools-cluster",
+    /** The loads of the page, in its order. Together they take about two hours on two cores. */
+    private static final List<String> SET = List.of(
             "kafka-keyed-200",
-            "kafka-keyed-1000",
-            "kafka-single",
-            "kafka-single-fsync",
-            "kafka-synced",
-            "kafka-synced-cluster",
-            "kafka-synced-latency",
-            "kafka-tail",
-            "kafka-sparse",
-            "kafka-min-bytes",
-            "kafka-commits",
-            "transactions-10x10",
-            "send-to-receipt",
-            "produce-100",
-            "ceiling-4x1",
+            "kafka-keyed-synced",
+            "kafka-keyed-cluster",
+            "kafka-lz4",
+            "kafka-900k",
+            "kafka-consume-100",
+            "kafka-consume-cluster",
             "latency-e2e",
-            "start",
-            "memory",
-            "large-group",
-            "streams-start",
-            "test-kit",
-            "security",
-            "schemas",
-            "load-csv",
-            "files-kcat",
-            "listener",
-            "queue-rules",
-            "queue-failover",
             "queue",
-            "queue-cluster",
-            "mirror",
+            "queue-rabbit",
+            "listener",
+            "security",
+            "bucket-produce",
+            "native-warm",
+            "start",
+            "native-cold",
+            "memory",
+            "test-kit",
+            "send-to-receipt",
             "scale",
             "scale-cluster");
 
@@ -63,12 +49,20 @@ public final class Benchmarks {
     public static List<Benchmark> set() {
         return all().stream()
                 .filter(benchmark -> SET.contains(benchmark.name()))
+                .sorted(Comparator.comparing(benchmark -> SET.indexOf(benchmark.name())))
                 .toList();
     }
 
     /** Mini Kafka, and the peers of all benchmarks. */
     public static List<BrokerSystem> systems() {
-        return List.of(new MiniKafka(), new Kafka(), new Redis(), new Nats(), new RabbitMq(), new MirrorMaker());
+        return List.of(
+                new MiniKafka(),
+                MiniKafka.executable(),
+                new Kafka(),
+                new Redis(),
+                new Nats(),
+                new RabbitMq(),
+                new MirrorMaker());
     }
 
     public static List<Benchmark> all() {
@@ -87,6 +81,8 @@ public final class Benchmarks {
         all.add(new FanOutBenchmark());
         all.add(new StartBenchmark());
         all.add(new MemoryBenchmark());
+        all.add(new NativeColdBenchmark());
+        all.add(new NativeWarmBenchmark());
         all.add(new SmallestHeapBenchmark());
         all.add(new GroupBenchmark());
         all.add(new LargeGroupBenchmark());
@@ -165,6 +161,7 @@ public final class Benchmarks {
                         .withKafkaClients(),
                 CeilingBenchmark.ofKafkasProtocol(),
                 new ConsumeBenchmark("kafka-consume-100", 100, CONSUMED_SMALL, Goal.factor(1), true),
+                new ConsumeBenchmark("kafka-consume-cluster", 100, CONSUMED_SMALL, Goal.factor(1.5), true).inCluster(),
                 new IdlePartitionsBenchmark(),
                 new TransactionsBenchmark(),
                 new TransactionsCeilingBenchmark(),

@@ -14,6 +14,7 @@ final class ConsumeBenchmark implements Benchmark {
     private final int records;
     private final Goal brokerCpu;
     private final boolean kafkaClients;
+    private boolean cluster;
     private String topic;
 
     ConsumeBenchmark(String name, int size, int records, Goal brokerCpu, boolean kafkaClients) {
@@ -22,6 +23,12 @@ final class ConsumeBenchmark implements Benchmark {
         this.records = records;
         this.brokerCpu = brokerCpu;
         this.kafkaClients = kafkaClients;
+    }
+
+    /** The topic has three replicas, on three brokers. */
+    ConsumeBenchmark inCluster() {
+        cluster = true;
+        return this;
     }
 
     @Override
@@ -37,7 +44,8 @@ final class ConsumeBenchmark implements Benchmark {
     @Override
     public String what() {
         return records / 1_000_000 + " million records of " + size + " bytes in " + PARTITIONS
-                + " partitions, read by one " + (kafkaClients ? "KafkaConsumer" : "consumer") + ", again and again";
+                + " partitions, read by one " + (kafkaClients ? "KafkaConsumer" : "consumer") + ", again and again"
+                + (cluster ? "; three brokers have 3 replicas" : "");
     }
 
     @Override
@@ -50,6 +58,9 @@ final class ConsumeBenchmark implements Benchmark {
 
     @Override
     public void prepare(Stand stand) {
+        if (cluster) {
+            stand.startCluster();
+        }
         topic = Work.createTopic(stand, PARTITIONS, Map.of());
         Work.call(stand, "fill", topic, Map.of("records", records, "values", Integer.toString(size)));
     }

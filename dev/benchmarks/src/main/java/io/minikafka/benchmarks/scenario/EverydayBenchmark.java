@@ -12,20 +12,33 @@ record EverydayBenchmark(String name, String what, Load load, Goal cpuGoal) impl
     private static final String TOPIC = "everyday";
     private static final String LATENCY = "p50";
     private static final Goal A_THIRD = Goal.factor(3);
+    private static final Goal LESS_CPU = Goal.factor(1.5);
     private static final Goal AS_KAFKA = Goal.factor(1);
     private static final Map<String, String> AT_ONCE = Map.of("linger.ms", "0");
 
     /** Mini Kafka syncs the logs that have changed at this interval. */
     private static final int CHECKPOINT_SECONDS = 5;
 
-    private static final int WARM_UP_RUNS = 6;
-
-    /** A task of the worker, and its topic. */
-    record Load(String task, Map<String, ?> parameters, int partitions, Map<String, String> configs) {}
+    /** A task of the worker, and its topic. With more than one replica, it runs on three brokers. */
+    record Load(String task, Map<String, ?> parameters, int partitions, Map<String, String> configs, int replicas) {
+        Load(String task, Map<String, ?> parameters, int partitions, Map<String, String> configs) {
+            this(task, parameters, partitions, configs, 1);
+        }
+    }
 
     static List<Benchmark> all() {
         return List.of(
                 keyed(200),
+                new EverydayBenchmark(
+                        "kafka-keyed-synced",
+                        "as kafka-keyed-200, with flush.messages=1",
+                        new Load("keyed", Map.of("values", "100"), 200, SyncedBenchmark.SYNCED),
+                        LESS_CPU),
+                new EverydayBenchmark(
+                        "kafka-keyed-cluster",
+                        "as kafka-keyed-200, on three brokers with 3 replicas",
+                        new Load("keyed", Map.of("values", "100"), 200, Map.of(), 3),
+                        LESS_CPU),
                 keyed(1000),
                 oneAtATime("kafka-single", "", Map.of()),
                 oneAtATime("kafka-single-fsync", ", with flush.messages=1", Map.of("flush.messages", "1")),
@@ -50,7 +63,7 @@ record EverydayBenchmark(String name, String what, Load load, Goal cpuGoal) impl
                 "a KafkaProducer with its default settings writes keyed records of 100 bytes to " + partitions
                         + " partitions",
                 new Load("keyed", Map.of("values", "100"), partitions, Map.of()),
-                Goal.factor(1.4));
+                LESS_CPU);
     }
 
     private static Benchmark oneAtATime(String name, String more, Map<String, String> configs) {
@@ -70,7 +83,7 @@ record EverydayBenchmark(String name, String what, Load load, Goal cpuGoal) impl
                         Map.of("values", "events-1000", "settings", Map.of("compression.type", codec)),
                         6,
                         Map.of()),
-                Goal.factor(1.4));
+                LESS_CPU);
     }
 
     @Override
@@ -101,26 +114,20 @@ record EverydayBenchmark(String name, String what, Load load, Goal cpuGoal) impl
     }
 
     @Override
-    public void prepare(Stand stand) throws IOException, InterruptedException {
-        Work.call(stand, "createTopic", TOPIC, Map.of("partitions", load.partitions, "configs", load.configs));
-        if (hasManyLogs()) {
-            runAndSync(stand, WARM_UP_RUNS * stand.seconds());
+    public void prepare(Stand stand) {
+        if (load.replicas > 1) {
+            stand.startCluster();
         }
-    }
-
-    /** The usual warm-up would be spent on waiting for the syncs, so {@link #prepare} does it in one run. */
-    @Override
-    public boolean warmsUp() {
-        return !hasManyLogs();
+        Work.call(stand, "createTopic", TOPIC, Map.of("partitions", load.partitions, "configs", load.configs));
     }
 
     @Override
     public Map<String, Double> run(Stand stand) throws IOException, InterruptedException {
-        double cpuBefore = stand.server().figures().cpuSeconds();
+        double cpuBefore = stand.brokerCpuSeconds();
         Map<String, Double> answer = hasManyLogs()
                 ? runAndSync(stand, 2 * stand.seconds())
                 : Work.call(stand, load.task, TOPIC, load.parameters);
-        double cpu = (stand.server().figures().cpuSeconds() - cpuBefore) / answer.get("records") * 1e6;
+        double cpu = (stand.brokerCpuSeconds() - cpuBefore) / answer.get("records") * 1e6;
         return hasFixedRate()
                 ? Map.of(LATENCY, answer.get(LATENCY), Work.BROKER_CPU, cpu)
                 : Map.of(Work.RATE, answer.get("records") / answer.get("seconds"), Work.BROKER_CPU, cpu);

@@ -2,6 +2,9 @@ package io.minikafka.benchmarks.scenario;
 
 import io.minikafka.benchmarks.result.Goal;
 import io.minikafka.benchmarks.result.Metric;
+import io.minikafka.benchmarks.system.BrokerSystem;
+import io.minikafka.benchmarks.system.Kafka;
+import io.minikafka.benchmarks.system.MiniKafka;
 import io.minikafka.benchmarks.system.Pause;
 import io.minikafka.benchmarks.system.ProcessFigures;
 import io.minikafka.benchmarks.system.Server;
@@ -30,6 +33,11 @@ final class MemoryBenchmark implements Benchmark {
     public String what() {
         return "resident memory 5 s after the start, its peak while 5 million records of 100 bytes are written and"
                 + " read, and 5 s later; the number of threads then; the brokers have the heap of their start scripts";
+    }
+
+    @Override
+    public List<BrokerSystem> peers() {
+        return List.of(new Kafka(), MiniKafka.executable());
     }
 
     @Override

@@ -33,8 +33,6 @@ final class ScaleBenchmark implements Benchmark {
     private static final String TOPIC = "wide";
     private static final String IDLE = "idle CPU, 10000";
 
-    private final Map<Stand, Map<String, Double>> measured = new HashMap<>();
-
     private enum Figure {
         CREATE("create one topic"),
         OURS("write and read, our clients"),
@@ -79,7 +77,7 @@ final class ScaleBenchmark implements Benchmark {
     @Override
     public String what() {
         return "one broker with a heap of 256 MB and 4,096 open files, with 1,000 and 10,000 partitions; each gets a"
-                + " record before kill -9 and one before the stop; the many topics have 10 partitions each; measured once";
+                + " record before kill -9 and one before the stop; the many topics have 10 partitions each";
     }
 
     @Override
@@ -109,15 +107,8 @@ final class ScaleBenchmark implements Benchmark {
     }
 
     @Override
-    public Map<String, Double> run(Stand stand) {
-        return Map.copyOf(measured.get(stand));
-    }
-
-    /** Measures once for all runs, because that takes about a minute. */
-    @Override
-    public void prepare(Stand stand) throws IOException {
+    public Map<String, Double> run(Stand stand) throws IOException {
         Map<String, Double> figures = new HashMap<>();
-        measured.put(stand, figures);
         try (WorkerProcess kafkas = new WorkerProcess("kafka", Stand.HEAP, stand.logFile("kafka-worker"))) {
             new Round(stand, FEW, figures).run(kafkas);
             new Round(stand, MANY, figures).run(kafkas);
@@ -125,6 +116,7 @@ final class ScaleBenchmark implements Benchmark {
         for (Figure figure : Figure.values()) {
             figures.put(figure.growth(), figures.get(figure.with(MANY)) / figures.remove(figure.with(FEW)));
         }
+        return figures;
     }
 
     private interface Step {

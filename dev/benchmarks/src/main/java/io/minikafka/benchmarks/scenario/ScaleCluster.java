@@ -121,8 +121,12 @@ final class ScaleCluster {
         }
     }
 
-    /** A figure of all brokers together. */
+    /** A figure of all brokers together, without one that was killed. */
     double sum(ToDoubleFunction<ProcessFigures> figure) {
-        return brokers.stream().map(Server::figures).mapToDouble(figure).sum();
+        return brokers.stream()
+                .filter(Server::isAlive)
+                .map(Server::figures)
+                .mapToDouble(figure)
+                .sum();
     }
 }

@@ -35,11 +35,6 @@ final class SecurityBenchmark implements Benchmark {
     private static final int RECORDS = 500_000;
     private static final double GB = 1e9;
 
-    /** Until Java has compiled the encryption, a GB takes several times as long. */
-    private static final double WARM_UP_BYTES = 4 * GB;
-
-    private static final int MOST_WARM_UPS = 8;
-
     /** A broker that runs until the benchmark ends. */
     private record Running(String metric, Server server, Map<String, String> clients) {}
 
@@ -59,11 +54,6 @@ final class SecurityBenchmark implements Benchmark {
     @Override
     public boolean usesKafkaClients() {
         return true;
-    }
-
-    @Override
-    public boolean warmsUp() {
-        return false; // the brokers are warm when the runs begin
     }
 
     @Override
@@ -123,12 +113,7 @@ final class SecurityBenchmark implements Benchmark {
             call(stand, "fill", server, Map.of("records", RECORDS, "values", "1024"));
         }
         Server server = stand.keep(stand.system().start(folder, settings, jvm).awaitListening());
-        Running broker = new Running(metric, server, clients);
-        double read = 0;
-        for (int i = 0; i < MOST_WARM_UPS && read < WARM_UP_BYTES; i++) {
-            read += readBytes(stand, broker);
-        }
-        brokers.get(stand.ours()).add(broker);
+        brokers.get(stand.ours()).add(new Running(metric, server, clients));
     }
 
     private static double readBytes(Stand stand, Running broker) {

@@ -25,7 +25,7 @@ public final class Stand implements AutoCloseable {
     private final Path folder;
     private final int seconds;
     private final Deque<AutoCloseable> open = new ArrayDeque<>();
-    private Server server;
+    private List<Server> brokers = List.of();
     private WorkerProcess worker;
     private int topics;
 
@@ -78,13 +78,28 @@ public final class Stand implements AutoCloseable {
         return new Stand(system, clients, folder.resolve(name), seconds);
     }
 
-    /** Returns the broker of this benchmark. It has a heap of 1 GiB. */
+    /** Returns the broker of this benchmark, which has a heap of 1 GiB. After {@link #startCluster}, it is the first one. */
     public Server server() {
-        if (server == null) {
+        if (brokers.isEmpty()) {
             system.prepare(folder);
-            server = keep(system.start(folder, Map.of(), HEAP).awaitListening());
+            brokers = List.of(keep(system.start(folder, Map.of(), HEAP).awaitListening()));
         }
-        return server;
+        return brokers.get(0);
+    }
+
+    /** Starts three brokers in place of one. They have the heap of their start scripts, and give each topic three replicas. */
+    void startCluster() {
+        brokers = system.startCluster(folder, Map.of());
+        brokers.forEach(this::keep);
+        brokers.forEach(Server::awaitListening);
+    }
+
+    /** The CPU time of the broker, or of all three. */
+    double brokerCpuSeconds() {
+        server();
+        return brokers.stream()
+                .mapToDouble(broker -> broker.figures().cpuSeconds())
+                .sum();
     }
 
     /** Returns the process of the clients. */

@@ -2,6 +2,8 @@ package io.minikafka.benchmarks.scenario;
 
 import io.minikafka.benchmarks.result.Goal;
 import io.minikafka.benchmarks.result.Metric;
+import io.minikafka.benchmarks.system.BrokerSystem;
+import io.minikafka.benchmarks.system.Kafka;
 import io.minikafka.benchmarks.system.MiniKafka;
 import io.minikafka.benchmarks.system.Server;
 import java.io.IOException;
@@ -33,6 +35,11 @@ final class StartBenchmark implements Benchmark {
     }
 
     @Override
+    public List<BrokerSystem> peers() {
+        return List.of(new Kafka(), MiniKafka.executable());
+    }
+
+    @Override
     public List<Metric> metrics() {
         return List.of(
                 Metric.lower(NAME, COLD, "s", Goal.factor(5)),
@@ -58,7 +65,7 @@ final class StartBenchmark implements Benchmark {
     @Override
     public Map<String, Double> run(Stand stand) throws Exception {
         Map<String, Double> figures = new HashMap<>();
-        if (stand.system().ours()) {
+        if (stand.system() instanceof MiniKafka system && !system.isExecutable()) {
             // Each is measured once before and once after the other, so that the order favors neither.
             double untrained = secondsToFirstRecord(stand, MiniKafka::startUntrained);
             double jar = secondsToFirstRecord(stand, MiniKafka::startJar);

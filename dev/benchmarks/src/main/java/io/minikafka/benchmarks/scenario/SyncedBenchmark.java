@@ -2,12 +2,8 @@ package io.minikafka.benchmarks.scenario;
 
 import io.minikafka.benchmarks.result.Goal;
 import io.minikafka.benchmarks.result.Metric;
-import io.minikafka.benchmarks.system.Server;
-import java.io.IOException;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
 
 /** The sustained rate of keyed records over many partitions, each on the disk before it is acknowledged. */
 final class SyncedBenchmark implements Benchmark {
@@ -18,7 +14,6 @@ final class SyncedBenchmark implements Benchmark {
     private static final int LENGTH = 20;
 
     private final boolean cluster;
-    private final Map<Stand, List<Server>> started = new HashMap<>();
 
     private SyncedBenchmark(boolean cluster) {
         this.cluster = cluster;
@@ -57,45 +52,24 @@ final class SyncedBenchmark implements Benchmark {
     }
 
     @Override
-    public boolean warmsUp() {
-        return false;
-    }
-
-    @Override
-    public void prepare(Stand stand) throws IOException {
+    public void prepare(Stand stand) {
         if (cluster) {
-            List<Server> brokers = stand.system().startCluster(stand.folder(), Map.of());
-            brokers.forEach(stand::keep);
-            brokers.forEach(Server::awaitListening);
-            started.put(stand, brokers);
-        } else {
-            started.put(stand, List.of(stand.server()));
+            stand.startCluster();
         }
     }
 
     /** Each run has a new topic, because it writes gigabytes. */
     @Override
     public Map<String, Double> run(Stand stand) {
-        List<Server> brokers = started.get(stand);
-        Map<String, Object> parameters = new HashMap<>(Map.of("partitions", PARTITIONS, "configs", SYNCED));
-        parameters.put("address", brokers.stream().map(Server::address).collect(Collectors.joining(",")));
-        parameters.put("topic", stand.newTopic());
-        parameters.put("values", "100");
-        parameters.put("seconds", stand.seconds());
-        stand.worker().call("createTopic", parameters);
-        stand.worker().call("keyed", parameters); // warms up
+        String topic = Work.createTopic(stand, PARTITIONS, SYNCED);
+        Map<String, Object> parameters = Work.with(stand, topic, Map.of("values", "100"));
+        stand.worker().call("keyed", parameters); // opens the new logs
 
         parameters.put("seconds", LENGTH * stand.seconds());
-        double cpuBefore = cpuSeconds(brokers);
+        double cpuBefore = stand.brokerCpuSeconds();
         Map<String, Double> answer = stand.worker().call("keyed", parameters);
-        double cpu = (cpuSeconds(brokers) - cpuBefore) / answer.get("records") * 1e6;
-        stand.worker().call("deleteTopic", parameters);
+        double cpu = (stand.brokerCpuSeconds() - cpuBefore) / answer.get("records") * 1e6;
+        Work.deleteTopic(stand, topic);
         return Map.of(Work.RATE, answer.get("records") / answer.get("seconds"), Work.BROKER_CPU, cpu);
-    }
-
-    private static double cpuSeconds(List<Server> brokers) {
-        return brokers.stream()
-                .mapToDouble(broker -> broker.figures().cpuSeconds())
-                .sum();
     }
 }

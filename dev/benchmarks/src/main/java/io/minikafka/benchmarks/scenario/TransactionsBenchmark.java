@@ -56,11 +56,6 @@ final class TransactionsBenchmark implements Benchmark {
     }
 
     @Override
-    public boolean warmsUp() {
-        return false;
-    }
-
-    @Override
     public Map<String, Double> run(Stand stand) {
         return run(stand, PER_SECOND, LONGER * stand.seconds());
     }

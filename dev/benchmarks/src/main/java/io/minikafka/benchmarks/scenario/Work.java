@@ -43,13 +43,13 @@ final class Work {
 
     /** Runs a task that returns records and seconds, and adds the CPU time of both processes. */
     static Map<String, Double> throughput(Stand stand, String task, String topic, Map<String, ?> parameters) {
-        ProcessFigures broker = stand.server().figures();
+        double brokerCpu = stand.brokerCpuSeconds();
         ProcessFigures client = stand.worker().figures();
         Map<String, Double> answer = call(stand, task, topic, parameters);
         double millions = answer.get("records") / 1e6;
         return Map.of(
                 RATE, answer.get("records") / answer.get("seconds"),
-                BROKER_CPU, (stand.server().figures().cpuSeconds() - broker.cpuSeconds()) / millions,
+                BROKER_CPU, (stand.brokerCpuSeconds() - brokerCpu) / millions,
                 CLIENT_CPU, (stand.worker().figures().cpuSeconds() - client.cpuSeconds()) / millions);
     }
 }

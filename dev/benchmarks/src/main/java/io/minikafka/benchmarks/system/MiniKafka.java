@@ -1,22 +1,31 @@
 package io.minikafka.benchmarks.system;
 
+import io.minikafka.benchmarks.result.Measurement;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** Mini Kafka, started by its launcher, as users start it. */
 public final class MiniKafka implements BrokerSystem {
+    /** The id of another build. */
+    public static final String BASELINE = "baseline";
+
     private final String id;
     private final String name;
     private final Build build;
 
     public MiniKafka() {
-        this("mini", "Mini Kafka", Build.own());
+        this("mini", Measurement.OURS, Build.own());
     }
 
     private MiniKafka(String id, String name, Build build) {
@@ -27,7 +36,51 @@ public final class MiniKafka implements BrokerSystem {
 
     /** Another build, as a peer. */
     public static MiniKafka baseline(Build build) {
-        return new MiniKafka("baseline", "baseline build", build);
+        return new MiniKafka(BASELINE, "baseline build", build);
+    }
+
+    /** The native executable that {@code scripts/build-native.sh} has built, as a peer. */
+    public static MiniKafka executable() {
+        return new MiniKafka(
+                "native",
+                Measurement.EXECUTABLE,
+                new Build(Home.folder().resolve("mini-kafka-native/target"), Map.of()));
+    }
+
+    public boolean isExecutable() {
+        return name.equals(Measurement.EXECUTABLE);
+    }
+
+    @Override
+    public Optional<String> missing() {
+        return isExecutable() && !Files.isExecutable(build.launcher())
+                ? Optional.of("scripts/build-native.sh builds it")
+                : Optional.empty();
+    }
+
+    /** The executable may be of another commit than the benchmarks. */
+    @Override
+    public Optional<String> version() {
+        if (!isExecutable()) {
+            return Optional.empty();
+        }
+        try (InputStream printed = build.command(List.of("--version")).start().getInputStream()) {
+            return Optional.of(new String(printed.readAllBytes(), StandardCharsets.UTF_8).strip());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Runs a command that has to succeed. */
+    public void run(Path log, String... words) throws IOException, InterruptedException {
+        int status = build.command(List.of(words))
+                .redirectErrorStream(true)
+                .redirectOutput(log.toFile())
+                .start()
+                .waitFor();
+        if (status != 0) {
+            throw new IllegalStateException(String.join(" ", words) + " ended with " + status + "; see " + log);
+        }
     }
 
     @Override
@@ -130,6 +183,9 @@ public final class MiniKafka implements BrokerSystem {
 
     @Override
     public String described() {
+        if (isExecutable()) {
+            return "the [native executable](../native.md) with the same settings and heap";
+        }
         return "`./mini-kafka broker` with its Java options and the default settings, also in a cluster. It acknowledges a record that is in the page cache, which survives `kill -9`";
     }
 }

@@ -41,17 +41,26 @@ final class ReportTest {
                 .contains("`./mini-kafka bench` on 2026-11-27, in 3 runs of 3 s.")
                 .containsOnlyOnce("with a different build of Mini Kafka")
                 .contains("| `send-to-receipt` | Mini Kafka | NATS | Redis | factor |\n")
-                .contains("| p50 after 10 s, µs | 200 | 300 | 100 | 0.50 x |\n")
-                .contains("were not measured: kafka-tools, kafka-tools-cluster,")
-                .contains("no comparison with RabbitMQ or MirrorMaker 2.")
-                .doesNotContain("goal", "**RabbitMQ**");
+                .contains("| p50 after 10 s, µs | 200 | 300 | 100 | 0.5 x |\n")
+                .contains("were not measured: kafka-keyed-200, kafka-keyed-synced,")
+                .containsSubsequence(
+                        "benchmarks.svg",
+                        "## Warm brokers",
+                        "`latency-e2e`",
+                        "## New processes",
+                        "`send-to-receipt`",
+                        "## Method")
+                .doesNotContain("goal:", "**RabbitMQ**");
         assertThat(Verdicts.of(results))
                 .containsSubsequence(
                         "commit aaa",
-                        "p50 after 10 s, µs: 200, NATS 300, Redis 100; goal: 1.00 x as good, not reached",
+                        "p50 after 10 s, µs: 200, NATS 300, Redis 100; factor: 0.5 x; goal: 1 x as good, not reached",
                         "commit bbb",
-                        "p50, µs: 200, Apache Kafka 400; goal: 1.00 x as good, reached");
-        assertThat(readme).content(UTF_8).contains("native clients | 200 µs | 400 µs |");
+                        "p50, µs: 200, Apache Kafka 400; factor: 2 x; goal: 1 x as good, reached");
+        assertThat(readme).content(UTF_8).contains("own clients | 200 µs | 400 µs |");
+        assertThat(docs.resolve("images/benchmarks.svg"))
+                .content(UTF_8)
+                .contains(">Apache Kafka: 400<", ">Redis: 100<");
     }
 
     @Test
@@ -61,6 +70,16 @@ final class ReportTest {
         for (Benchmark benchmark : Benchmarks.set()) {
             assertThat(sections).containsKeys(benchmark.name() + ".title", benchmark.name() + ".method");
         }
+    }
+
+    @Test
+    void eachHeadlineIsAMetricOfTheSet() {
+        assertThat(Headline.ALL)
+                .allSatisfy(headline -> assertThat(Benchmarks.set())
+                        .filteredOn(benchmark -> benchmark.name().equals(headline.benchmark()))
+                        .flatExtracting(Benchmark::metrics)
+                        .extracting(Metric::name)
+                        .contains(headline.metric()));
     }
 
     private static Results.Entry entry(String commit, String figure, Map<String, List<Double>> peers) {

@@ -1,0 +1,39 @@
+package io.minikafka.benchmarks.report;
+
+import io.minikafka.benchmarks.result.Results;
+import java.util.List;
+import java.util.Optional;
+
+/** A result that the chart shows. */
+record Headline(String title, String benchmark, String metric) {
+    static final Headline WRITTEN = new Headline("Writing to one broker", "kafka-keyed-200", "records/s");
+    static final Headline SYNCED = new Headline("The same, synced to disk", "kafka-keyed-synced", "records/s");
+    static final Headline REPLICATED = new Headline("The same, on three brokers", "kafka-keyed-cluster", "records/s");
+    static final Headline QUEUE = new Headline("Queue with 8 workers", "queue", "records/s");
+    static final Headline LATENCY = new Headline("Median end-to-end latency", "latency-e2e", "p50");
+    static final Headline START = new Headline("Start to the first acknowledged record", "start", "cold");
+    static final Headline MEMORY = new Headline("Memory of an idle broker", "memory", "idle");
+
+    static final List<Headline> ALL = List.of(
+            WRITTEN,
+            SYNCED,
+            REPLICATED,
+            new Headline("Writing with lz4", "kafka-lz4", "records/s"),
+            new Headline("Writing records of 900 KB", "kafka-900k", "records/s"),
+            new Headline("Reading", "kafka-consume-100", "records/s"),
+            QUEUE,
+            new Headline("Queue, one record at a time", "queue-rabbit", "32 workers, one record each"),
+            LATENCY,
+            new Headline("Median latency 10 s after the start", "send-to-receipt", "p50 after 10 s"),
+            START,
+            MEMORY);
+
+    /** Empty if it was not measured. */
+    Optional<Row> in(Results results) {
+        return Optional.ofNullable(results.entries().get(benchmark)).stream()
+                .flatMap(entry -> entry.measurements().stream())
+                .filter(measurement -> measurement.metric().name().equals(metric))
+                .map(Row::new)
+                .findFirst();
+    }
+}

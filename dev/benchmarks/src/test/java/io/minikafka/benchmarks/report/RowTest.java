@@ -1,0 +1,53 @@
+package io.minikafka.benchmarks.report;
+
+import static io.minikafka.benchmarks.result.Measurement.EXECUTABLE;
+import static io.minikafka.benchmarks.result.Measurement.OURS;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.minikafka.benchmarks.result.Goal;
+import io.minikafka.benchmarks.result.Measurement;
+import io.minikafka.benchmarks.result.Metric;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+final class RowTest {
+    private static final Metric LATENCY = Metric.lower("any", "p50", "µs", Goal.NONE);
+    private static final List<Double> OUR_RUNS = List.of(250.0, 330.0, 300.0);
+
+    private static Row beside(String system, Double... runs) {
+        return new Row(new Measurement(LATENCY, OUR_RUNS, Map.of(system, List.of(runs))));
+    }
+
+    @Test
+    void rangesThatOverlapHaveNoFactor() {
+        assertThat(beside("Kafka", 320.0, 900.0, 950.0).factor()).isEqualTo("overlap");
+        assertThat(beside("Kafka", 100.0, 110.0, 250.0).factor()).isEqualTo("overlap");
+        assertThat(beside("Kafka", 331.0, 900.0, 950.0).factor()).isEqualTo("3 x");
+    }
+
+    @Test
+    void theExecutableIsShownButHasNoFactor() {
+        Row row = beside(EXECUTABLE, 10.0, 10.0, 10.0);
+
+        assertThat(row.cell(EXECUTABLE)).isEqualTo("10");
+        assertThat(row.factor()).isEmpty();
+    }
+
+    @Test
+    void longTimesAreInMilliseconds() {
+        Row row = beside("Kafka", 576_000.0, 500_000.0, 600_000.0);
+
+        assertThat(row.label()).isEqualTo("p50, ms");
+        assertThat(row.cell(OURS)).isEqualTo("0.3 (0.25 to 0.33)");
+        assertThat(row.cell("Kafka")).isEqualTo("580 (500 to 600)");
+    }
+
+    @Test
+    void aSystemThatHasNotSettledIsMarked() {
+        Row row = new Row(new Measurement(LATENCY, OUR_RUNS, Map.of("Kafka", OUR_RUNS), List.of("Kafka")));
+
+        assertThat(row.cell("Kafka")).isEqualTo("300 (250 to 330) †");
+        assertThat(row.cell(OURS)).isEqualTo("300 (250 to 330)");
+    }
+}
