@@ -1,6 +1,7 @@
 package io.minikafka.it.streams;
 
-import io.minikafka.it.ServedBroker;
+import io.minikafka.broker.Broker;
+import io.minikafka.it.TestBroker;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -13,14 +14,14 @@ abstract class StreamsTestBase {
     @TempDir
     Path folder;
 
-    ServedBroker broker;
+    Broker broker;
     SummingApplication application;
 
     @BeforeEach
     final void startBroker() throws Exception {
-        broker = ServedBroker.start(
+        broker = TestBroker.start(
                 folder.resolve("data"), "offsets.topic.num.partitions=1", "transaction.state.log.num.partitions=1");
-        application = new SummingApplication(broker.bootstrapServers(), folder);
+        application = new SummingApplication(TestBroker.addressOf(broker), folder);
         application.createTopics();
     }
 
