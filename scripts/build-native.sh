@@ -5,7 +5,7 @@ set -euo pipefail
 usage='Usage: scripts/build-native.sh [FILE | --check]
 
 Builds the broker and all commands into one executable for Linux on x86-64.
-The default of FILE is mini-kafka-native/target/mini-kafka. A build needs 10 GB of memory and half an hour of processor time.
+The default of FILE is .build/native/mini-kafka. A build needs 10 GB of memory and half an hour of processor time.
 
 It uses the command native-image of GraalVM 25, from GRAALVM_HOME or the PATH. Without that, it assembles the builder on Debian
 from a JDK 25 with lib/src.zip, which JDK25_HOME may name. Both ways need Maven, gcc and the static zlib (zlib1g-dev).
@@ -102,7 +102,7 @@ require mvn gcc
 [ -f "$(gcc -print-file-name=libz.a)" ] || refuse "gcc finds no libz.a; on Debian and Ubuntu, install zlib1g-dev"
 find_builder
 [ "${1:-}" != --check ] || exit 0
-output=$(realpath -m -- "${1:-$checkout/mini-kafka-native/target/mini-kafka}")
+output=$(realpath -m -- "${1:-$checkout/.build/native/mini-kafka}")
 [ ! -d "$output" ] || refuse "$output is a directory; name the file to write"
 mkdir -p "${output%/*}"
 [ -w "${output%/*}" ] || refuse "this user cannot write to ${output%/*}"
@@ -112,6 +112,7 @@ trap 'rm -rf "$work"' EXIT
 cd "$checkout"
 make_input
 compile
-write_notices
 mv -f "$work/mini-kafka" "$output"
+write_notices
 echo "The executable is $output. Pass it on only together with NOTICE and $output-notices."
+[ -n "$native_image" ] || echo "It comes from the assembled builder, which nobody supports. Publish only what GraalVM has built."

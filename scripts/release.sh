@@ -5,7 +5,7 @@ umask 022
 
 usage='Usage: scripts/release.sh [--native] VERSION [DIRECTORY]
 
-Builds the last commit as VERSION, such as 1.2.0 or 1.2.0-rc.1. It runs no tests, and publishes nothing.
+Builds the last commit as VERSION, such as 1.2.0 or 1.2.0-rc.1. It runs no test suite, and publishes nothing.
 DIRECTORY must be new or empty. The default is mini-kafka-distribution/target/release-VERSION.
 --native adds the native executable and its image. That needs buildah, and what scripts/build-native.sh --help names.'
 
@@ -49,6 +49,7 @@ build() {
 
 build_native() {
     MAVEN_ARGUMENTS=${identity[*]} scripts/build-native.sh "$work/mini-kafka"
+    "$work/mini-kafka" demo
     mini-kafka-native/package.sh "$work/mini-kafka" "$files/mini-kafka-$version.tar.gz" "$files"
 }
 

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import org.graalvm.nativeimage.ProcessProperties;
 import org.graalvm.nativeimage.RuntimeOptions;
+import org.graalvm.nativeimage.VMRuntime;
 
 /** The broker and the command line as one program. It does what the launcher does before it starts Java. */
 public final class Main {
@@ -31,6 +32,9 @@ public final class Main {
     private Main() {}
 
     public static void main(String[] args) throws Exception {
+        VMRuntime
+                .initialize(); // installs the handlers of signals, which GraalVM leaves to a program that parses its
+                               // own options
         String self = ownPath();
         Invocation invocation = Invocation.of(List.of(args), self);
         String[] arguments = invocation.arguments().toArray(new String[0]);
@@ -65,7 +69,7 @@ public final class Main {
     private static void applyUserOptions(boolean isBroker) {
         UserOptions options;
         try {
-            options = UserOptions.parse(System.getenv().getOrDefault(UserOptions.VARIABLE, ""));
+            options = UserOptions.of(System.getenv());
         } catch (ConfigException e) {
             System.err.println(SafeText.of("mini-kafka: " + e.getMessage()));
             System.exit(WRONG_OPTIONS);
@@ -76,7 +80,9 @@ public final class Main {
             RuntimeOptions.set("MaxDirectMemorySize", bytes);
             System.setProperty("io.netty.maxDirectMemory", Long.toString(bytes)); // it cannot read the option
         });
-        options.properties().forEach(System::setProperty);
+        options.properties()
+                .forEach((name, value) ->
+                        Substitutions.InitialProperties.singleton().initializeProperty(name, value));
         if (options.heapBytes().isPresent()) {
             RuntimeOptions.set("MaxHeapSize", options.heapBytes().getAsLong());
         } else if (options.heapPercent().isPresent()) {

@@ -23,6 +23,16 @@ final class Substitutions {
         static native void main(String[] args) throws Exception;
     }
 
+    /** Unlike {@link System#setProperty}, this also reaches the properties that the JDK reads only once, such as {@code java.io.tmpdir}. */
+    @TargetClass(className = "com.oracle.svm.core.jdk.SystemPropertiesSupport")
+    static final class InitialProperties {
+        @Alias
+        static native InitialProperties singleton();
+
+        @Alias
+        native void initializeProperty(String name, String value);
+    }
+
     /** The builder does not use the processor's instruction for the checksum of batches. */
     @TargetClass(java.util.zip.CRC32C.class)
     static final class Crc32c {

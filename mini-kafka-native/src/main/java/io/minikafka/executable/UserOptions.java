@@ -17,7 +17,8 @@ import java.util.StringTokenizer;
  * the command line, also from the words of a job's program, so that is turned off.
  */
 final class UserOptions {
-    static final String VARIABLE = "MINI_KAFKA_OPTS";
+    private static final String OWN = "MINI_KAFKA_OPTS";
+    private static final String OF_ALL_JAVA = "JAVA_TOOL_OPTIONS";
 
     private static final long SMALLEST_BYTES = 16L << 20;
     private static final long LARGEST_BYTES = 1L << 40;
@@ -45,25 +46,32 @@ final class UserOptions {
     private UserOptions() {}
 
     /**
-     * Splits the text at blanks. As in Java, the last of two equal options counts.
+     * As in Java, the last of two equal options counts. Of {@code JAVA_TOOL_OPTIONS}, only the properties do: its agents and its
+     * tuning are meant for each Java on the machine.
      *
      * @throws ConfigException if an option has a wrong value, or works only on Java
      */
-    static UserOptions parse(String text) {
+    static UserOptions of(Map<String, String> environment) {
         UserOptions options = new UserOptions();
-        for (StringTokenizer words = new StringTokenizer(text); words.hasMoreTokens(); ) {
-            options.add(words.nextToken());
+        for (String variable : List.of(OF_ALL_JAVA, OWN)) {
+            for (StringTokenizer words = new StringTokenizer(environment.getOrDefault(variable, ""));
+                    words.hasMoreTokens(); ) {
+                String option = words.nextToken();
+                if (variable.equals(OWN) || option.startsWith("-D")) {
+                    options.add(variable, option);
+                }
+            }
         }
         return options;
     }
 
-    private void add(String option) {
+    private void add(String variable, String option) {
         int equals = option.indexOf('=');
         String name = equals < 0 ? option : option.substring(0, equals);
         String value = equals < 0 ? "" : option.substring(equals + 1);
         if (NEEDING_JAVA.stream().anyMatch(option::startsWith)) {
             // Without the value, in which an agent may have a password.
-            throw new ConfigException(VARIABLE + " has " + name
+            throw new ConfigException(variable + " has " + name
                     + ", which the native executable cannot do; remove it, or " + NativeExecutable.REMEDY);
         } else if (name.startsWith("-D") && name.length() > 2) {
             properties.put(name.substring(2), value);
@@ -88,14 +96,14 @@ final class UserOptions {
                 return count << (10 * unit);
             }
         }
-        throw new ConfigException(VARIABLE + " has " + option + "; allowed: a size from 16m to 1t, such as 512m or 2g");
+        throw new ConfigException(OWN + " has " + option + "; allowed: a size from 16m to 1t, such as 512m or 2g");
     }
 
     private static int percent(String option, String number) {
         if (number.matches("[1-9]\\d?(\\.\\d*)?|100(\\.0*)?")) {
             return (int) Double.parseDouble(number);
         }
-        throw new ConfigException(VARIABLE + " has " + option + "; allowed: a number from 1 to 100");
+        throw new ConfigException(OWN + " has " + option + "; allowed: a number from 1 to 100");
     }
 
     Map<String, String> properties() {
@@ -119,7 +127,7 @@ final class UserOptions {
     Optional<String> warning() {
         return ignored.isEmpty()
                 ? Optional.empty()
-                : Optional.of("the native executable ignores " + String.join(" ", ignored) + " in " + VARIABLE
+                : Optional.of("the native executable ignores " + String.join(" ", ignored) + " in " + OWN
                         + "; it takes -Xmx, -XX:MaxRAMPercentage, -XX:MaxDirectMemorySize and -D");
     }
 }

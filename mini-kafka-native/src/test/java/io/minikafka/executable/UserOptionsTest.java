@@ -5,12 +5,27 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.entry;
 
 import io.minikafka.common.config.ConfigException;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 final class UserOptionsTest {
+    private static UserOptions parse(String text) {
+        return UserOptions.of(Map.of("MINI_KAFKA_OPTS", text));
+    }
+
+    @Test
+    void ofTheOptionsForEachJavaOnlyThePropertiesCount() {
+        UserOptions options = UserOptions.of(
+                Map.of("JAVA_TOOL_OPTIONS", "-javaagent:a.jar -Xmx4g -Da=1 -Db=1", "MINI_KAFKA_OPTS", "-Db=2"));
+
+        assertThat(options.properties()).containsOnly(entry("a", "1"), entry("b", "2"));
+        assertThat(options.heapBytes()).isEmpty();
+        assertThat(options.warning()).isEmpty();
+    }
+
     @ParameterizedTest
     @CsvSource({
         "-Xmx16m, 16",
@@ -20,14 +35,14 @@ final class UserOptionsTest {
         "-Xmx1g -Xmx1t, 1048576"
     })
     void theHeapHasJavasUnitsAndTheLastOptionCounts(String text, long mebibytes) {
-        assertThat(UserOptions.parse(text).heapBytes()).hasValue(mebibytes << 20);
+        assertThat(parse(text).heapBytes()).hasValue(mebibytes << 20);
     }
 
     @ParameterizedTest
     @ValueSource(
             strings = {"-Xmx", "-Xmx512", "-Xmx15m", "-Xmx2t", "-Xmx9999999999999t", "-Xmx1.5g", "-Xmx2gb", "-Xmx-1g"})
     void aWrongSizeIsRefusedWithWhatIsAllowed(String option) {
-        assertThatThrownBy(() -> UserOptions.parse(option))
+        assertThatThrownBy(() -> parse(option))
                 .isInstanceOf(ConfigException.class)
                 .hasMessageContaining("MINI_KAFKA_OPTS has " + option + "; allowed: a size from 16m to 1t");
     }
@@ -35,14 +50,13 @@ final class UserOptionsTest {
     @ParameterizedTest
     @ValueSource(strings = {"0", "100.5", "", "half"})
     void aWrongPercentageIsRefused(String value) {
-        assertThatThrownBy(() -> UserOptions.parse("-XX:MaxRAMPercentage=" + value))
+        assertThatThrownBy(() -> parse("-XX:MaxRAMPercentage=" + value))
                 .hasMessageContaining("allowed: a number from 1 to 100");
     }
 
     @Test
     void itTakesPropertiesAndLimitsBetweenAnyBlanks() {
-        UserOptions options =
-                UserOptions.parse(" -Da=b=c\n-Dempty \t-XX:MaxRAMPercentage=75.0 -XX:MaxDirectMemorySize=64m ");
+        UserOptions options = parse(" -Da=b=c\n-Dempty \t-XX:MaxRAMPercentage=75.0 -XX:MaxDirectMemorySize=64m ");
 
         assertThat(options.properties()).containsExactly(entry("a", "b=c"), entry("empty", ""));
         assertThat(options.heapPercent()).hasValue(75);
@@ -59,14 +73,14 @@ final class UserOptionsTest {
                 "-Dcom.sun.management.jmxremote.port"
             })
     void whatNeedsJavaIsRefusedWithoutItsValue(String name) {
-        assertThatThrownBy(() -> UserOptions.parse(name + "=secret"))
+        assertThatThrownBy(() -> parse(name + "=secret"))
                 .hasMessageContainingAll(name, "use the archive")
                 .hasMessageNotContaining("secret");
     }
 
     @Test
     void optionsWithoutEffectAreNamed() {
-        assertThat(UserOptions.parse("-Xms1g -Xmx1g -XX:+UseG1GC").warning())
+        assertThat(parse("-Xms1g -Xmx1g -XX:+UseG1GC").warning())
                 .hasValueSatisfying(
                         text -> assertThat(text).contains("ignores -Xms1g -XX:+UseG1GC in MINI_KAFKA_OPTS"));
     }

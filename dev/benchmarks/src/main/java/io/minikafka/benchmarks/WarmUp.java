@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
-/** Decides when one system is warm: its last three runs agree within 10 %, in the benchmark's first metric and in the broker's CPU time. */
+/** Decides when one system is warm: its last three runs agree within 10 %, in the benchmark's first metric, in each rate and in the broker's CPU time. */
 final class WarmUp {
     private static final int AGREEING_RUNS = 3;
     private static final double TOLERANCE = 1.1;
@@ -42,7 +42,9 @@ final class WarmUp {
     /** The names of the metrics whose last runs disagree. High percentiles are not among them, since they never agree. */
     List<String> unsettled() {
         return metrics.stream()
-                .filter(metric -> metric.equals(metrics.get(0)) || metric.name().startsWith("broker CPU"))
+                .filter(metric -> metric.equals(metrics.get(0))
+                        || metric.unit().equals("records/s")
+                        || metric.name().startsWith("broker CPU"))
                 .map(Metric::name)
                 .filter(name -> lastRuns(name).max() > lastRuns(name).min() * TOLERANCE)
                 .toList();

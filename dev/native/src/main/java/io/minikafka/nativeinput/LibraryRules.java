@@ -10,8 +10,8 @@ final class LibraryRules {
     private static final Pattern ACCESSOR =
             Pattern.compile("(?!.*OrBuilder)(get|has|set|add(?!All[A-Z])|clear|newBuilder|valueOf).*");
     private static final Pattern THROWABLE = Pattern.compile("java\\.lang\\.Throwable");
-    private static final Pattern SENT_BY_RATIS =
-            Pattern.compile("(org\\.apache\\.ratis\\.(?!thirdparty)|io\\.minikafka\\.(broker|quorum)\\.).*");
+    private static final Pattern SENT_BY_RATIS = Pattern.compile(
+            "(org\\.apache\\.ratis\\.(?!thirdparty)|io\\.minikafka\\.).*|.*\\.protobuf\\.InvalidProtocolBufferException");
     private static final Pattern CALLED_FROM_C =
             Pattern.compile("com\\.github\\.luben\\.zstd\\.\\w+|org\\.xerial\\.snappy\\.SnappyNative");
     private static final Pattern IN_LOGBACK_XML = Pattern.compile("ch\\.qos\\.logback\\.(classic|core)\\."

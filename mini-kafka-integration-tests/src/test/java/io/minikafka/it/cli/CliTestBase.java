@@ -64,7 +64,7 @@ public abstract class CliTestBase {
     }
 
     public static Ran run(String input, Terminals terminals, String... args) {
-        return Executable.file().isEmpty()
+        return Executable.file().isEmpty() || String.join("", args).contains("\0") // which no process can be given
                 ? run(input, terminals, new Interrupts(), args)
                 : CliProcess.run(input, terminals, withAddress(args));
     }

@@ -76,9 +76,9 @@ final class CommandsTest {
     @Test
     void wordsThatLookLikeOptionsOfJavaReachTheProgramOfAJob() throws Exception {
         String printed = terminal.output("""
-                $MK queues create jobs >/dev/null
+                $MK queues create workers jobs >/dev/null
                 echo job | $MK produce jobs
-                $MK queues work jobs --max 1 --exec echo -Xmx1g -Dname=value -XX:+UseG1GC
+                $MK queues work workers --max 1 --exec echo -Xmx1g -Dname=value -XX:+UseG1GC
                 """);
 
         assertThat(printed).contains("-Xmx1g -Dname=value -XX:+UseG1GC\n");
@@ -116,6 +116,23 @@ final class CommandsTest {
         assertThat(refused.err()).contains("-javaagent:agent.jar", "use the archive");
         assertThat(warned.status()).isZero();
         assertThat(warned.err()).contains("ignores -XX:TieredStopAtLevel").hasLineCount(1);
+    }
+
+    @Test
+    void theLibrariesForCompressionAreUnpackedWhereTheOptionsSay() throws Exception {
+        String printed = terminal.output("""
+                $MK topics create packed >/dev/null
+                mkdir unpacked
+                exec 3<"$MK"
+                mount --rbind /tmp /tmp
+                mount -o remount,bind,noexec /tmp
+                mount -t tmpfs runnable unpacked
+                export MINI_KAFKA_OPTS=-Djava.io.tmpdir=$PWD/unpacked
+                seq 100 | /proc/self/fd/3 produce packed --set compression.type=zstd
+                /proc/self/fd/3 consume packed
+                """);
+
+        assertThat(printed).hasLineCount(100);
     }
 
     @Test

@@ -168,6 +168,7 @@ final class BrokerProcessTest {
     }
 
     @Test
+    @Tag("java-only")
     void aStartWithoutEnoughMemorySaysSo() throws IOException, InterruptedException {
         Path large =
                 Files.writeString(folder.resolve("large.properties"), "host=" + "x".repeat(UserText.MAX_BYTES - 100));

@@ -156,9 +156,10 @@ final class DemoTest {
                 "-cp",
                 CLASS_PATH,
                 io.minikafka.cli.Main.class.getName(),
-                "demo",
-                "--broker-class-path",
-                CLASS_PATH));
+                "demo"));
+        if (Executable.file().isEmpty()) {
+            command.addAll(List.of("--broker-class-path", CLASS_PATH)); // as the launcher does
+        }
         command.addAll(List.of(args));
         demo = new ProcessBuilder(Executable.inPlaceOfJava(command))
                 .redirectOutput(folder.resolve("out").toFile())

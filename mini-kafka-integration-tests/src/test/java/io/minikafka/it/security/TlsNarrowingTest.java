@@ -49,6 +49,7 @@ final class TlsNarrowingTest {
     }
 
     @Test
+    @Tag("java-only")
     void alsoWithBoringSsl() throws Exception {
         String[] options = listeners().stream()
                 .flatMap(setting -> List.of("--set", setting).stream())

@@ -3,6 +3,7 @@ package io.minikafka.it.security;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.minikafka.doubles.BrokerProcess;
+import io.minikafka.doubles.Executable;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
@@ -44,7 +45,7 @@ final class TlsOffersTest {
     @ParameterizedTest
     @ValueSource(strings = {"jdk", "auto"})
     void onlyWhatIsStrong(String provider) throws IOException {
-        boolean isNative = provider.equals("auto");
+        boolean isNative = provider.equals("auto") && Executable.file().isEmpty(); // the executable has no BoringSSL
         try (BrokerProcess broker = BrokerProcess.start(
                 BrokerProcess.withNativeTls(),
                 folder.resolve("data"),

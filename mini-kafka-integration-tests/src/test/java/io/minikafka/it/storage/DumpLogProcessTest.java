@@ -181,6 +181,7 @@ final class DumpLogProcessTest {
     }
 
     @Test
+    @Tag("java-only")
     void aBrokerLoadsNoneOfIt() throws IOException, InterruptedException {
         Path classes = folder.resolve("classes");
         List<String> program = new ArrayList<>(List.of("-Xlog:class+load:file=" + classes));

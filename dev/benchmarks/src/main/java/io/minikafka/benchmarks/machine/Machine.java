@@ -51,6 +51,21 @@ public final class Machine {
                 .equals(Optional.of(""));
     }
 
+    /** Whether the broker and the commands have the code that they had at a commit. */
+    public static boolean hasProductOf(Path sources, String commit) {
+        return git(
+                        sources,
+                        "diff",
+                        "--name-only",
+                        commit,
+                        "--",
+                        "pom.xml",
+                        "mini-kafka-*/src/main/*",
+                        "*/native-image.options")
+                .filter(String::isEmpty)
+                .isPresent();
+    }
+
     private static Optional<String> git(Path folder, String... arguments) {
         List<String> command = new ArrayList<>(List.of("git", "-C", folder.toString()));
         command.addAll(List.of(arguments));

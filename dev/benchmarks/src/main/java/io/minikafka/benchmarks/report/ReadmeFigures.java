@@ -48,13 +48,12 @@ final class ReadmeFigures {
             figure.headline
                     .in(results)
                     .filter(row -> row.measurement().systems().contains(figure.system))
-                    .ifPresent(row -> rows.add(List.of(figure.said, median(row, figure.system), median(row, kafka))));
+                    .ifPresent(row -> rows.add(List.of(label(figure, row), row.cell(figure.system), row.cell(kafka))));
         }
         return Page.table(List.of("Load", OURS, kafka), rows);
     }
 
-    private static String median(Row row, String system) {
-        String number = Numbers.of(row.runsOf(system).median());
-        return number.isEmpty() || row.unit().equals("records/s") ? number : number + " " + row.unit();
+    private static String label(Figure figure, Row row) {
+        return row.unit().equals("records/s") ? figure.said : figure.said + ", " + row.unit();
     }
 }

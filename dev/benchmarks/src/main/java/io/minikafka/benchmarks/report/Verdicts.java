@@ -25,8 +25,12 @@ public final class Verdicts {
         if (!row.factor().isEmpty()) {
             line.append("; factor: " + row.factor());
         }
+        if (measurement.peers().containsKey(Measurement.EXECUTABLE)) {
+            line.append("; native: " + Numbers.of(measurement.factorOfExecutable()) + " x as good as Java");
+        }
         if (!measurement.metric().goal().none()) {
-            line.append("; goal: " + goal(measurement) + (measurement.reached() ? ", reached" : ", not reached"));
+            line.append("; goal for the medians: " + goal(measurement)
+                    + (measurement.reached() ? ", reached" : ", not reached"));
         }
         return line.toString();
     }

@@ -56,6 +56,11 @@ public record Measurement(
                 .isPresent();
     }
 
+    /** How many times the executable is better than Mini Kafka on Java. NaN if it was not measured. */
+    public double factorOfExecutable() {
+        return 1 / factor(of(EXECUTABLE));
+    }
+
     private Optional<List<Double>> best() {
         return peers.keySet().stream()
                 .filter(name -> !name.equals(EXECUTABLE))

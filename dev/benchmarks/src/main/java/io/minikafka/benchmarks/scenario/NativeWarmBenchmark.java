@@ -1,5 +1,7 @@
 package io.minikafka.benchmarks.scenario;
 
+import io.minikafka.admin.MiniKafkaAdmin;
+import io.minikafka.admin.NewTopic;
 import io.minikafka.benchmarks.result.Goal;
 import io.minikafka.benchmarks.result.Metric;
 import io.minikafka.benchmarks.system.BrokerSystem;
@@ -57,15 +59,12 @@ final class NativeWarmBenchmark implements Benchmark {
         MadeCertificate.in(stand.folder(), Set.of(), Optional.empty());
         Map<String, String> settings = Map.of(
                 "tls", "on",
-                "num.partitions", "6",
-                "auto.create.topics.enable", "true",
                 "ssl.certificate.location", stand.folder().resolve("broker.pem").toString(),
                 "ssl.key.location", stand.folder().resolve("broker.key").toString());
         withTls.put(
                 stand,
                 stand.keep(stand.system().start(stand.newFolder(), settings, Stand.HEAP))
                         .awaitListening());
-        Work.call(stand, "createTopic", NAME, Map.of("partitions", 6));
     }
 
     @Override
@@ -82,10 +81,19 @@ final class NativeWarmBenchmark implements Benchmark {
     }
 
     private static double cpuPerMillion(Stand stand, Server broker, Map<String, String> settings) {
-        Map<String, Object> parameters =
-                Work.with(stand, broker, NAME, Map.of("settings", settings, "values", "100", "producers", 1));
-        double before = broker.figures().cpuSeconds();
-        double records = stand.worker().call("produce", parameters).get("records");
-        return (broker.figures().cpuSeconds() - before) / records * 1e6;
+        Map<String, String> ofAdmin = new HashMap<>(settings);
+        ofAdmin.put("bootstrap.servers", broker.address());
+        String topic = stand.newTopic();
+        Map<String, ?> load = Map.of("settings", settings, "values", "100", "producers", 1);
+        try (MiniKafkaAdmin admin = new MiniKafkaAdmin(ofAdmin)) {
+            admin.createTopic(new NewTopic(topic, 6)).join();
+            double before = broker.figures().cpuSeconds();
+            double records = stand.worker()
+                    .call("produce", Work.with(stand, broker, topic, load))
+                    .get("records");
+            double cpu = broker.figures().cpuSeconds() - before;
+            admin.deleteTopic(topic).join();
+            return cpu / records * 1e6;
+        }
     }
 }

@@ -1,5 +1,6 @@
 package io.minikafka.benchmarks.system;
 
+import io.minikafka.benchmarks.machine.Machine;
 import io.minikafka.benchmarks.result.Measurement;
 import java.io.IOException;
 import java.io.InputStream;
@@ -42,9 +43,7 @@ public final class MiniKafka implements BrokerSystem {
     /** The native executable that {@code scripts/build-native.sh} has built, as a peer. */
     public static MiniKafka executable() {
         return new MiniKafka(
-                "native",
-                Measurement.EXECUTABLE,
-                new Build(Home.folder().resolve("mini-kafka-native/target"), Map.of()));
+                "native", Measurement.EXECUTABLE, new Build(Home.folder().resolve(".build/native"), Map.of()));
     }
 
     public boolean isExecutable() {
@@ -53,12 +52,18 @@ public final class MiniKafka implements BrokerSystem {
 
     @Override
     public Optional<String> missing() {
-        return isExecutable() && !Files.isExecutable(build.launcher())
-                ? Optional.of("scripts/build-native.sh builds it")
-                : Optional.empty();
+        if (!isExecutable()) {
+            return Optional.empty();
+        }
+        if (!Files.isExecutable(build.launcher())) {
+            return Optional.of("scripts/build-native.sh builds it");
+        }
+        String commit = version().orElseThrow().replaceFirst(".*commit (\\S+)\\)", "$1");
+        return Machine.hasProductOf(Home.folder(), commit)
+                ? Optional.empty()
+                : Optional.of("it is of commit " + commit + ", whose code differs; scripts/build-native.sh renews it");
     }
 
-    /** The executable may be of another commit than the benchmarks. */
     @Override
     public Optional<String> version() {
         if (!isExecutable()) {

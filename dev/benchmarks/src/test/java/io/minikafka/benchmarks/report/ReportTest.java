@@ -50,14 +50,14 @@ final class ReportTest {
                         "## New processes",
                         "`send-to-receipt`",
                         "## Method")
-                .doesNotContain("goal:", "**RabbitMQ**");
+                .doesNotContain("reached", "**RabbitMQ**");
         assertThat(Verdicts.of(results))
                 .containsSubsequence(
                         "commit aaa",
-                        "p50 after 10 s, µs: 200, NATS 300, Redis 100; factor: 0.5 x; goal: 1 x as good, not reached",
+                        "p50 after 10 s, µs: 200, NATS 300, Redis 100; factor: 0.5 x; goal for the medians: 1 x as good, not reached",
                         "commit bbb",
-                        "p50, µs: 200, Apache Kafka 400; factor: 2 x; goal: 1 x as good, reached");
-        assertThat(readme).content(UTF_8).contains("own clients | 200 µs | 400 µs |");
+                        "p50, µs: 200, Apache Kafka 400; factor: 2 x; goal for the medians: 1 x as good, reached");
+        assertThat(readme).content(UTF_8).contains("own clients, µs | 200 | 400 |");
         assertThat(docs.resolve("images/benchmarks.svg"))
                 .content(UTF_8)
                 .contains(">Apache Kafka: 400<", ">Redis: 100<");

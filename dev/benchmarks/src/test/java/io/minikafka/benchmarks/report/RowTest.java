@@ -32,6 +32,7 @@ final class RowTest {
 
         assertThat(row.cell(EXECUTABLE)).isEqualTo("10");
         assertThat(row.factor()).isEmpty();
+        assertThat(Verdicts.line(row.measurement())).endsWith("native: 30 x as good as Java");
     }
 
     @Test
