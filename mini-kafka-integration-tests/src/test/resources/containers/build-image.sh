@@ -32,7 +32,8 @@ buildah() {
 mount -t tmpfs cache /var/cache # to resolve a name, buildah locks a file there, which needs the real root
 if [ -n "$executable" ]; then
     NATIVE_BASE_IMAGE=docker-archive:$base TMPDIR=$work "$package" "$executable" "$archive" "$result"
-    buildah tag "$(buildah pull --quiet "docker-archive:$(echo "$result"/*-native-image.tar.gz)")" mini-kafka
+    gzip -dc "$result"/*-native-image.tar.gz >image.tar # unlike Docker, this buildah reads no compressed file
+    buildah tag "$(buildah pull --quiet docker-archive:image.tar)" mini-kafka
 else
     ip link set lo up # the Dockerfile starts a broker for the training
     cd archive
