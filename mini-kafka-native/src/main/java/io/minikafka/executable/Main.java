@@ -32,9 +32,8 @@ public final class Main {
     private Main() {}
 
     public static void main(String[] args) throws Exception {
-        VMRuntime
-                .initialize(); // installs the handlers of signals, which GraalVM leaves to a program that parses its
-                               // own options
+        VMRuntime.initialize(); // installs the handlers of signals, which GraalVM leaves to a program that parses its
+        // own options
         String self = ownPath();
         Invocation invocation = Invocation.of(List.of(args), self);
         String[] arguments = invocation.arguments().toArray(new String[0]);

@@ -51,6 +51,10 @@ public final class Executable {
             words.add("broker");
         }
         words.addAll(command.subList(main + 1, command.size()));
+        int ofLauncher = words.indexOf("--broker-class-path"); // the executable adds this option itself
+        if (ofLauncher >= 0) {
+            words.subList(ofLauncher, ofLauncher + 2).clear();
+        }
         return words;
     }
 

@@ -6,9 +6,10 @@ import static org.awaitility.Awaitility.await;
 
 import io.minikafka.cli.Main;
 import io.minikafka.cli.terminal.Terminals;
+import io.minikafka.common.text.StandardStreams;
 import io.minikafka.doubles.Executable;
-import java.io.File;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -58,10 +59,10 @@ public final class CliProcess implements AutoCloseable {
         command.addAll(List.of(args));
         Path out = Files.createTempFile(folder, "out", ".txt");
         Path err = Files.createTempFile(folder, "err", ".txt");
-        ProcessBuilder builder = new ProcessBuilder(Executable.inPlaceOfJava(command))
-                .redirectOutput(out.toFile())
-                .redirectError(err.toFile());
+        ProcessBuilder builder =
+                new ProcessBuilder(command).redirectOutput(out.toFile()).redirectError(err.toFile());
         adjust.accept(builder);
+        builder.command(Executable.inPlaceOfJava(builder.command()));
         return new CliProcess(builder.start(), out, err);
     }
 
@@ -72,8 +73,8 @@ public final class CliProcess implements AutoCloseable {
                 List.of("-Dmini.kafka.terminals=" + streams, "-Duser.home=" + System.getProperty("user.home"));
         try {
             Path folder = Files.createTempDirectory(CliTestBase.folder, "command");
-            File typed = Files.writeString(folder.resolve("in"), input).toFile();
-            try (CliProcess command = start(folder, options, builder -> builder.redirectInput(typed), args)) {
+            try (CliProcess command = start(folder, options, builder -> {}, args)) {
+                command.type(input);
                 return command.end();
             }
         } catch (IOException e) {
@@ -81,6 +82,17 @@ public final class CliProcess implements AutoCloseable {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IllegalStateException(e);
+        }
+    }
+
+    /** Writes all of its standard input. That is a pipe, because a command would check a file before it writes a record. */
+    private void type(String input) throws IOException {
+        try (OutputStream in = process.getOutputStream()) {
+            in.write(input.getBytes(UTF_8));
+        } catch (IOException e) {
+            if (!StandardStreams.isClosedPipe(e) && process.isAlive()) {
+                throw e; // otherwise it has not needed the rest
+            }
         }
     }
 

@@ -51,6 +51,7 @@ final class CliProcessTest extends CliTestBase {
     }
 
     @Test
+    @Tag("java-only")
     void plainRecordsLoadNoFormat() throws Exception {
         create("plain", 1);
         produce("plain", "text\n{\"a\":1}\n\0\0\0\0\0\0\0\1\n", "--raw");

@@ -64,7 +64,7 @@ public abstract class CliTestBase {
     }
 
     public static Ran run(String input, Terminals terminals, String... args) {
-        return Executable.file().isEmpty() || String.join("", args).contains("\0") // which no process can be given
+        return Executable.file().isEmpty() || String.join("", args).contains("\0") // no process takes such words
                 ? run(input, terminals, new Interrupts(), args)
                 : CliProcess.run(input, terminals, withAddress(args));
     }

@@ -7,12 +7,13 @@ import io.minikafka.admin.ConfigChanges;
 import io.minikafka.admin.ConfigEntry;
 import io.minikafka.admin.LogDescription;
 import io.minikafka.admin.MiniKafkaAdmin;
+import io.minikafka.broker.Broker;
 import io.minikafka.common.OffsetAndMetadata;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import io.minikafka.consumer.MiniKafkaConsumer;
-import io.minikafka.it.ServedBroker;
+import io.minikafka.it.TestBroker;
 import io.minikafka.producer.MiniKafkaProducer;
 import io.minikafka.producer.ProducerRecord;
 import io.netty.util.LeakPresenceDetector;
@@ -23,13 +24,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** An admin client, and a broker whose housekeeping is quick. */
 @Timeout(60)
-@Tag("black-box")
 abstract class AdminTestBase {
     static final TopicPartition ORDERS_0 = new TopicPartition("orders", 0);
     static final TopicPartition ORDERS_1 = new TopicPartition("orders", 1);
@@ -37,20 +36,20 @@ abstract class AdminTestBase {
     @TempDir
     Path folder;
 
-    private ServedBroker broker;
+    private Broker broker;
     MiniKafkaAdmin admin;
     Clients clients;
 
     @BeforeEach
     void start() throws Exception {
-        broker = ServedBroker.start(
+        broker = TestBroker.start(
                 folder.resolve("data"),
                 "offsets.topic.num.partitions=1",
                 "log.retention.check.interval.ms=20",
                 "log.flush.offset.checkpoint.interval.ms=20",
                 "log.cleaner.backoff.ms=20",
                 "log.roll.ms=86400000");
-        String address = broker.bootstrapServers();
+        String address = "127.0.0.1:" + broker.address().getPort();
         clients = new Clients(address);
         admin = new MiniKafkaAdmin(Map.of("bootstrap.servers", address));
     }

@@ -11,6 +11,7 @@ import io.minikafka.common.error.ErrorCode;
 import io.minikafka.common.tls.TrustStore;
 import io.minikafka.consumer.MiniKafkaConsumer;
 import io.minikafka.doubles.BrokerProcess;
+import io.minikafka.doubles.Executable;
 import io.minikafka.doubles.ProcessCluster;
 import io.minikafka.doubles.RawClient;
 import io.minikafka.doubles.RawHttp;
@@ -76,7 +77,9 @@ final class SecureClusterTest {
         cluster = new ProcessCluster(folder, FreePorts.choose(IDS.size()))
                 .set("cluster.keystore.location=" + folder.resolve("cluster.p12"), "offsets.topic.num.partitions=4");
         IDS.forEach(id -> cluster.node(id).flag("--secure"));
-        cluster.node(2).program(BrokerProcess.withNativeTls());
+        List<String> alwaysOnJava = BrokerProcess.withNativeTls();
+        alwaysOnJava.add(0, Executable.ON_JAVA); // the executable has no netty-tcnative
+        cluster.node(2).program(alwaysOnJava);
         cluster.node(3).program(BrokerProcess.withNativeTls());
         ClusterKey.make(folder.resolve("cluster.p12"), folder.resolve("cluster.pem"));
         cluster.start(1, 2, 3);

@@ -156,10 +156,9 @@ final class DemoTest {
                 "-cp",
                 CLASS_PATH,
                 io.minikafka.cli.Main.class.getName(),
-                "demo"));
-        if (Executable.file().isEmpty()) {
-            command.addAll(List.of("--broker-class-path", CLASS_PATH)); // as the launcher does
-        }
+                "demo",
+                "--broker-class-path",
+                CLASS_PATH));
         command.addAll(List.of(args));
         demo = new ProcessBuilder(Executable.inPlaceOfJava(command))
                 .redirectOutput(folder.resolve("out").toFile())
