@@ -21,7 +21,8 @@ record Invocation(Program program, List<String> arguments) {
         }
         return switch (command) {
             case "broker" -> new Invocation(Program.BROKER, rest);
-            case "dump-log" -> new Invocation(Program.BROKER, words);
+            case "dump-log", "--version" -> // the command line would first load all of its commands
+                new Invocation(Program.BROKER, words);
             case NativeExecutable.KEYTOOL -> new Invocation(Program.KEYTOOL, rest);
             case "help" -> new Invocation(Program.COMMAND_LINE, List.of("--help"));
             case "demo" -> new Invocation(Program.COMMAND_LINE, join(rest, "demo", "--broker-class-path", self));

@@ -32,8 +32,6 @@ public final class Main {
     private Main() {}
 
     public static void main(String[] args) throws Exception {
-        VMRuntime.initialize(); // installs the handlers of signals, which GraalVM leaves to a program that parses its
-        // own options
         String self = ownPath();
         Invocation invocation = Invocation.of(List.of(args), self);
         String[] arguments = invocation.arguments().toArray(new String[0]);
@@ -48,6 +46,9 @@ public final class Main {
         System.setProperty("java.class.path", self);
         boolean isBroker = invocation.program() == Invocation.Program.BROKER;
         applyUserOptions(isBroker);
+        // GraalVM leaves this to a program that parses its own options. It installs the handlers of signals, and fixes
+        // the heap's size.
+        VMRuntime.initialize();
         if (isBroker) {
             System.setProperty("slf4j.provider", "ch.qos.logback.classic.spi.LogbackServiceProvider");
             io.minikafka.broker.Main.main(arguments);

@@ -10,6 +10,7 @@ final class InvocationTest {
     @ParameterizedTest
     @CsvSource({
         "'', COMMAND_LINE, --help",
+        "--version, BROKER, --version",
         "broker, BROKER, ''",
         "broker restore --take-over, BROKER, restore --take-over",
         "dump-log data, BROKER, dump-log data",
