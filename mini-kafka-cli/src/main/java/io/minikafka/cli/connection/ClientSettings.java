@@ -3,14 +3,18 @@ package io.minikafka.cli.connection;
 import io.minikafka.cli.failure.CliException;
 import io.minikafka.common.config.Key;
 import io.minikafka.common.config.Nearest;
+import io.minikafka.common.config.Plugin;
 import io.minikafka.common.config.SettingText;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import picocli.CommandLine.Option;
 
 /** The option {@code --set}, for any setting of the client that the command uses. */
 public final class ClientSettings {
+    private static final String INTERCEPTORS = "interceptor.classes";
+
     @Option(
             names = "--set",
             paramLabel = "KEY=VALUE",
@@ -35,6 +39,11 @@ public final class ClientSettings {
         }
         Map<String, String> settings = common.clientSettings(own);
         set.forEach((name, value) -> settings.put(name, SettingText.toNumber(name, value)));
+        // The client only logs that it ignores such a class, and a command shows no log.
+        Stream.of(settings.getOrDefault(INTERCEPTORS, "").split(",", -1))
+                .map(String::strip)
+                .filter(name -> !name.isEmpty())
+                .forEach(name -> Plugin.isUsable(INTERCEPTORS, name, Object.class, common::warn));
         return settings;
     }
 }

@@ -188,11 +188,12 @@ public final class CommonOptions {
 
     private void warn(List<String> names, String reason) {
         if (!names.isEmpty()) {
-            command.commandLine()
-                    .getErr()
-                    .println(SafeText.of(command.qualifiedName() + ": ignoring " + String.join(", ", names) + " in "
-                            + configFile + ": " + reason));
+            warn("ignoring " + String.join(", ", names) + " in " + configFile + ": " + reason);
         }
+    }
+
+    void warn(String message) {
+        command.commandLine().getErr().println(SafeText.of(command.qualifiedName() + ": " + message));
     }
 
     /** With which a user need not say who he is. */

@@ -31,6 +31,9 @@ public final class PasswordInput {
      * @param reader what reads it, for the error
      */
     public static String fromInput(Streams streams, String reader) {
+        if (streams.terminals().in()) {
+            streams.err().println("Type the password. The terminal will show it; to hide it, pass it through a pipe.");
+        }
         try {
             return UserText.readFirstLine("standard input", streams.in())
                     .orElseThrow(() ->

@@ -36,6 +36,18 @@ final class RecordsCommandsTest extends CliTestBase {
     }
 
     @Test
+    void aMissingInterceptorIsNamed() {
+        create("intercepted", 1);
+
+        Ran ran = run("a\n", Terminals.NONE, "produce", "intercepted", "--set", "interceptor.classes=com.example.Mine");
+
+        assertThat(ran.status()).isZero();
+        assertThat(ran.err())
+                .contains("com.example.Mine, which cannot be loaded", "it is ignored")
+                .hasLineCount(1);
+    }
+
+    @Test
     void jsonLinesGoOutAsTheyCameIn() {
         createWithoutRetention("json", 1);
         createWithoutRetention("copy", 1);
