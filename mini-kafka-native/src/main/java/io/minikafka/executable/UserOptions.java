@@ -2,6 +2,7 @@ package io.minikafka.executable;
 
 import io.minikafka.common.config.ConfigException;
 import io.minikafka.common.config.NativeExecutable;
+import java.io.File;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -19,6 +20,7 @@ import java.util.StringTokenizer;
 final class UserOptions {
     private static final String OWN = "MINI_KAFKA_OPTS";
     private static final String OF_ALL_JAVA = "JAVA_TOOL_OPTIONS";
+    private static final String TRUST_STORE = "javax.net.ssl.trustStore";
 
     private static final long SMALLEST_BYTES = 16L << 20;
     private static final long LARGEST_BYTES = 1L << 40;
@@ -61,6 +63,12 @@ final class UserOptions {
                     options.add(variable, option);
                 }
             }
+        }
+        String trustStore = options.properties.getOrDefault(TRUST_STORE, "NONE");
+        if (!trustStore.equals("NONE") && !(new File(trustStore).isFile() && new File(trustStore).canRead())) {
+            // GraalVM would throw an Error at the first connection.
+            throw new ConfigException("-D" + TRUST_STORE + " is " + trustStore
+                    + "; allowed: a PKCS12 or JKS file that this user can read");
         }
         return options;
     }

@@ -79,6 +79,13 @@ final class UserOptionsTest {
     }
 
     @Test
+    void aTrustStoreHasToExist() {
+        assertThat(parse("-Djavax.net.ssl.trustStore=pom.xml").properties()).hasSize(1);
+        assertThatThrownBy(() -> parse("-Djavax.net.ssl.trustStore=missing.p12"))
+                .hasMessageContaining("trustStore is missing.p12; allowed: a PKCS12 or JKS file");
+    }
+
+    @Test
     void optionsWithoutEffectAreNamed() {
         assertThat(parse("-Xms1g -Xmx1g -XX:+UseG1GC").warning())
                 .hasValueSatisfying(

@@ -11,6 +11,7 @@ import io.minikafka.doubles.Executable;
 import io.minikafka.doubles.ProcessCluster;
 import io.minikafka.doubles.RawClient;
 import io.minikafka.doubles.RawHttp;
+import io.minikafka.it.cli.Ran;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -131,6 +132,21 @@ final class BrokerTest {
             assertThat(broker.err()).contains("INFO  [main] Broker: Started broker 1");
             assertThat(broker.out()).hasLineCount(1);
         }
+    }
+
+    @Test
+    void anErrorInAFileOfLogbackIsNamed() throws Exception {
+        Path file = Files.writeString(folder.resolve("logback.xml"), "<configuration><root></configuration>");
+
+        Ran ran = new Terminal(folder, "").run("""
+                MINI_KAFKA_OPTS=-Dlogback.configurationFile=%s $MK broker --broker-id 1 --port 0 >out &
+                until grep -q 'mini-kafka ready' out; do kill -0 $!; sleep 0.05; done
+                kill $!
+                wait
+                cat out
+                """.formatted(file));
+
+        assertThat(ran.out() + ran.err()).contains("must be terminated").doesNotContain("MissingResourceException");
     }
 
     @Test
