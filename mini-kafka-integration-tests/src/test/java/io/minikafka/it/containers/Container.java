@@ -47,7 +47,7 @@ record Container(Process process, String address, List<String> entry, Path logFi
                 .until(() -> !process.isAlive()
                         || Stream.concat(Stream.of(process.toHandle()), process.descendants())
                                 .anyMatch(
-                                        each -> each.info().command().orElse("").endsWith("/java")));
+                                        each -> each.info().command().orElse("").matches(".*/(java|lib/mini-kafka)")));
         awaitSuccess(exec(check));
     }
 
