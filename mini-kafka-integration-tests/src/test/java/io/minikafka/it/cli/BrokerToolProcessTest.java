@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.minikafka.broker.Broker;
 import io.minikafka.cli.failure.ExitCode;
+import io.minikafka.doubles.Executable;
 import io.minikafka.it.TestBroker;
 import java.io.File;
 import java.io.IOException;
@@ -97,7 +98,8 @@ final class BrokerToolProcessTest extends CliTestBase {
         List<ProcessHandle> children = command.process().children().toList();
         try {
             Ran ran = command.terminate();
-            assertThat(children).hasSize(1).noneMatch(ProcessHandle::isAlive);
+            // The executable has the broker's tools in its own process.
+            assertThat(children).hasSize(Executable.file().isEmpty() ? 1 : 0).noneMatch(ProcessHandle::isAlive);
             assertThat(ran.status()).isEqualTo(TERMINATED);
             return ran.err();
         } finally {

@@ -3,6 +3,7 @@ package io.minikafka.it.containers;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.minikafka.doubles.Executable;
 import io.minikafka.doubles.RawClient;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -206,7 +207,9 @@ final class ContainersTest {
         assertThat(ended("/scripts/init", "two words")).isEqualTo(new Engine.Ran(7, "two words\n"));
         assertThat(ended("/bin/sh", "-c", "exit 3").status()).isEqualTo(3);
         assertThat(ended("ls", "/opt/mini-kafka/licenses").output()).contains("apache-2.0.txt");
-        assertThat(ended("mini-kafka", "help").output()).startsWith("Usage: mini-kafka COMMAND");
+        assertThat(ended("mini-kafka", "help").output())
+                .startsWith(
+                        Executable.file().isEmpty() ? "Usage: mini-kafka COMMAND" : "Usage: mini-kafka [-hV] COMMAND");
         assertThat(ended("dump-log", "--help").output()).contains("Usage:", "dump-log");
     }
 
