@@ -20,7 +20,7 @@ final class Substitutions {
     @TargetClass(className = "sun.security.tools.keytool.Main")
     static final class Keytool {
         @Alias
-        static native void main(String[] args) throws Exception;
+        public static native void main(String[] args) throws Exception;
     }
 
     /** Unlike {@link System#setProperty}, this also reaches the properties that the JDK reads only once, such as {@code java.io.tmpdir}. */
