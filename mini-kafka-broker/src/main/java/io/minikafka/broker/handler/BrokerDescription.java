@@ -2,7 +2,7 @@ package io.minikafka.broker.handler;
 
 import io.minikafka.broker.connection.OpenConnections;
 import io.minikafka.broker.metadata.BrokerIdentity;
-import io.minikafka.broker.metrics.LiveThreads;
+import io.minikafka.broker.stats.LiveThreads;
 import io.minikafka.broker.stats.RequestStats;
 import io.minikafka.common.api.DescribeBroker;
 import java.lang.management.ManagementFactory;

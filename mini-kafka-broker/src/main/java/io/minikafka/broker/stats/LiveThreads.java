@@ -1,4 +1,4 @@
-package io.minikafka.broker.metrics;
+package io.minikafka.broker.stats;
 
 import java.util.Arrays;
 import java.util.List;
