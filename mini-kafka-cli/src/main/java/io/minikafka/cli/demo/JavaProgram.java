@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The Java command and class path of this program, which its child processes use, too. Those of the native executable run that. */
+/** The Java command and class path of this program, which its child processes use, too. The native executable starts itself instead. */
 public record JavaProgram(Path java, String classPath) {
     /** The command that runs this program in a small virtual machine that starts fast. */
     List<String> command(List<String> args) {
