@@ -94,21 +94,23 @@ public final class BatchValidator {
 
     private static void checkRecords(RecordBatch batch, InflateBudget budget, RecordRules rules) {
         long maxTimestamp = Long.MIN_VALUE;
-        int number = 0;
+        UsualRecords usual = new UsualRecords(batch, rules);
+        int others = 0;
         // The cursor checks that offset deltas increase and stay within 0 to count - 1, so they are consecutive.
         try (RecordCursor records = rules.cursor(batch, budget)) {
-            while (records.next()) {
+            while (records.nextAfter(usual)) {
                 maxTimestamp = Math.max(maxTimestamp, records.timestamp());
                 if (!rules.allow(records)) {
-                    throw rules.refuse(records, number);
+                    throw rules.refuse(records, usual.count() + others);
                 }
-                number++;
+                others++;
             }
         } catch (BrokerException e) {
             throw e.code() == ErrorCode.CORRUPT_MESSAGE
                     ? new BrokerException(ErrorCode.INVALID_RECORD, e.getMessage(), e)
                     : e;
         }
+        maxTimestamp = Math.max(maxTimestamp, usual.maxTimestamp());
         if (maxTimestamp != batch.maxTimestamp()) {
             batch.setMaxTimestamp(maxTimestamp); // some Kafka clients do not set it
         }

@@ -108,24 +108,46 @@ abstract class BlockInputStream extends InputStream {
 
     @Override
     public final int read(byte[] into, int offset, int length) throws IOException {
-        if (closed) {
-            throw new IOException("the stream is closed");
-        }
+        requireOpen();
         if (length == 0) {
             return 0;
         }
-        while (position == end) {
-            int bytes = nextBlock();
-            if (bytes < 0) {
-                return -1;
-            }
-            position = 0;
-            end = bytes;
+        if (!hasMore()) {
+            return -1;
         }
         int bytes = Math.min(length, end - position);
         System.arraycopy(block, position, into, offset, bytes);
         position += bytes;
         return bytes;
+    }
+
+    /**
+     * Reads the next block without a copy, in place of {@link #read}. It begins at index 0, and is valid until the next call. At the end
+     * of the stream it is empty.
+     */
+    final ByteBuffer lendBlock() throws IOException {
+        requireOpen();
+        int bytes = hasMore() ? end : 0;
+        position = end;
+        return ByteBuffer.wrap(block, 0, bytes);
+    }
+
+    private void requireOpen() throws IOException {
+        if (closed) {
+            throw new IOException("the stream is closed");
+        }
+    }
+
+    private boolean hasMore() throws IOException {
+        while (position == end) {
+            int bytes = nextBlock();
+            if (bytes < 0) {
+                return false;
+            }
+            position = 0;
+            end = bytes;
+        }
+        return true;
     }
 
     @Override

@@ -5,6 +5,7 @@ import io.minikafka.common.error.ErrorCode;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
 
 /**
  * Decompresses the records of one batch within a budget. Invalid bytes, an exceeded budget and a failing library all
@@ -16,6 +17,10 @@ final class Inflating implements AutoCloseable {
     private final InflateBudget budget;
     private InputStream stream; // null if it could not be opened
     private long inflatedBytes;
+
+    private interface Step<T> {
+        T run() throws IOException;
+    }
 
     Inflating(RecordBatch batch, InflateBudget budget) {
         this.batch = batch;
@@ -33,11 +38,28 @@ final class Inflating implements AutoCloseable {
         }
     }
 
+    /** Whether {@link #lendBlock} can be called. */
+    boolean hasBlocks() {
+        return stream instanceof BlockInputStream;
+    }
+
+    /** See {@link BlockInputStream#lendBlock}. */
+    ByteBuffer lendBlock() {
+        ByteBuffer block = decompress(((BlockInputStream) stream)::lendBlock);
+        count(block.remaining());
+        return block;
+    }
+
     /** Writes at most {@code length} bytes into the array and returns their number; 0 or less means the end. */
     int read(byte[] into, int offset, int length) {
-        int bytes;
+        int bytes = decompress(() -> stream.read(into, offset, length));
+        count(bytes);
+        return bytes;
+    }
+
+    private <T> T decompress(Step<T> step) {
         try {
-            bytes = stream.read(into, offset, length);
+            return step.run();
         } catch (Codec.TooLargeException e) {
             throw tooLarge("cannot be inflated: " + e.getMessage());
         } catch (IOException | RuntimeException e) {
@@ -46,6 +68,9 @@ final class Inflating implements AutoCloseable {
             close();
             throw compression.unusable(e);
         }
+    }
+
+    private void count(int bytes) {
         if (bytes > 0) {
             inflatedBytes += bytes;
             budget.take(bytes);
@@ -56,7 +81,6 @@ final class Inflating implements AutoCloseable {
         if (budget.isSpent()) {
             throw spent();
         }
-        return bytes;
     }
 
     /** Fails if so many bytes are more than the budget for all batches has left, before it decompresses them. */

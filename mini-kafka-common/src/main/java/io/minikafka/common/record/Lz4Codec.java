@@ -150,25 +150,25 @@ final class Lz4Codec implements Codec {
             if (bytes > maxBlockBytes) {
                 throw new IOException("a block of " + bytes + " bytes, must be at most " + maxBlockBytes);
             }
-            ByteBuffer block = take(bytes);
+            ByteBuffer block = peek(bytes); // the library also reads direct buffers, so it is not copied
+            skip(bytes);
             if (has(BLOCK_CHECKSUM_BIT)) {
                 check(block);
             }
             if ((size & UNCOMPRESSED_BIT) != 0) {
-                System.arraycopy(block.array(), block.arrayOffset() + block.position(), room(bytes), 0, bytes);
+                block.get(room(bytes), 0, bytes);
                 return bytes;
             }
             int maxBytes = (int) Math.min(maxBlockBytes, (long) bytes * MAX_RATIO);
             try {
-                return decompressor.decompress(
-                        block.array(), block.arrayOffset() + block.position(), bytes, room(maxBytes), 0, maxBytes);
+                return decompressor.decompress(block, 0, bytes, ByteBuffer.wrap(room(maxBytes)), 0, maxBytes);
             } catch (LZ4Exception e) {
                 throw new IOException("a block of " + bytes + " bytes: " + e.getMessage(), e);
             }
         }
 
         private void check(ByteBuffer block) throws IOException {
-            int computed = hash.hash(block.array(), block.arrayOffset() + block.position(), block.remaining(), 0);
+            int computed = hash.hash(block, 0, block.remaining(), 0);
             int stored = readInt();
             if (stored != computed) {
                 throw new IOException(String.format(

@@ -87,6 +87,14 @@ public final class RecordCursor implements AutoCloseable {
         return true;
     }
 
+    /** As {@link #next}, after it has skipped the records that {@code usual} takes. */
+    boolean nextAfter(UsualRecords usual) {
+        int skipped = input.skipRecords(usual, offsetDelta + 1, Math.min(left, lastOffsetDelta - offsetDelta));
+        left -= skipped;
+        offsetDelta += skipped;
+        return next();
+    }
+
     public long offset() {
         return baseOffset + offsetDelta;
     }

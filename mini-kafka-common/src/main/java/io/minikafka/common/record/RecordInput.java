@@ -7,8 +7,9 @@ import java.util.Arrays;
 
 /**
  * Reads the fields of a batch's records through a window. If the batch is not compressed, the window is the batch
- * itself. Otherwise it is a small array that is refilled from the decompressing stream. No read goes beyond the end of
- * the window, of the record or of the limit for decompressed bytes. The window grows only when bytes have arrived.
+ * itself. Otherwise it is a small array that is refilled from the decompressing stream, or that stream's own block if
+ * no whole record is needed. No read goes beyond the end of the window, of the record or of the limit for decompressed
+ * bytes. The window grows only when bytes have arrived.
  */
 final class RecordInput implements AutoCloseable {
     private static final int WINDOW_BYTES = 8 * 1024;
@@ -39,7 +40,7 @@ final class RecordInput implements AutoCloseable {
             this.windowEnd = window.limit();
         } else {
             this.inflating = new Inflating(batch, budget);
-            this.window = ByteBuffer.wrap(new byte[WINDOW_BYTES]);
+            this.window = ByteBuffer.allocate(borrowsBlocks() ? 0 : WINDOW_BYTES);
         }
         this.bound = windowEnd;
     }
@@ -81,6 +82,15 @@ final class RecordInput implements AutoCloseable {
         }
         recordEnd = BETWEEN_RECORDS;
         bound = windowEnd;
+    }
+
+    /** Lets {@code usual} {@linkplain UsualRecords#skip skip} records in the window, and returns their number. Between two records. */
+    int skipRecords(UsualRecords usual, int offsetDelta, int most) {
+        int before = usual.count();
+        position = usual.skip(window, position, windowEnd, offsetDelta, most);
+        int skipped = usual.count() - before;
+        record += skipped;
+        return skipped;
     }
 
     long leftInRecord() {
@@ -240,14 +250,23 @@ final class RecordInput implements AutoCloseable {
         position += left;
     }
 
-    /** Replaces the window after it was read to its end. Returns its new number of bytes; 0 or less means the end. */
+    /** Replaces the window after it was read to its end. Returns its new number of bytes; 0 means the end. */
     private int refill() {
         recordEnd -= recordEnd == BETWEEN_RECORDS ? 0 : windowEnd;
         position = 0;
         windowEnd = 0;
-        int bytes = inflate();
+        if (borrowsBlocks()) {
+            window = inflating.lendBlock();
+            windowEnd = window.limit();
+        } else {
+            inflate();
+        }
         bound = (int) Math.min(recordEnd, windowEnd);
-        return bytes;
+        return windowEnd;
+    }
+
+    private boolean borrowsBlocks() {
+        return !wholeRecords && inflating.hasBlocks();
     }
 
     /** Loads the next {@code length} bytes into the window. The window doubles its size while the bytes arrive. */

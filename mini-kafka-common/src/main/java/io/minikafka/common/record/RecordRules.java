@@ -62,6 +62,11 @@ public final class RecordRules {
         return allowTimestamp(record.timestamp()) && allowKey(record) && problem(record) == null;
     }
 
+    /** Whether a record is allowed whatever its key, value and headers contain. */
+    boolean allowWithoutContent(long timestamp, boolean hasKey) {
+        return check == null && allowTimestamp(timestamp) && (hasKey || !keyed);
+    }
+
     private String problem(RecordCursor record) {
         return check == null ? null : check.problem(record);
     }
