@@ -17,7 +17,7 @@ final class WarmUp {
     private static final int SHORTEST = 6;
 
     /** In usual durations of a run. A system that has not settled by then is measured as it is. */
-    private static final int LONGEST = 60;
+    private static final int LONGEST = 40;
 
     private final List<Metric> metrics;
     private final Duration usualRun;

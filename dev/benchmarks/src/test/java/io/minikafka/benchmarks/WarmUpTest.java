@@ -40,7 +40,7 @@ final class WarmUpTest {
 
     @Test
     void aSteadyRateDoesNotEndItWhileTheCpuTimeChanges() {
-        for (int run = 1; run <= 60; run++) {
+        for (int run = 1; run <= 40; run++) {
             assertThat(warmUp.isOver()).isFalse();
             warmUp.add(Map.of("records/s", 100.0, "broker CPU", 1.0 + run % 2), RUN);
         }
