@@ -2,6 +2,7 @@ package io.minikafka.benchmarks.scenario;
 
 import io.minikafka.benchmarks.result.Goal;
 import io.minikafka.benchmarks.result.Metric;
+import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 
@@ -57,7 +58,7 @@ final class ConsumeBenchmark implements Benchmark {
     }
 
     @Override
-    public void prepare(Stand stand) {
+    public void prepare(Stand stand) throws IOException {
         if (cluster) {
             stand.startCluster();
         }

@@ -95,8 +95,8 @@ record EverydayBenchmark(String name, String what, Load load, Goal cpuGoal) impl
                 Metric.lower(name, Work.BROKER_CPU, "s/M", cpuGoal));
     }
 
-    private boolean hasManyLogs() {
-        return load.partitions > 100;
+    private boolean writesMuch() {
+        return load.task.equals("keyed");
     }
 
     private boolean hasFixedRate() {
@@ -110,11 +110,11 @@ record EverydayBenchmark(String name, String what, Load load, Goal cpuGoal) impl
 
     @Override
     public long filledBytes() {
-        return load.task.equals("keyed") ? 4L << 30 : 0;
+        return writesMuch() ? 4L << 30 : 0;
     }
 
     @Override
-    public void prepare(Stand stand) {
+    public void prepare(Stand stand) throws IOException {
         if (load.replicas > 1) {
             stand.startCluster();
         }
@@ -124,7 +124,7 @@ record EverydayBenchmark(String name, String what, Load load, Goal cpuGoal) impl
     @Override
     public Map<String, Double> run(Stand stand) throws IOException, InterruptedException {
         double cpuBefore = stand.brokerCpuSeconds();
-        Map<String, Double> answer = hasManyLogs()
+        Map<String, Double> answer = writesMuch()
                 ? runAndSync(stand, 2 * stand.seconds())
                 : Work.call(stand, load.task, TOPIC, load.parameters);
         double cpu = (stand.brokerCpuSeconds() - cpuBefore) / answer.get("records") * 1e6;

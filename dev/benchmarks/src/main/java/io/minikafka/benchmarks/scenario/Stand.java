@@ -1,6 +1,7 @@
 package io.minikafka.benchmarks.scenario;
 
 import io.minikafka.benchmarks.system.BrokerSystem;
+import io.minikafka.benchmarks.system.Http;
 import io.minikafka.benchmarks.system.Server;
 import io.minikafka.benchmarks.worker.WorkerProcess;
 import java.io.IOException;
@@ -88,10 +89,15 @@ public final class Stand implements AutoCloseable {
     }
 
     /** Starts three brokers in place of one. They have the heap of their start scripts, and give each topic three replicas. */
-    void startCluster() {
+    void startCluster() throws IOException {
         brokers = system.startCluster(folder, Map.of());
         brokers.forEach(this::keep);
         brokers.forEach(Server::awaitListening);
+        if (ours()) { // a topic would begin with fewer replicas while a broker has not joined
+            for (Server broker : brokers) {
+                Http.await("GET", broker.port(), "/health/in-sync");
+            }
+        }
     }
 
     /** The CPU time of the broker, or of all three. */

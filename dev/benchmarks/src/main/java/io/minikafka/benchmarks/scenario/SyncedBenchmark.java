@@ -2,6 +2,7 @@ package io.minikafka.benchmarks.scenario;
 
 import io.minikafka.benchmarks.result.Goal;
 import io.minikafka.benchmarks.result.Metric;
+import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 
@@ -52,7 +53,7 @@ final class SyncedBenchmark implements Benchmark {
     }
 
     @Override
-    public void prepare(Stand stand) {
+    public void prepare(Stand stand) throws IOException {
         if (cluster) {
             stand.startCluster();
         }

@@ -164,6 +164,6 @@ public final class Kafka implements BrokerSystem {
     public String described() {
         return "one KRaft node that is broker and controller, with the Java options of its start script: `"
                 + String.join(" ", SCRIPT_OPTIONS)
-                + "`; replication factor 1 outside a cluster, otherwise the default settings. It acknowledges a record that is in the page cache";
+                + "`; replication factor 1 outside a cluster, `min.insync.replicas=2` in a cluster, otherwise the default settings. It acknowledges a record that is in the page cache";
     }
 }

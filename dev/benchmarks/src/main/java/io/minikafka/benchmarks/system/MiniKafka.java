@@ -189,7 +189,7 @@ public final class MiniKafka implements BrokerSystem {
     @Override
     public String described() {
         if (isExecutable()) {
-            return "the [native executable](../native.md) with the same settings and heap";
+            return "the [native executable](../native.md) with the same settings and the same maximum heap";
         }
         return "`./mini-kafka broker` with its Java options and the default settings, also in a cluster. It acknowledges a record that is in the page cache, which survives `kill -9`";
     }
