@@ -49,12 +49,17 @@ public final class RecordCursor implements AutoCloseable {
     }
 
     static RecordCursor reading(RecordBatch batch, InflateBudget budget) {
-        return new RecordCursor(batch, new RecordInput(batch, budget, true));
+        return new RecordCursor(batch, new RecordInput(batch, budget, RecordInput.Window.WHOLE_RECORDS));
     }
 
     /** Returns a cursor that holds a few KiB, whatever the size of a record. It cannot return keys, values or headers. */
     static RecordCursor walking(RecordBatch batch, InflateBudget budget) {
-        return new RecordCursor(batch, new RecordInput(batch, budget, false));
+        return new RecordCursor(batch, new RecordInput(batch, budget, RecordInput.Window.SMALL));
+    }
+
+    /** As {@link #walking}, and faster for a caller that reads all records. */
+    static RecordCursor validating(RecordBatch batch, InflateBudget budget) {
+        return new RecordCursor(batch, new RecordInput(batch, budget, RecordInput.Window.BLOCKS));
     }
 
     /** Moves to the next record. Returns false after the last one. */

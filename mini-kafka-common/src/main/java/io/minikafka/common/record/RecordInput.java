@@ -7,17 +7,27 @@ import java.util.Arrays;
 
 /**
  * Reads the fields of a batch's records through a window. If the batch is not compressed, the window is the batch
- * itself. Otherwise it is a small array that is refilled from the decompressing stream, or that stream's own block if
- * no whole record is needed. No read goes beyond the end of the window, of the record or of the limit for decompressed
- * bytes. The window grows only when bytes have arrived.
+ * itself. Otherwise it is a small array that is refilled from the decompressing stream, or that stream's own block. No
+ * read goes beyond the end of the window, of the record or of the limit for decompressed bytes. The window grows only
+ * when bytes have arrived.
  */
 final class RecordInput implements AutoCloseable {
     private static final int WINDOW_BYTES = 8 * 1024;
     private static final int LARGE_WINDOW_BYTES = 1 << 20;
     private static final long BETWEEN_RECORDS = Long.MAX_VALUE;
 
+    /** What the window of a compressed batch holds. */
+    enum Window {
+        /** Each record completely, so that its fields can be copied later. */
+        WHOLE_RECORDS,
+        /** A few KiB. A search that ends early takes little of its budget. */
+        SMALL,
+        /** The codec's own block if it has one, which saves a copy. The whole block counts against the budget at once. */
+        BLOCKS
+    }
+
     private final RecordBatch batch;
-    private final boolean wholeRecords;
+    private final Window kind;
     private final Inflating inflating; // null if the records are not compressed
 
     private ByteBuffer window;
@@ -29,10 +39,9 @@ final class RecordInput implements AutoCloseable {
     private int record = -1;
     private boolean ended;
 
-    /** @param wholeRecords keeps each record complete in the window, so that its fields can be copied later */
-    RecordInput(RecordBatch batch, InflateBudget budget, boolean wholeRecords) {
+    RecordInput(RecordBatch batch, InflateBudget budget, Window kind) {
         this.batch = batch;
-        this.wholeRecords = wholeRecords;
+        this.kind = kind;
         if (batch.compression() == Compression.NONE) {
             this.inflating = null;
             this.window = batch.storedRecords();
@@ -66,7 +75,7 @@ final class RecordInput implements AutoCloseable {
             if (length < 0) {
                 throw corrupt("claims " + length + " bytes");
             }
-            if (wholeRecords) {
+            if (kind == Window.WHOLE_RECORDS) {
                 fill(length);
             }
         }
@@ -266,7 +275,7 @@ final class RecordInput implements AutoCloseable {
     }
 
     private boolean borrowsBlocks() {
-        return !wholeRecords && inflating.hasBlocks();
+        return kind == Window.BLOCKS && inflating.hasBlocks();
     }
 
     /** Loads the next {@code length} bytes into the window. The window doubles its size while the bytes arrive. */

@@ -55,16 +55,21 @@ public final class RecordRules {
 
     /** Without a {@link Check}, the cursor holds no whole record of a compressed batch. */
     RecordCursor cursor(RecordBatch batch, InflateBudget budget) {
-        return check == null ? RecordCursor.walking(batch, budget) : RecordCursor.reading(batch, budget);
+        return readContent() ? RecordCursor.reading(batch, budget) : RecordCursor.validating(batch, budget);
     }
 
     boolean allow(RecordCursor record) {
         return allowTimestamp(record.timestamp()) && allowKey(record) && problem(record) == null;
     }
 
-    /** Whether a record is allowed whatever its key, value and headers contain. */
+    /** Whether a {@link Check} has to see each record. */
+    boolean readContent() {
+        return check != null;
+    }
+
+    /** Whether the rules other than a {@link Check} allow a record. */
     boolean allowWithoutContent(long timestamp, boolean hasKey) {
-        return check == null && allowTimestamp(timestamp) && (hasKey || !keyed);
+        return allowTimestamp(timestamp) && (hasKey || !keyed);
     }
 
     private String problem(RecordCursor record) {

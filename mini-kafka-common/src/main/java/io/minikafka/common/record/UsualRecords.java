@@ -41,6 +41,9 @@ final class UsualRecords {
      * @param offsetDelta that the first record must have
      */
     int skip(ByteBuffer window, int from, int to, int offsetDelta, int most) {
+        if (rules.readContent()) {
+            return from;
+        }
         int position = from;
         for (int i = 0; i < most; i++) {
             int next = skipRecord(window, position, to, offsetDelta + i);

@@ -299,6 +299,33 @@ final class RecordCursorTest {
         return sum;
     }
 
+    @ParameterizedTest
+    @EnumSource(names = {"SNAPPY", "LZ4"})
+    void aSearchThatEndsAtTheFirstRecordIsNotChargedForAWholeBlock(Compression compression) {
+        RecordBatch batch = RecordBatch.at(SampleBatch.small(compression, 5000).build(), 0);
+
+        try (RecordCursor records = batch.recordsWithoutContent(new InflateBudget(1 << 20, 10_000, "a search"))) {
+            assertThat(records.next()).isTrue();
+        }
+    }
+
+    @Test
+    void theValidationOfLz4CopiesNeitherTheBatchNorItsBlocks() {
+        RecordBatch batch = onDirectMemory(
+                RecordBatch.at(SampleBatch.small(Compression.LZ4, 5000).build(), 0));
+        BatchValidator.validate(batch, 1 << 20); // gives this thread its spare block
+        long before = allocatedBytes();
+
+        try (RecordCursor records = RecordRules.NONE.cursor(batch, InflateBudget.ofEachBatch(1 << 20))) {
+            while (records.next()) {
+                // only their layout is checked
+            }
+        }
+
+        long allocated = allocatedBytes() - before;
+        assertThat(allocated).isLessThan(4096);
+    }
+
     private static long allocatedBytes() {
         return ((ThreadMXBean) ManagementFactory.getThreadMXBean()).getCurrentThreadAllocatedBytes();
     }

@@ -112,7 +112,7 @@ final class UsualRecordsTest {
         try {
             return "valid, up to " + maxTimestamp.getAsLong();
         } catch (BrokerException e) {
-            return e.getMessage();
+            return e.getMessage().replaceFirst("at least \\d+ bytes", "bytes"); // that number depends on the window
         }
     }
 
