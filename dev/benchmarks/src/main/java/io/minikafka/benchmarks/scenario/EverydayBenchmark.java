@@ -141,10 +141,7 @@ record EverydayBenchmark(String name, String what, Load load, Goal cpuGoal) impl
         if (stand.ours()) {
             Pause.millis((CHECKPOINT_SECONDS + 2) * 1000L);
         }
-        int exitCode = new ProcessBuilder("sync").inheritIO().start().waitFor();
-        if (exitCode != 0) {
-            throw new IOException("sync ended with exit code " + exitCode);
-        }
+        Folders.syncAll();
         return answer;
     }
 }

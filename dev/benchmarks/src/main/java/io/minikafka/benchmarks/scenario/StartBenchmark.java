@@ -53,7 +53,10 @@ final class StartBenchmark implements Benchmark {
     public void prepare(Stand stand) throws IOException {
         Server server =
                 stand.system().start(stand.newFolder(), Map.of(), Stand.HEAP).awaitListening();
-        first(stand, server);
+        long startNanos = System.nanoTime();
+        while (secondsSince(startNanos) < 2 * stand.seconds()) {
+            first(stand, server);
+        }
         server.kill();
     }
 
@@ -64,6 +67,7 @@ final class StartBenchmark implements Benchmark {
 
     @Override
     public Map<String, Double> run(Stand stand) throws Exception {
+        Folders.syncAll(); // or the broker's first fsync would wait for the previous run's records
         Map<String, Double> figures = new HashMap<>();
         if (stand.system() instanceof MiniKafka system && !system.isExecutable()) {
             // Each is measured once before and once after the other, so that the order favors neither.

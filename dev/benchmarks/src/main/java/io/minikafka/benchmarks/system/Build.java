@@ -1,7 +1,10 @@
 package io.minikafka.benchmarks.system;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -18,6 +21,19 @@ public record Build(Path home, Map<String, String> environment) {
         return new Build(
                 home.toAbsolutePath(),
                 Map.of("MINI_KAFKA_CACHE", cache.toAbsolutePath().toString()));
+    }
+
+    /** The layout of a newly unpacked archive, with the files of {@link #own}. It has no startup cache. */
+    static Build unpackedIn(Path folder) {
+        Build unpacked = new Build(folder, Map.of());
+        try {
+            Files.copy(own().launcher(), unpacked.launcher(), StandardCopyOption.COPY_ATTRIBUTES);
+            Files.createSymbolicLink(folder.resolve("config"), Home.folder().resolve("config"));
+            Files.createSymbolicLink(folder.resolve("lib"), Home.folder().resolve(".build"));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return unpacked;
     }
 
     public Path launcher() {

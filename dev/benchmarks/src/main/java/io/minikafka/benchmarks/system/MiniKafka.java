@@ -134,9 +134,9 @@ public final class MiniKafka implements BrokerSystem {
     /** Starts as a new installation does: without a class archive. The training sees the benchmark, and ends before it runs Java. */
     public static Server startUntrained(Path folder) {
         int port = Ports.free();
-        ProcessBuilder builder = new MiniKafka()
+        ProcessBuilder builder = new MiniKafka("unpacked", Measurement.OURS, Build.unpackedIn(folder))
                 .broker(List.of("--port", Integer.toString(port)), 1, folder.resolve("data"), Map.of(), List.of());
-        builder.environment().put("MINI_KAFKA_CACHE", folder.toString());
+        builder.environment().remove("MINI_KAFKA_CACHE");
         builder.environment().remove("MINI_KAFKA_TRAINING");
         return new Server(builder, port, folder.resolve("data.log"));
     }
