@@ -18,6 +18,9 @@ public final class Main {
     /** As in config/broker-jvm.options. */
     private static final long BROKER_HEAP_BYTES = 256L << 20;
 
+    /** As in native-image.options. */
+    private static final long YOUNG_BYTES = 32L << 20;
+
     private static final Map<String, String> LIBRARY_SETTINGS = Map.of(
             // From Java 25 on, Netty prefers the foreign memory API, which the executable lacks.
             "io.netty.noUnsafe", "false",
@@ -92,6 +95,10 @@ public final class Main {
             RuntimeOptions.set(
                     "MaxHeapSize",
                     Math.min(BROKER_HEAP_BYTES, Runtime.getRuntime().maxMemory()));
+        }
+        long youngBytes = Runtime.getRuntime().maxMemory() / 4;
+        if (youngBytes < YOUNG_BYTES) { // or a small heap would have no room for old objects
+            RuntimeOptions.set("MaxNewSize", youngBytes);
         }
     }
 }

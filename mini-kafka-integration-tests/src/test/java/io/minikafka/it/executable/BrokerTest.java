@@ -59,6 +59,7 @@ final class BrokerTest {
     @CsvSource({
         "'', max, 256",
         "-Xmx1g, max, 1024",
+        "-Xmx32m, max, 32",
         "'', 209715200, 100",
         "-XX:MaxRAMPercentage=25, 2147483648, 512",
     })
