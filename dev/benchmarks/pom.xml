@@ -265,6 +265,20 @@
                         </configuration>
                     </execution>
                     <execution>
+                        <!-- Parallel Consumer needs a class that kafka-clients 4.4 has moved. -->
+                        <id>previous-clients</id>
+                        <phase>package</phase>
+                        <goals>
+                            <goal>copy</goal>
+                        </goals>
+                        <configuration>
+                            <artifact>org.apache.kafka:kafka-clients:${kafka.previous.version}</artifact>
+                            <stripVersion>true</stripVersion>
+                            <overWriteReleases>true</overWriteReleases>
+                            <outputDirectory>${project.build.directory}/previous-clients</outputDirectory>
+                        </configuration>
+                    </execution>
+                    <execution>
                         <!-- What the processes that are measured run with. -->
                         <id>libraries</id>
                         <phase>package</phase>

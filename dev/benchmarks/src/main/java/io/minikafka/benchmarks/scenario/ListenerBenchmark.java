@@ -3,6 +3,9 @@ package io.minikafka.benchmarks.scenario;
 import io.minikafka.benchmarks.result.Goal;
 import io.minikafka.benchmarks.result.Metric;
 import io.minikafka.benchmarks.system.BrokerSystem;
+import io.minikafka.benchmarks.system.Home;
+import java.io.File;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -53,6 +56,12 @@ final class ListenerBenchmark implements Benchmark {
     @Override
     public List<BrokerSystem> peers() {
         return List.of();
+    }
+
+    @Override
+    public void prepare(Stand stand) {
+        Path previousClients = Home.folder().resolve("dev/benchmarks/target/previous-clients/kafka-clients.jar");
+        stand.startWorker(previousClients + File.pathSeparator + Home.classPath());
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.minikafka.benchmarks.scenario;
 
 import io.minikafka.benchmarks.system.BrokerSystem;
+import io.minikafka.benchmarks.system.Home;
 import io.minikafka.benchmarks.system.Http;
 import io.minikafka.benchmarks.system.Server;
 import io.minikafka.benchmarks.worker.WorkerProcess;
@@ -111,9 +112,14 @@ public final class Stand implements AutoCloseable {
     /** Returns the process of the clients. */
     public WorkerProcess worker() {
         if (worker == null) {
-            worker = keep(new WorkerProcess(clients, HEAP, logFile("worker")));
+            startWorker(Home.classPath());
         }
         return worker;
+    }
+
+    /** Starts the process of the clients before its first use, to give it other libraries. */
+    void startWorker(String classPath) {
+        worker = keep(new WorkerProcess(clients, HEAP, classPath, logFile("worker")));
     }
 
     /** The log file of a process. */

@@ -28,11 +28,15 @@ public final class WorkerProcess implements AutoCloseable {
 
     /** Starts the worker. It writes its log to the file. */
     public WorkerProcess(String system, List<String> jvm, Path log) {
+        this(system, jvm, Home.classPath(), log);
+    }
+
+    public WorkerProcess(String system, List<String> jvm, String classPath, Path log) {
         this.log = log;
         List<String> command = new ArrayList<>();
         command.add(Home.java());
         command.addAll(jvm);
-        command.addAll(List.of("-cp", Home.classPath(), Worker.class.getName(), system));
+        command.addAll(List.of("-cp", classPath, Worker.class.getName(), system));
         try {
             process = new ProcessBuilder(command)
                     .redirectError(ProcessBuilder.Redirect.appendTo(log.toFile()))
