@@ -157,18 +157,20 @@ final class SendAsyncWithSchemasTest {
 
     @Test
     void aRecordThatExpiresSaysWhyItsSchemaWasNotRegistered() {
+        // A request may take longer than the call, so that the time limit of the call is the one that is reported.
         var producer = producer(
                 AvroSerializer.class,
                 "default.api.timeout.ms",
                 100,
                 "request.timeout.ms",
-                100,
+                500,
                 "delivery.timeout.ms",
-                300);
+                600);
 
         await().atMost(Duration.ofSeconds(10))
                 .untilAsserted(() -> assertThatThrownBy(producer.sendAsync(new ProducerRecord<>("orders", "tea"))::join)
-                        .hasMessageContaining("last error: registering a schema for orders-value took too long"));
+                        .hasMessageEndingWith("last error: registering a schema for orders-value took longer than"
+                                + " 100 ms (default.api.timeout.ms)"));
     }
 
     @Test
