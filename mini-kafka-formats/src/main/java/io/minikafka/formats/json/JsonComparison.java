@@ -259,7 +259,10 @@ final class JsonComparison {
         if (disjoint(choice, written, kind, 0)) {
             return true;
         }
-        Intersection both = Intersection.of(choice, written, rivals.writer);
+        // If both belong to the writer, it is being compared with one of its own choices, and that proof must not rely
+        // on itself.
+        Subschema context = choice.root == written.root ? written.part(BooleanNode.TRUE) : rivals.writer;
+        Intersection both = Intersection.of(choice, written, context);
         return both.isEmpty(kind)
                 || rivals.choices.stream().anyMatch(other -> other != written && both.isWithin(other, kind, exact()));
     }

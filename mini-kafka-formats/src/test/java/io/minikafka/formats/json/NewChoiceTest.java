@@ -76,6 +76,18 @@ final class NewChoiceTest {
     }
 
     @Test
+    void aNestedOneOfDoesNotHideAnOverlap() {
+        String text = "{'type':'string'}";
+        String onlyNull = "{'oneOf':[{'type':'string'},{'type':['string','null']}]}";
+        ParsedSchema before = union("'oneOf':[@]", text, onlyNull);
+        ParsedSchema after = union("'oneOf':[@]", text, onlyNull, "{'type':'string','pattern':'a'}");
+
+        assertThat(accepts(before, json("'a'"))).isTrue();
+        assertThat(accepts(after, json("'a'"))).isFalse();
+        assertThat(after.whyNotReads(before)).anyMatch(reason -> reason.contains("several choices"));
+    }
+
+    @Test
     @Tag("slow")
     void anAcceptedChoiceMakesNoRecordInvalid() {
         List<String> records = new ArrayList<>(List.of("1", "null"));
@@ -111,7 +123,8 @@ final class NewChoiceTest {
 
     private static String choice(Random random) {
         if (random.nextInt(5) == 0) {
-            return "{'" + oneOf(random, "allOf", "anyOf") + "':[" + choice(random) + "," + choice(random) + "]}";
+            String keyword = oneOf(random, "allOf", "anyOf", "oneOf");
+            return "{'" + keyword + "':[" + choice(random) + "," + choice(random) + "]}";
         }
         String[] values = {
             "{'const':1}", "{'const':2}", "{'enum':[1,'x']}", "{'type':'integer'}", "{'type':'string'}", "false"
