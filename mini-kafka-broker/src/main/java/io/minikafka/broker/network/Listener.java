@@ -7,7 +7,8 @@ import io.netty.util.NetUtil;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.SocketException;
-import java.nio.channels.ServerSocketChannel;
+import java.net.StandardSocketOptions;
+import java.nio.channels.SocketChannel;
 import java.nio.channels.UnresolvedAddressException;
 import java.util.Optional;
 import org.slf4j.Logger;
@@ -40,10 +41,11 @@ final class Listener {
         return address;
     }
 
-    /** Fails as {@link #open} would. */
+    /** Fails as {@link #open} would. It does not listen, since a script that waits for the port would go on too early. */
     static void requireFree(String host, int port) throws IOException {
         InetSocketAddress to = new InetSocketAddress(host, port);
-        try (ServerSocketChannel probe = ServerSocketChannel.open()) { // of a class that Netty uses, too
+        try (SocketChannel probe = SocketChannel.open()) {
+            probe.setOption(StandardSocketOptions.SO_REUSEADDR, true); // as a server socket has it
             probe.bind(to);
         } catch (UnresolvedAddressException e) {
             throw failure(to, shown(host, port), "unknown host", e);

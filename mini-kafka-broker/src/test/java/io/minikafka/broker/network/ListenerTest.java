@@ -1,9 +1,11 @@
 package io.minikafka.broker.network;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.minikafka.broker.cluster.FreePorts;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelInboundHandlerAdapter;
@@ -14,11 +16,13 @@ import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import java.io.IOException;
 import java.net.BindException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
@@ -100,6 +104,38 @@ final class ListenerTest {
     }
 
     @Test
+    void aScriptThatWaitsForThePortCannotConnectDuringTheCheck() throws Exception {
+        int port = FreePorts.choose(1).get(0);
+        FutureTask<Void> checks = new FutureTask<>(() -> {
+            for (int i = 0; i < 5000; i++) {
+                Listener.requireFree("127.0.0.1", port);
+            }
+            return null;
+        });
+        new Thread(checks).start();
+
+        int connections = 0;
+        while (!checks.isDone()) {
+            connections += accepts(port) ? 1 : 0;
+        }
+
+        checks.get();
+        assertThat(connections).isZero();
+    }
+
+    @Test
+    void aPortIsFreeAlthoughTheLastServerHasJustClosedAConnection() throws IOException {
+        int port = FreePorts.choose(1).get(0);
+        try (ServerSocket server = new ServerSocket(port, 1, InetAddress.getByName("127.0.0.1"));
+                Socket client = new Socket("127.0.0.1", port)) {
+            server.accept().close(); // the side that closes first keeps the connection in TIME_WAIT
+            assertThat(client.getInputStream().read()).isEqualTo(-1);
+        }
+
+        assertThatCode(() -> Listener.requireFree("127.0.0.1", port)).doesNotThrowAnyException();
+    }
+
+    @Test
     void theAdviceForAnUnknownHostIsAboutTheHost() {
         assertThatThrownBy(() -> Listener.requireFree("[unknown]", 0)) // Java asks no resolver for this name
                 .hasMessageEndingWith("unknown host")
@@ -112,6 +148,14 @@ final class ListenerTest {
         assertThat(advice("203.0.113.77", 9092)).startsWith("Set host");
         assertThat(advice("0.0.0.0", 9092)).isEqualTo("Try another --port, or stop the program that uses it.");
         assertThat(advice("127.0.0.1", 443)).endsWith("A port below 1024 may need privileges.");
+    }
+
+    private static boolean accepts(int port) {
+        try (Socket socket = new Socket("127.0.0.1", port)) {
+            return socket.isConnected();
+        } catch (IOException e) {
+            return false;
+        }
     }
 
     private static String advice(String host, int port) {
