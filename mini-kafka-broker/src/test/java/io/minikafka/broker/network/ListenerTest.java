@@ -126,8 +126,8 @@ final class ListenerTest {
     @Test
     void aPortIsFreeAlthoughTheLastServerHasJustClosedAConnection() throws IOException {
         int port = FreePorts.choose(1).get(0);
-        try (ServerSocket server = new ServerSocket(port, 1, InetAddress.getByName("127.0.0.1"));
-                Socket client = new Socket("127.0.0.1", port)) {
+        try (ServerSocket server = new ServerSocket(port, 1, InetAddress.getLoopbackAddress());
+                Socket client = new Socket(InetAddress.getLoopbackAddress(), port)) {
             server.accept().close(); // the side that closes first keeps the connection in TIME_WAIT
             assertThat(client.getInputStream().read()).isEqualTo(-1);
         }
@@ -151,7 +151,7 @@ final class ListenerTest {
     }
 
     private static boolean accepts(int port) {
-        try (Socket socket = new Socket("127.0.0.1", port)) {
+        try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
             return socket.isConnected();
         } catch (IOException e) {
             return false;
