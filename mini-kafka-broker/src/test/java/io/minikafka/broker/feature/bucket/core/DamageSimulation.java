@@ -6,6 +6,8 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
@@ -15,6 +17,7 @@ import java.util.stream.Stream;
  */
 final class DamageSimulation {
     private static final int DAMAGES = 8;
+    private static final Pattern GAP = Pattern.compile("no intact object has offsets \\d+ to (\\d+)");
 
     /** What became of the damaged objects. */
     final Set<Result> reached = EnumSet.noneOf(Result.class);
@@ -23,6 +26,7 @@ final class DamageSimulation {
     private final SimWorld world;
     private final SimCluster cluster;
     private boolean hasAskedOperator; // since the last damage
+    private long startBeforeDamage; // of the tiered partition
 
     enum Result {
         UPLOADED_AGAIN,
@@ -93,6 +97,7 @@ final class DamageSimulation {
 
     private void damageAndRepair(Catalog before, String key) {
         hasAskedOperator = false;
+        startBeforeDamage = tieredStart(before);
         byte[] intact = quiet.objects.remove(key);
         if (world.oneIn(3)) {
             quiet.objects.put(key, Arrays.copyOf(intact, world.random.nextInt(intact.length)));
@@ -124,7 +129,7 @@ final class DamageSimulation {
             reached.add(hasAskedOperator ? Result.REBUILT_ON_REQUEST : Result.REBUILT);
         }
         // The log of a new leader may lack a deletion that no client has seen confirmed.
-        long start = Math.min(tieredStart(before), cluster.tiering.topic().log().start);
+        long start = Math.min(startBeforeDamage, cluster.tiering.topic().log().start);
         world.check(
                 hasAskedOperator || tieredStart(comeToRest().catalog()) >= start,
                 () -> "deleted records are back after the loss of " + key);
@@ -153,24 +158,35 @@ final class DamageSimulation {
     /** Runs rounds until one has nothing to do. */
     private Driver.Outcome comeToRest() {
         String last = "";
+        boolean mustRepeatTrim = false;
         for (int i = 0; i < 20; i++) {
             world.nowMs++;
             cluster.acceptLosses();
             try {
                 Driver.Outcome outcome = quiet.round();
                 quiet.driver().mayBeginAnew(false);
-                if (!outcome.hasWritten() && outcome.catalog().head().isComplete()) {
+                if (mustRepeatTrim) {
+                    mustRepeatTrim = false;
+                    cluster.tiering.deleteBefore(startBeforeDamage);
+                } else if (!outcome.hasWritten() && outcome.catalog().head().isComplete()) {
                     return outcome;
                 }
                 last = outcome.catalog().head().toString();
             } catch (BrokerException e) {
                 last = e.getMessage();
-                if (last.contains("it may have deleted")) {
+                mustRepeatTrim = namesDeletedRecords(last);
+                if (mustRepeatTrim || last.contains("it may have deleted")) {
                     hasAskedOperator = true;
                     quiet.driver().mayBeginAnew(true);
                 }
             }
         }
         throw world.fail("the rounds do not come to rest: " + last, null);
+    }
+
+    /** Records that were deleted before their upload look like a gap if the restore point with the deletion is lost. */
+    private boolean namesDeletedRecords(String refusal) {
+        Matcher gap = GAP.matcher(refusal);
+        return gap.find() && Long.parseLong(gap.group(1)) < startBeforeDamage;
     }
 }
