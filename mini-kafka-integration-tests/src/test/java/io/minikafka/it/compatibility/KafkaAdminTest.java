@@ -2,7 +2,6 @@ package io.minikafka.it.compatibility;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import java.time.Duration;
 import java.util.List;
@@ -79,19 +78,20 @@ final class KafkaAdminTest {
         assertThat(created.numPartitions(name).get()).isEqualTo(2);
         assertThat(created.replicationFactor(name).get()).isEqualTo(1);
         assertThat(created.config(name).get().get("retention.ms").value()).isEqualTo("5000");
+        clients.awaitChangesInApacheKafka();
         assertThat(admin.listTopics().names().get()).contains(name);
 
         admin.createPartitions(Map.of(name, NewPartitions.increaseTo(5))).all().get();
-        // Apache Kafka answers a moment before it shows them.
-        TopicDescription described =
-                await().until(() -> describe(name), grown -> grown.partitions().size() == 5);
-        assertThat(described.partitions()).allSatisfy(partition -> {
+        clients.awaitChangesInApacheKafka();
+        TopicDescription described = describe(name);
+        assertThat(described.partitions()).hasSize(5).allSatisfy(partition -> {
             assertThat(partition.leader().id()).isEqualTo(1);
             assertThat(partition.isr()).hasSize(1);
         });
         assertThat(described.topicId()).isEqualTo(created.topicId(name).get());
 
         admin.deleteTopics(List.of(name)).all().get();
+        clients.awaitChangesInApacheKafka();
         assertFails(admin.describeTopics(List.of(name)).allTopicNames(), UnknownTopicOrPartitionException.class);
     }
 
@@ -151,6 +151,7 @@ final class KafkaAdminTest {
         admin.incrementalAlterConfigs(Map.of(resource, List.of(new AlterConfigOp(entry, operation))))
                 .all()
                 .get();
+        clients.awaitChangesInApacheKafka();
     }
 
     private ConfigEntry config(ConfigResource resource, String name) throws Exception {
@@ -272,6 +273,7 @@ final class KafkaAdminTest {
         String name = KafkaClients.unique("defaults");
 
         create(new NewTopic(name, Optional.empty(), Optional.empty())).get();
+        clients.awaitChangesInApacheKafka();
 
         assertThat(describe(name).partitions()).hasSize(1);
     }

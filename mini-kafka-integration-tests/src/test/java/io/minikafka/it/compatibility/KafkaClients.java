@@ -1,5 +1,7 @@
 package io.minikafka.it.compatibility;
 
+import static org.awaitility.Awaitility.await;
+
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -75,7 +77,30 @@ public final class KafkaClients {
         try (Admin admin = admin()) {
             admin.createTopics(List.of(wanted)).all().get();
         }
+        if (TestedBroker.isApache()) {
+            awaitLeaders(topic);
+        }
         return topic;
+    }
+
+    /** Apache Kafka reports a topic as created before it takes writes. An idempotent producer that comes then may never recover. */
+    private void awaitLeaders(String topic) {
+        try (KafkaConsumer<String, String> consumer = consumer("allow.auto.create.topics=false")) {
+            await().atMost(Duration.ofSeconds(90))
+                    .pollInSameThread()
+                    .until(() ->
+                            !consumer.endOffsets(partitionsOf(consumer, topic)).isEmpty());
+        }
+    }
+
+    /**
+     * Apache Kafka's controller confirms a change before the broker has applied it. The broker applies changes in order, so it has all of
+     * them once it serves a newer topic. Our broker is not waited for, because it has to show a change at once.
+     */
+    void awaitChangesInApacheKafka() throws Exception {
+        if (TestedBroker.isApache()) {
+            topic("marker", 1);
+        }
     }
 
     /** Writes values {@code from} to {@code to}, the last one included, with the value as key. */
@@ -92,10 +117,7 @@ public final class KafkaClients {
     public List<ConsumerRecord<String, String>> read(String topic, int count) {
         List<ConsumerRecord<String, String>> records = new ArrayList<>();
         try (KafkaConsumer<String, String> consumer = consumer()) {
-            List<TopicPartition> partitions = consumer.partitionsFor(topic).stream()
-                    .map(info -> new TopicPartition(info.topic(), info.partition()))
-                    .toList();
-            consumer.assign(partitions);
+            consumer.assign(partitionsOf(consumer, topic));
             long deadline = System.nanoTime() + Duration.ofSeconds(30).toNanos();
             while (records.size() < count) {
                 if (System.nanoTime() > deadline) {
@@ -121,6 +143,12 @@ public final class KafkaClients {
             }
         }
         return values;
+    }
+
+    static List<TopicPartition> partitionsOf(KafkaConsumer<String, String> consumer, String topic) {
+        return consumer.partitionsFor(topic).stream()
+                .map(partition -> new TopicPartition(topic, partition.partition()))
+                .toList();
     }
 
     /** {@code name-0}, {@code name-1} … */

@@ -1,5 +1,6 @@
 package io.minikafka.it.compatibility;
 
+import static io.minikafka.it.compatibility.KafkaClients.partitionsOf;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -122,16 +123,6 @@ record Mirror(String name, Brokers source, Brokers target) {
         }
     }
 
-    /** Apache Kafka reports a topic as created before it takes writes. An idempotent producer that comes then may never recover. */
-    static void awaitLeaders(KafkaClients clients, List<String> topics) {
-        try (KafkaConsumer<String, String> consumer = clients.consumer("allow.auto.create.topics=false")) {
-            for (String topic : topics) {
-                eventually(() -> assertThat(consumer.endOffsets(partitionsOf(consumer, topic)))
-                        .isNotEmpty());
-            }
-        }
-    }
-
     private static long sum(Map<TopicPartition, Long> offsets) {
         return offsets.values().stream().mapToLong(Long::longValue).sum();
     }
@@ -139,11 +130,5 @@ record Mirror(String name, Brokers source, Brokers target) {
     private static KafkaConsumer<String, String> reader(Brokers brokers, String isolation) {
         return brokers.clients()
                 .consumer("isolation.level=" + isolation, "allow.auto.create.topics=false", "fetch.max.wait.ms=20");
-    }
-
-    private static List<TopicPartition> partitionsOf(KafkaConsumer<String, String> consumer, String topic) {
-        return consumer.partitionsFor(topic).stream()
-                .map(partition -> new TopicPartition(topic, partition.partition()))
-                .toList();
     }
 }

@@ -57,7 +57,6 @@ final class MirrorFaultsTest {
 
     private static String topic(String name, int partitions) throws Exception {
         String topic = source.clients().topic(name, partitions);
-        Mirror.awaitLeaders(source.clients(), List.of(topic));
         source.clients().write(topic, 1, 10);
         return topic;
     }
@@ -86,7 +85,7 @@ final class MirrorFaultsTest {
             admin.deleteTopics(List.of(topic)).all().get();
             admin.createTopics(List.of(new NewTopic(topic, 1, (short) 1))).all().get();
         }
-        Mirror.awaitLeaders(source.clients(), List.of(topic));
+        source.clients().awaitChangesInApacheKafka();
         source.clients().write(topic, 101, 130);
 
         awaitStop(mirror);
@@ -147,7 +146,6 @@ final class MirrorFaultsTest {
                         "segment.ms=100",
                         "min.cleanable.dirty.ratio=0.01",
                         "delete.retention.ms=100");
-        Mirror.awaitLeaders(source.clients(), List.of(topic));
         try (KafkaProducer<String, String> producer = source.clients().producer()) {
             producer.send(new ProducerRecord<>(topic, "deleted", "value")).get();
             Mirror mirror = mirrorOf(topic);

@@ -62,7 +62,6 @@ final class MirrorGroupsTest {
 
     private static String topic(String name, int records) throws Exception {
         String topic = source.clients().topic(name, 1);
-        Mirror.awaitLeaders(source.clients(), List.of(topic));
         source.clients().write(topic, 1, records);
         return topic;
     }

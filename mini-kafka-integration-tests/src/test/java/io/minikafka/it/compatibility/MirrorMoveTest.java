@@ -216,7 +216,6 @@ final class MirrorMoveTest {
 
     /** The application is killed, so it may leave a transaction open. It never sees the last records. */
     private void countHalfAtTheSource(String input, String output) throws Exception {
-        Mirror.awaitLeaders(source.clients(), List.of(input, output));
         writeSameKey(source, input);
         try (JavaProcess application = count(source, input, output, "state-at-the-source")) {
             source.clients().readCommitted(output, COUNTED / 2);

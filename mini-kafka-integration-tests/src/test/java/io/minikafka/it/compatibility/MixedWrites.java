@@ -31,7 +31,6 @@ final class MixedWrites implements AutoCloseable {
         compacted = clients.topic(
                 "compacted", 1, "cleanup.policy=compact", "segment.ms=300", "min.cleanable.dirty.ratio=0.01");
         retained = clients.topic("retained", 1, "retention.ms=1000", "segment.ms=300");
-        Mirror.awaitLeaders(clients, List.of(codecs, transactions, compacted, retained));
         producers = CODECS.stream()
                 .map(codec -> clients.producer("compression.type=" + codec))
                 .toList();

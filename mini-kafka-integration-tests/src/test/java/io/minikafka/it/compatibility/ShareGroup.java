@@ -52,6 +52,7 @@ public final class ShareGroup {
                     .all()
                     .get();
         }
+        clients.awaitChangesInApacheKafka();
         return new ShareGroup(clients, topic);
     }
 
