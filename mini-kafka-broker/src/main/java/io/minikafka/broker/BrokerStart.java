@@ -401,7 +401,8 @@ final class BrokerStart {
                         context.clock.millis(),
                         folder.path(),
                         port.connections(),
-                        context.dispatcher.requests())));
+                        context.dispatcher.requests(),
+                        context.securityProblems)));
         if (cluster == null) {
             context.dispatcher.with(new SingleBrokerHandlers(config.brokerId(), registry));
         }

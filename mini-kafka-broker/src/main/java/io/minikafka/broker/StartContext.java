@@ -17,11 +17,14 @@ import io.minikafka.broker.security.Audit;
 import io.minikafka.broker.security.LoginPolicy;
 import io.minikafka.broker.stats.RequestStats;
 import io.minikafka.broker.tls.ClusterKey;
+import io.minikafka.common.api.DescribeBroker;
 import io.netty.util.concurrent.EventExecutor;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Supplier;
 
 /**
  * What the steps of a start share. Each step brings its request handlers and its metrics, and says how to undo it.
@@ -47,6 +50,9 @@ final class StartContext {
 
     /** The steps of the stop that come before the requests in flight are drained. */
     final Teardown beforeDrain = new Teardown();
+
+    /** The sources of the problems that {@code doctor} shows. Any thread may ask them, and they must not block. */
+    final List<Supplier<List<DescribeBroker.SecurityProblem>>> securityProblems = new CopyOnWriteArrayList<>();
 
     final BrokerThreads threads;
     final EventExecutor view;

@@ -12,10 +12,16 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 
 /** The answer to {@code describeBroker}. */
 public record BrokerDescription(
-        BrokerIdentity identity, long startedMs, Path dataDir, OpenConnections connections, RequestStats requests) {
+        BrokerIdentity identity,
+        long startedMs,
+        Path dataDir,
+        OpenConnections connections,
+        RequestStats requests,
+        List<Supplier<List<DescribeBroker.SecurityProblem>>> securityProblems) {
 
     /** Looks at all threads, which is too slow for an event loop. */
     DescribeBroker.Result now() {
@@ -31,7 +37,10 @@ public record BrokerDescription(
                         + System.getProperty("os.arch"),
                 threads(),
                 connections.described(),
-                requests.batchingPauses());
+                requests.batchingPauses(),
+                securityProblems.stream()
+                        .flatMap(source -> source.get().stream())
+                        .toList());
     }
 
     @SuppressWarnings("deprecation") // Java 17 lacks threadId()

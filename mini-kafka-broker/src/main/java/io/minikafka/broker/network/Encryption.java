@@ -30,9 +30,14 @@ public record Encryption(
      * Connections of clients.
      *
      * @param handlers makes the first handler of an encrypted connection
-     * @param userOf the user whose certificate the client has shown
+     * @param userOf the user whose certificate the client at a host has shown; if it throws, the client is refused
      */
-    public record Clients(Function<Channel, SslHandler> handlers, Function<SslHandler, Optional<String>> userOf) {}
+    public record Clients(
+            Function<Channel, SslHandler> handlers, BiFunction<SslHandler, String, Optional<String>> userOf) {
+        public Clients(Function<Channel, SslHandler> handlers, Function<SslHandler, Optional<String>> userOf) {
+            this(handlers, (tls, host) -> userOf.apply(tls));
+        }
+    }
 
     /**
      * Connections of brokers.

@@ -123,7 +123,9 @@ final class ProtocolDetector extends ByteToMessageDecoder implements ServedConne
                                     ctx,
                                     with,
                                     clients.handlers(),
-                                    tls -> clients.userOf().apply(tls).ifPresent(peer::certified)),
+                                    tls -> clients.userOf()
+                                            .apply(tls, peer.initialAccess().host())
+                                            .ifPresent(peer::certified)),
                             () -> refuseTls(ctx, in));
         } else if (from == ClientHello.BROKER) {
             decrypt(ctx, with, with.brokers().orElseThrow().handlers(), tls -> peer.certifiedAsBroker());
@@ -135,7 +137,7 @@ final class ProtocolDetector extends ByteToMessageDecoder implements ServedConne
     /**
      * The bytes inside TLS have a detector of their own.
      *
-     * @param certified runs before it gets the first ones
+     * @param certified runs before it gets the first ones; if it throws, the connection is closed unserved
      */
     private void decrypt(
             ChannelHandlerContext ctx,
@@ -149,7 +151,13 @@ final class ProtocolDetector extends ByteToMessageDecoder implements ServedConne
         tls.handshakeFuture().addListener(done -> {
             if (done.isSuccess()) {
                 usedNanos = System.nanoTime();
-                certified.accept(tls);
+                try {
+                    certified.accept(tls);
+                } catch (RuntimeException e) { // or the client would stay anonymous
+                    inside.refused = true;
+                    peer.closing(e.getMessage());
+                    channel.close();
+                }
             }
         });
         channel.pipeline()

@@ -37,6 +37,8 @@ public final class Audit {
     private static final int MAX_REQUEST_CHARS = 10_000;
     private static final int MAX_NAME_CHARS = 300;
     private static final String OK = "ok";
+    private static final String REFUSED = "refused";
+    private static final String CERTIFICATE = "certificate";
 
     private final InstantSource clock;
     private final LongSupplier nanoTime;
@@ -79,12 +81,40 @@ public final class Audit {
                 () -> line("login", principal, host, result, out -> out.writeStringField("mechanism", mechanism)));
     }
 
+    /** A client has proved who it is with its certificate. */
+    void certificateAccepted(String user, String subject, String host) {
+        String principal = Acl.principal(user);
+        logins.write(
+                List.of(principal, host, CERTIFICATE, subject),
+                () -> line("login", principal, host, OK, out -> writeCertificate(out, subject)));
+    }
+
+    /**
+     * The certificate of a client does not log it in.
+     *
+     * @param subject empty if it has none, or if the client has shown no certificate
+     */
+    public void certificateRefused(String subject, String host, String reason) {
+        String shown = shortened(subject, MAX_NAME_CHARS);
+        failures.write(
+                List.of(shown, host, CERTIFICATE),
+                () -> line("login", "", host, REFUSED, out -> {
+                    writeCertificate(out, shown);
+                    out.writeStringField("reason", shortened(reason, MAX_NAME_CHARS));
+                }));
+    }
+
+    private static void writeCertificate(JsonGenerator out, String subject) throws IOException {
+        out.writeStringField("mechanism", CERTIFICATE);
+        out.writeStringField("subject", subject);
+    }
+
     /** A client may not do what it wants. */
     void refused(String principal, String host, AclOperation operation, ResourceType type, String name) {
         String shown = shortened(name, MAX_NAME_CHARS);
         boolean written = refused.write(
                 List.of(principal, host, operation, type, shown),
-                () -> line("access", principal, host, "refused", out -> {
+                () -> line("access", principal, host, REFUSED, out -> {
                     out.writeStringField("operation", operation.name());
                     out.writeStringField("type", type.name());
                     out.writeStringField("name", shown);

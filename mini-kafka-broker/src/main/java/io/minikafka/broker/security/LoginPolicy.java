@@ -14,10 +14,15 @@ public record LoginPolicy(Authorizer authorizer, boolean isRequired, boolean inC
     /** Everybody may do everything, without a login. */
     public static final LoginPolicy OPEN = new LoginPolicy(Authorizer.OFF, false, true);
 
-    private static final String ANONYMOUS = Acl.USER + "ANONYMOUS";
+    static final String ANONYMOUS = "ANONYMOUS";
 
     public LoginPolicy(Authorizer authorizer, boolean isRequired, boolean inCluster) {
         this(authorizer, isRequired, inCluster, SaslConfig.DEFAULT);
+    }
+
+    /** Whether a certificate or a token may give its holder this name. */
+    static boolean isUserName(String name) {
+        return !name.isBlank() && !name.equals(ANONYMOUS);
     }
 
     /** Whether everybody may do everything, without a login. */
@@ -32,7 +37,7 @@ public record LoginPolicy(Authorizer authorizer, boolean isRequired, boolean inC
 
     /** What a client may do that has not logged in. */
     public Access anonymous(String host) {
-        return new Access(ANONYMOUS, host, authorizer);
+        return new Access(Acl.principal(ANONYMOUS), host, authorizer);
     }
 
     /** What a user may do whose certificate is trusted. */

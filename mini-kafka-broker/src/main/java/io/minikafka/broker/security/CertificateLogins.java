@@ -1,0 +1,112 @@
+package io.minikafka.broker.security;
+
+import io.netty.handler.ssl.SslHandler;
+import java.security.cert.CertificateException;
+import java.security.cert.X509Certificate;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+import javax.net.ssl.SSLPeerUnverifiedException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Decides who a client with a trusted certificate is, on one listener and before its protocol is known. A certificate without a
+ * user name never makes a client anonymous: the client has to log in with SASL, or it is refused.
+ *
+ * <p>Threads: any.
+ */
+public final class CertificateLogins {
+    private static final Logger LOG = LoggerFactory.getLogger(CertificateLogins.class);
+    private static final String NO_NAME = "ssl.principal.mapping.rules gives it no user name";
+
+    private final PrincipalMapping mapping;
+    private final Use use;
+    private final Audit audit;
+    private final AtomicReference<String> lastDoubtful = new AtomicReference<>("");
+
+    /** What a certificate is good for on a listener. */
+    public enum Use {
+        /** It is the only credential, as on an SSL listener. */
+        ONLY_LOGIN,
+        /** It can replace SASL, as on the listener without a name. */
+        OPTIONAL_LOGIN,
+        /** It only opens the connection, as on Kafka's SASL_SSL listeners. */
+        NO_LOGIN;
+
+        public static Use of(boolean isNamedListener, boolean hasSasl) {
+            if (!hasSasl) {
+                return ONLY_LOGIN;
+            }
+            return isNamedListener ? NO_LOGIN : OPTIONAL_LOGIN;
+        }
+    }
+
+    public CertificateLogins(PrincipalMapping mapping, Use use, Audit audit) {
+        this.mapping = mapping;
+        this.use = use;
+        this.audit = audit;
+    }
+
+    /**
+     * Refuses a certificate with which the client could never get a user name. Call it during the handshake, because only then
+     * do clients report a refusal instead of connecting again.
+     */
+    public void check(X509Certificate trusted) throws CertificateException {
+        if (use == Use.ONLY_LOGIN
+                && mapping.nameOf(trusted.getSubjectX500Principal().getName()).isEmpty()) {
+            throw new CertificateException(NO_NAME);
+        }
+    }
+
+    /**
+     * Returns the user of a completed handshake, and audits the login. It is empty if the client is treated like one without a
+     * certificate.
+     *
+     * @throws IllegalStateException if {@link #check} refuses the certificate
+     */
+    public Optional<String> userOf(SslHandler tls, String host) {
+        return use == Use.NO_LOGIN ? Optional.empty() : subjectOf(tls).flatMap(subject -> userOf(subject, host));
+    }
+
+    private static Optional<String> subjectOf(SslHandler tls) {
+        try {
+            return Optional.of(tls.engine().getSession().getPeerPrincipal().getName());
+        } catch (SSLPeerUnverifiedException e) {
+            return Optional.empty();
+        }
+    }
+
+    private Optional<String> userOf(String subject, String host) {
+        Optional<String> user = mapping.nameOf(subject);
+        if (user.isPresent()) {
+            audit.certificateAccepted(user.get(), subject, host);
+            doubt(user.get()).ifPresent(doubt -> warn(subject, "logs in as " + user.get() + doubt));
+            return user;
+        }
+        audit.certificateRefused(subject, host, NO_NAME);
+        if (use == Use.ONLY_LOGIN) {
+            throw new IllegalStateException("the certificate \"" + subject + "\" is refused: " + NO_NAME);
+        }
+        warn(subject, "does not log its client in, which has to use SASL: " + NO_NAME);
+        return user;
+    }
+
+    /** Describes a name that the rules probably give by mistake. */
+    private static Optional<String> doubt(String user) {
+        if (user.equals(FirstUser.NAME)) {
+            return Optional.of(", the name of the initial administrator; check ssl.principal.mapping.rules if that"
+                    + " is not intended");
+        }
+        return user.endsWith("\\") && !user.endsWith("\\\\")
+                ? Optional.of(", because ssl.principal.mapping.rules cuts its name at an escaped character. Other"
+                        + " certificates may get the same name; see"
+                        + " docs/operate/security.md#authenticate-with-client-certificates")
+                : Optional.empty();
+    }
+
+    private void warn(String subject, String text) {
+        if (!lastDoubtful.getAndSet(subject + text).equals(subject + text)) {
+            LOG.warn("The client certificate \"{}\" {}", subject, text);
+        }
+    }
+}
