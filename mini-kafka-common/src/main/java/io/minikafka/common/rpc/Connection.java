@@ -14,6 +14,7 @@ import io.netty.channel.EventLoop;
 import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.channel.socket.nio.NioSocketChannel;
 import io.netty.handler.ssl.SslHandler;
+import io.netty.util.AttributeKey;
 import io.netty.util.concurrent.Future;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
@@ -39,8 +40,11 @@ public final class Connection implements AutoCloseable {
      */
     public static final int FLUSH_AFTER_BYTES = 32 << 10;
 
+    private static final AttributeKey<ReadBuffers> BUFFERS = AttributeKey.valueOf(Connection.class, "buffers");
+
     private final Channel channel;
     private final int maxFrameBytes;
+    private final Transfer transfer;
     private final PendingCalls calls;
     private final BiConsumer<String, JsonObject> onNotification;
     private boolean open = true;
@@ -52,7 +56,8 @@ public final class Connection implements AutoCloseable {
         this.channel = channel;
         var unused = channel.remoteAddress(); // Netty keeps it from now on; a closed socket has none
         this.maxFrameBytes = maxFrameBytes;
-        this.calls = new PendingCalls(channel);
+        this.transfer = new Transfer(channel, channel.attr(BUFFERS).get());
+        this.calls = new PendingCalls(channel, transfer);
         this.onNotification = onNotification;
     }
 
@@ -90,6 +95,7 @@ public final class Connection implements AutoCloseable {
                     @Override
                     protected void initChannel(Channel channel) {
                         ReadBuffers buffers = ReadBuffers.installOn(channel, ReceiveMemory.UNLIMITED);
+                        channel.attr(BUFFERS).set(buffers);
                         if (tls.isPresent()) {
                             buffers.copyFrames();
                             channel.pipeline().addLast(tls.get().handler(channel, address, timeout));
@@ -142,8 +148,9 @@ public final class Connection implements AutoCloseable {
     /**
      * Calls a method. Takes ownership of {@code attachment}.
      *
-     * @param timeout for the answer, in addition to {@link RpcCall#maxWaitMs}. After it the connection is closed, because
-     *     the state of its calls is unknown
+     * @param timeout for the answer, in addition to {@link RpcCall#maxWaitMs}. It begins again while the bytes of a long
+     *     request or answer keep moving, and with each answer to an earlier call. After it the connection is closed, because the
+     *     state of its calls is unknown
      * @return the answer, which the caller closes. Fails with a {@link BrokerException}: the broker's error, {@link
      *     ErrorCode#NETWORK_EXCEPTION} if the connection was closed before the answer, or {@link
      *     ErrorCode#REQUEST_TIMED_OUT}
@@ -230,18 +237,20 @@ public final class Connection implements AutoCloseable {
     /** Flushes at the end of the event loop's current work, so that small requests leave with one system call. */
     private void flushSoon() {
         if (bytesSinceFlush >= FLUSH_AFTER_BYTES) {
-            bytesSinceFlush = 0;
-            channel.flush();
+            flush();
         } else if (!flushDue) {
             flushDue = true;
-            channel.eventLoop().execute(this::flush);
+            channel.eventLoop().execute(() -> {
+                flushDue = false;
+                flush();
+            });
         }
     }
 
     private void flush() {
-        flushDue = false;
         bytesSinceFlush = 0;
         channel.flush();
+        transfer.checkUnsent();
     }
 
     private void failAll(BrokerException cause) {
@@ -265,6 +274,7 @@ public final class Connection implements AutoCloseable {
 
         @Override
         protected void channelRead0(ChannelHandlerContext ctx, Frame frame) {
+            transfer.frameArrived();
             try (frame) {
                 RpcReply reply = RpcReply.read(frame);
                 if (reply.isNotification()) {
@@ -278,6 +288,11 @@ public final class Connection implements AutoCloseable {
                     ctx.close();
                 }
             }
+        }
+
+        @Override
+        public void channelReadComplete(ChannelHandlerContext ctx) {
+            transfer.readComplete();
         }
 
         @Override

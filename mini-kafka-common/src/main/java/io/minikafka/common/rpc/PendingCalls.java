@@ -16,18 +16,21 @@ import org.slf4j.LoggerFactory;
 final class PendingCalls {
     private static final Logger LOG = LoggerFactory.getLogger(PendingCalls.class);
     private static final long SILENCE_NANOS = TimeUnit.SECONDS.toNanos(1);
-    private static final long MAX_TIMEOUT_NANOS = Long.MAX_VALUE / 2; // so that waits can be added
 
     private final Channel channel;
+    private final Transfer transfer;
     private final Map<Long, PendingCall<?>> byId = new HashMap<>();
     private LongConsumer onSilence = waitedNanos -> {};
     private long lastId;
+    private long highestAnsweredId;
+    private long answeredNanos = System.nanoTime();
     private boolean timedOut;
     private boolean throttled; // whether it ever was
     private long throttledUntilNanos;
 
-    PendingCalls(Channel channel) {
+    PendingCalls(Channel channel, Transfer transfer) {
         this.channel = channel;
+        this.transfer = transfer;
     }
 
     void onSilence(LongConsumer listener) {
@@ -42,14 +45,15 @@ final class PendingCalls {
     void add(long id, PendingCall<?> call) {
         byId.put(id, call);
         long waitNanos = TimeUnit.MILLISECONDS.toNanos(call.request.maxWaitMs());
-        long timeoutNanos = Math.min(MAX_TIMEOUT_NANOS, TimeUnit.NANOSECONDS.convert(call.timeout));
-        startTimer(call, id, waitNanos + SILENCE_NANOS, waitNanos + timeoutNanos);
+        startTimer(call, id, waitNanos + SILENCE_NANOS, waitNanos + call.timeoutNanos());
     }
 
     /** Ignores the answer if its call has failed. */
     void answer(long id, RpcReply reply, Frame frame) {
         PendingCall<?> call = byId.remove(id);
         if (call != null) {
+            highestAnsweredId = Math.max(highestAnsweredId, id);
+            answeredNanos = System.nanoTime();
             call.answer(reply, frame);
         }
         long throttleMs = reply.throttleTimeMs();
@@ -91,17 +95,40 @@ final class PendingCalls {
         if (throttledNanos > 0) {
             long moreNanos = Math.max(SILENCE_NANOS, untilTimeoutNanos);
             startTimer(call, id, throttledNanos + SILENCE_NANOS, throttledNanos + moreNanos);
-        } else if (untilTimeoutNanos > 0) {
-            long waitedNanos = call.waitedNanos;
-            startTimer(call, id, SILENCE_NANOS, untilTimeoutNanos);
-            onSilence.accept(waitedNanos);
+            return;
+        }
+        long waitedNanos = call.waitedNanos;
+        if (waitedNanos >= TimeUnit.MILLISECONDS.toNanos(call.request.maxWaitMs()) + call.timeoutNanos()) {
+            call.lastIdInTime = Math.min(call.lastIdInTime, lastId);
+        }
+        long stalledNanos = stalledNanos(call, id);
+        long leftNanos = Math.max(untilTimeoutNanos, call.timeoutNanos() - stalledNanos);
+        if (leftNanos > 0) {
+            startTimer(call, id, SILENCE_NANOS, leftNanos);
+            if (stalledNanos >= SILENCE_NANOS) {
+                onSilence.accept(waitedNanos);
+            }
         } else if (byId.remove(id) != null) {
             timedOut = true;
             call.fail(new BrokerException(
                     ErrorCode.REQUEST_TIMED_OUT,
                     call.request.methodName() + " was not answered by " + channel.remoteAddress() + " within "
-                            + TimeUnit.NANOSECONDS.toMillis(call.waitedNanos) + " ms"));
+                            + TimeUnit.NANOSECONDS.toMillis(waitedNanos) + " ms"));
             channel.close();
         }
+    }
+
+    /**
+     * For how long nothing has moved that the call may be waiting for: the bytes of a long message, or the answers to earlier calls.
+     * Once a call is answered that was sent when this one was overdue, it is not the network that holds this one up.
+     */
+    private long stalledNanos(PendingCall<?> call, long id) {
+        if (highestAnsweredId > call.lastIdInTime) {
+            return Long.MAX_VALUE;
+        }
+        long progressNanos = transfer.progressNanos();
+        long nowNanos = System.nanoTime();
+        long sinceAnswerNanos = highestAnsweredId < id ? nowNanos - answeredNanos : Long.MAX_VALUE;
+        return Math.min(nowNanos - progressNanos, sinceAnswerNanos);
     }
 }
