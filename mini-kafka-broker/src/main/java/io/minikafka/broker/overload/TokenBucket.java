@@ -17,10 +17,17 @@ public final class TokenBucket {
     private static final long MAX_DEBT_NANOS = Long.MAX_VALUE / 4;
 
     private final double nanosPerToken;
+    private final long maxDebtNanos;
     private final AtomicLong emptyAtNanos;
 
     /** @param tokensPerSecond {@link Long#MAX_VALUE} for no limit; with 0, a debt is never paid */
     public TokenBucket(double tokensPerSecond, long nowNanos) {
+        this(tokensPerSecond, MAX_DEBT_NANOS, nowNanos);
+    }
+
+    /** For callers that may go on before they have paid. A debt beyond {@code maxDebtNanos} is forgiven. */
+    public TokenBucket(double tokensPerSecond, long maxDebtNanos, long nowNanos) {
+        this.maxDebtNanos = Math.min(maxDebtNanos, MAX_DEBT_NANOS);
         this.nanosPerToken = TimeUnit.SECONDS.toNanos(1) / tokensPerSecond;
         this.emptyAtNanos = new AtomicLong(nowNanos - BURST_NANOS);
     }
@@ -32,7 +39,7 @@ public final class TokenBucket {
         long debtNanos;
         do {
             before = emptyAtNanos.get();
-            debtNanos = Math.min(Math.max(before - nowNanos, -BURST_NANOS) + costNanos, MAX_DEBT_NANOS);
+            debtNanos = Math.min(Math.max(before - nowNanos, -BURST_NANOS) + costNanos, maxDebtNanos);
         } while (!emptyAtNanos.compareAndSet(before, nowNanos + debtNanos));
         return Math.max(0, debtNanos);
     }

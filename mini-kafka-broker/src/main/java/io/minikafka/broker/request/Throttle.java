@@ -17,6 +17,9 @@ final class Throttle {
     /** With more in requests that wait, the connection is not read. Those of consumers are short, so their heartbeats pass. */
     private static final long MAX_WAITING_BYTES = 64 << 10;
 
+    /** As in Apache Kafka, {@code request_percentage} delays no request for longer. So whoever sets it too low can still undo that. */
+    private static final long MAX_TIME_DELAY_NANOS = TimeUnit.SECONDS.toNanos(1);
+
     private final Client client;
     private final Quotas quotas;
     private final Deque<Waiting> waiting = new ArrayDeque<>();
@@ -26,12 +29,14 @@ final class Throttle {
             unwritten; // for records in JSON, whose size is known when they are written; null without a limit
     private boolean goesOn; // a task will serve what waits
     private boolean ended;
+    private long delayedSinceNanos; // when a request that quotas can delay was last served or answered
 
     private record Waiting(String clientId, Throttling throttling, long bytes, Runnable serving) {}
 
     Throttle(Client client, Quotas quotas) {
         this.client = client;
         this.quotas = quotas;
+        this.delayedSinceNanos = quotas.nanos();
     }
 
     /** Whether the connection may be read. */
@@ -94,13 +99,19 @@ final class Throttle {
         ended = false;
     }
 
+    /** The request has to be served if the result is 0. */
     private long waitNanos(String clientId, Throttling throttling) {
         update(clientId);
         long now = quotas.nanos();
         TokenBucket bytes = throttling == Throttling.BYTES_IN
                 ? limits.produced
                 : throttling == Throttling.BYTES_OUT ? limits.consumed : null;
-        return Math.max(use(bytes, 0, now), use(limits.loopNanos, 0, now));
+        long forTime = Math.min(use(limits.loopNanos, 0, now), MAX_TIME_DELAY_NANOS - (now - delayedSinceNanos));
+        long waitNanos = Math.max(use(bytes, 0, now), forTime);
+        if (waitNanos == 0) {
+            delayedSinceNanos = now;
+        }
+        return waitNanos;
     }
 
     private void update(String clientId) {
@@ -130,7 +141,10 @@ final class Throttle {
         }
         unwritten = throttling == Throttling.BYTES_OUT && regions.isEmpty() ? limits.consumed : null;
         long loopNanos = client.loopShare().neededNanos(limits.loopNanos);
-        waitNanos = Math.max(waitNanos, use(limits.loopNanos, loopNanos, now));
+        waitNanos = Math.max(waitNanos, Math.min(use(limits.loopNanos, loopNanos, now), MAX_TIME_DELAY_NANOS));
+        if (throttling != Throttling.NEVER) {
+            delayedSinceNanos = now;
+        }
         if (waitNanos > 0) {
             quotas.throttled();
         }

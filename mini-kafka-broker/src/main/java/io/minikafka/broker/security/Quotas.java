@@ -28,6 +28,9 @@ public final class Quotas {
     /** One percent of the time of an event loop, each second. */
     private static final double PERCENT_IN_NANOS = TimeUnit.SECONDS.toNanos(1) / 100.0;
 
+    /** The delay for time is capped, so a debt can grow without end. Apache Kafka forgets it after its 11 windows of a second. */
+    private static final long MAX_TIME_DEBT_NANOS = TimeUnit.SECONDS.toNanos(11);
+
     private record Key(String quota, QuotaEntity entity) {}
 
     /** The quotas at one moment, and what clients have used of them. */
@@ -50,12 +53,12 @@ public final class Quotas {
             this.user = user;
             this.clientId = clientId;
             this.alias = alias;
-            this.produced = bucket(QuotaEntity.PRODUCER_BYTE_RATE, 1, nowNanos);
-            this.consumed = bucket(QuotaEntity.CONSUMER_BYTE_RATE, 1, nowNanos);
-            this.loopNanos = bucket(QuotaEntity.REQUEST_PERCENTAGE, PERCENT_IN_NANOS, nowNanos);
+            this.produced = bucket(QuotaEntity.PRODUCER_BYTE_RATE, 1, Long.MAX_VALUE, nowNanos);
+            this.consumed = bucket(QuotaEntity.CONSUMER_BYTE_RATE, 1, Long.MAX_VALUE, nowNanos);
+            this.loopNanos = bucket(QuotaEntity.REQUEST_PERCENTAGE, PERCENT_IN_NANOS, MAX_TIME_DEBT_NANOS, nowNanos);
         }
 
-        private TokenBucket bucket(String quota, double unit, long nowNanos) {
+        private TokenBucket bucket(String quota, double unit, long maxDebtNanos, long nowNanos) {
             return Stream.of(
                             new QuotaEntity(user, alias),
                             new QuotaEntity(user, clientId),
@@ -78,7 +81,7 @@ public final class Quotas {
                                 entity.user() == null ? null : user, entity.clientId() == null ? null : id);
                         double rate = rates.quotas.get(entity).get(quota) * unit;
                         return rates.buckets.computeIfAbsent(
-                                new Key(quota, own), key -> new TokenBucket(rate, nowNanos));
+                                new Key(quota, own), key -> new TokenBucket(rate, maxDebtNanos, nowNanos));
                     })
                     .orElse(null);
         }

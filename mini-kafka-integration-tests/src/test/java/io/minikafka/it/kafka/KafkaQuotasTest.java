@@ -19,6 +19,7 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.Metric;
 import org.apache.kafka.common.quota.ClientQuotaAlteration;
 import org.apache.kafka.common.quota.ClientQuotaEntity;
+import org.apache.kafka.common.quota.ClientQuotaFilter;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.junit.jupiter.api.Tag;
@@ -114,6 +115,51 @@ final class KafkaQuotasTest extends KafkaTestBase {
             assertThat(Duration.ofNanos(System.nanoTime() - start)).isGreaterThan(Duration.ofMillis(1700));
             assertThat(throttleMs(consumer.metrics().values(), "fetch-throttle-time-max"))
                     .isPositive();
+        }
+    }
+
+    @Test
+    void aQuotaOfTimeDelaysARequestByASecondAtMost() throws ExecutionException, InterruptedException, IOException {
+        limit("hasty", "request_percentage", 0.000_001);
+        try (RawClient client = new RawClient(broker().address())) {
+            client.call("apiVersions", "{\"client\":{\"name\":\"hasty\"}}").result();
+            client.call("describeQuotas", "{}").result();
+            client.call("describeQuotas", "{}").result(); // the first one whose time counts
+            long start = System.nanoTime();
+
+            int throttleMs = client.call("describeQuotas", "{}")
+                    .result()
+                    .path("throttleTimeMs")
+                    .asInt();
+
+            assertThat(throttleMs).isEqualTo(1000);
+            assertThat(Duration.ofNanos(System.nanoTime() - start)).isGreaterThan(Duration.ofMillis(200));
+        }
+    }
+
+    @Test
+    @Tag("slow")
+    void aTinyDefaultQuotaOfTimeCanBeUndone() throws ExecutionException, InterruptedException {
+        limit(null, "request_percentage", 0.001);
+        ClientQuotaEntity others = new ClientQuotaEntity(Collections.singletonMap(ClientQuotaEntity.CLIENT_ID, null));
+
+        try (Admin admin = Admin.create(Map.of(
+                "bootstrap.servers",
+                bootstrapServers(),
+                "request.timeout.ms",
+                20_000,
+                "default.api.timeout.ms",
+                20_000))) {
+            admin.listTopics().names().get();
+            admin.alterClientQuotas(List.of(new ClientQuotaAlteration(
+                            others, List.of(new ClientQuotaAlteration.Op("request_percentage", null)))))
+                    .all()
+                    .get();
+
+            assertThat(admin.describeClientQuotas(ClientQuotaFilter.all())
+                            .entities()
+                            .get())
+                    .isEmpty();
         }
     }
 
