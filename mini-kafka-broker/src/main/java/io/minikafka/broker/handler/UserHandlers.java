@@ -44,9 +44,19 @@ public final class UserHandlers implements HandlerSet {
 
     private final Users users;
     private final Map<String, ConfiguredUser> configured;
+    private final boolean hasExternalUsers;
 
     /** @param configured the users of this broker's listeners, in the order of their names */
     public UserHandlers(Users users, Map<String, ConfiguredUser> configured) {
+        this(users, configured, false);
+    }
+
+    /**
+     * @param configured the users of this broker's listeners, in the order of their names
+     * @param hasExternalUsers whether certificates or an identity provider can name users
+     */
+    public UserHandlers(Users users, Map<String, ConfiguredUser> configured, boolean hasExternalUsers) {
+        this.hasExternalUsers = hasExternalUsers;
         this.users = users;
         this.configured = configured;
     }
@@ -98,7 +108,7 @@ public final class UserHandlers implements HandlerSet {
                 .sorted(Comparator.comparing(UserImage::name))
                 .map(user -> user(user, image))
                 .toList();
-        exchange.reply(new DescribeUsers.Result(stored, List.copyOf(configured.values())));
+        exchange.reply(new DescribeUsers.Result(stored, List.copyOf(configured.values()), hasExternalUsers));
     }
 
     private static DescribeUsers.User user(UserImage user, SecurityImage image) {
