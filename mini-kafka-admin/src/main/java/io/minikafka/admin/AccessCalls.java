@@ -4,6 +4,7 @@ import io.minikafka.common.acl.Acl;
 import io.minikafka.common.acl.AclFilter;
 import io.minikafka.common.acl.AclOperation;
 import io.minikafka.common.acl.ResourceType;
+import io.minikafka.common.acl.UserNames;
 import io.minikafka.common.api.AlterQuotas;
 import io.minikafka.common.api.CreateAcls;
 import io.minikafka.common.api.DeleteAcls;
@@ -43,7 +44,7 @@ final class AccessCalls {
     CompletableFuture<AccessDecision> explain(String user, AclOperation operation, ResourceType type, String name) {
         return calls.call(
                         "explaining what " + user + " may do",
-                        new ExplainAccess.Request(Acl.principal(user), Acl.ANY, operation, type, name))
+                        new ExplainAccess.Request(Acl.principal(UserNames.read(user)), Acl.ANY, operation, type, name))
                 .thenApply(AccessDecision::new);
     }
 

@@ -5,6 +5,7 @@ import io.minikafka.cli.terminal.TextTable;
 import io.minikafka.common.acl.Acl;
 import io.minikafka.common.acl.AclPermission;
 import io.minikafka.common.acl.PatternType;
+import io.minikafka.common.acl.UserNames;
 import io.minikafka.common.api.Acls;
 import java.util.List;
 
@@ -17,6 +18,11 @@ final class AclText {
         return acl.name + (acl.pattern == PatternType.PREFIXED ? Acl.ANY : "");
     }
 
+    /** The user as {@code acls add} takes it. */
+    static String user(Acl acl) {
+        return UserNames.write(UserNames.read(acl.principal));
+    }
+
     static void print(Streams streams, List<Acl> acls, boolean json) {
         if (json) {
             acls.forEach(acl -> streams.out().json(out -> Acls.write(out, acl)));
@@ -25,7 +31,7 @@ final class AclText {
         } else {
             TextTable table = new TextTable("USER", "FROM", "", "OPERATION", "TYPE", "NAME");
             acls.forEach(acl -> table.row(
-                    acl.principal.replaceFirst("^" + Acl.USER, ""),
+                    user(acl),
                     acl.host,
                     acl.permission == AclPermission.ALLOW ? "may" : "must not",
                     Permission.text(acl.operation),

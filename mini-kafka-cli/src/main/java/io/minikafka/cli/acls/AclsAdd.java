@@ -18,7 +18,7 @@ import picocli.CommandLine.Option;
         name = "add",
         description = "Adds an ACL that allows or denies an operation. A deny ACL overrides all allow ACLs. A "
                 + "resource name that ends with * matches all names with that prefix. There are no other wildcards, "
-                + "and a topic name that can match no topic is refused.",
+                + "and a name that can match no topic or no user is refused.",
         footer = "Example: mini-kafka acls add ann read 'orders*'")
 public final class AclsAdd implements Callable<Integer> {
     private final Streams streams;
@@ -32,7 +32,10 @@ public final class AclsAdd implements Callable<Integer> {
     @Option(names = "--deny", description = "Denies the operation.")
     private boolean deny;
 
-    @Option(names = "--force", description = "Accepts a name that can match no topic, for a future schema subject.")
+    @Option(
+            names = "--force",
+            description =
+                    "Accepts a name that can match no topic, for a future schema subject, and an unusual user name.")
     private boolean force;
 
     public AclsAdd(Streams streams) {
@@ -49,12 +52,14 @@ public final class AclsAdd implements Callable<Integer> {
                 permission.type(),
                 permission.name());
         try (Session session = new Session(common)) {
+            KnownUsers users = new KnownUsers(session);
             if (!force) {
+                users.check(permission.user());
                 new AclNames(session).check(acl);
             }
             AclText.print(streams, session.call(new CreateAcls.Request(List.of(acl))).acls, common.json());
             AclNames.warn(streams, acl);
-            permission.warnIfUnknown(session, streams);
+            users.warn(streams, permission.user());
         }
         return ExitCode.OK;
     }

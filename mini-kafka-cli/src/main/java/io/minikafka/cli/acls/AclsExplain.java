@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 
 /** {@code acls explain}. */
 @Command(
@@ -24,6 +25,9 @@ public final class AclsExplain implements Callable<Integer> {
     @Mixin
     private Permission permission;
 
+    @Option(names = "--force", description = "Accepts an unusual user name, such as one with a *.")
+    private boolean force;
+
     public AclsExplain(Streams streams) {
         this.streams = streams;
     }
@@ -37,8 +41,12 @@ public final class AclsExplain implements Callable<Integer> {
                 permission.type(),
                 permission.name());
         try (Session session = new Session(common)) {
+            KnownUsers users = new KnownUsers(session);
+            if (!force) {
+                users.check(permission.user());
+            }
             ExplainAccess.Result answer = session.call(question);
-            permission.warnIfUnknown(session, streams);
+            users.warn(streams, permission.user());
             if (common.json()) {
                 streams.out().json(answer);
             } else {

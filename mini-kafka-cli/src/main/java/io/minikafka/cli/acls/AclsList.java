@@ -3,15 +3,18 @@ package io.minikafka.cli.acls;
 import io.minikafka.cli.connection.CommonOptions;
 import io.minikafka.cli.connection.Session;
 import io.minikafka.cli.failure.ExitCode;
+import io.minikafka.cli.terminal.SafeText;
 import io.minikafka.cli.terminal.Streams;
 import io.minikafka.common.acl.Acl;
 import io.minikafka.common.acl.AclFilter;
 import io.minikafka.common.acl.PatternMatch;
 import io.minikafka.common.acl.ResourceType;
+import io.minikafka.common.acl.UserNames;
 import io.minikafka.common.api.DescribeAcls;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -36,21 +39,35 @@ public final class AclsList implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        AclFilter filter = new AclFilter(
-                topic == null ? Optional.empty() : Optional.of(ResourceType.TOPIC),
-                PatternMatch.MATCH,
-                Optional.ofNullable(topic),
-                Optional.ofNullable(user).map(Acl::principal),
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty());
         try (Session session = new Session(common)) {
-            List<Acl> acls = session.call(new DescribeAcls.Request(filter)).acls;
+            Stream<Optional<String>> principals = user == null
+                    ? Stream.of(Optional.empty())
+                    : KnownUsers.meanings(user).stream().map(name -> Optional.of(Acl.principal(name)));
+            List<Acl> acls = principals
+                    .flatMap(principal -> session.call(new DescribeAcls.Request(filter(principal))).acls.stream())
+                    .toList();
             AclText.print(streams, acls, common.json());
             if (!common.json()) {
                 acls.forEach(acl -> AclNames.warn(streams, acl));
+                KnownUsers users = new KnownUsers(session);
+                acls.stream()
+                        .map(acl -> UserNames.read(acl.principal))
+                        .distinct()
+                        .flatMap(name -> users.mistake(name).stream())
+                        .forEach(mistake -> streams.err().println(SafeText.of(mistake)));
             }
         }
         return ExitCode.OK;
+    }
+
+    private AclFilter filter(Optional<String> principal) {
+        return new AclFilter(
+                topic == null ? Optional.empty() : Optional.of(ResourceType.TOPIC),
+                PatternMatch.MATCH,
+                Optional.ofNullable(topic),
+                principal,
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty());
     }
 }

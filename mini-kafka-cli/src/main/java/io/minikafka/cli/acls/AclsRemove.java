@@ -11,6 +11,7 @@ import io.minikafka.common.acl.Acl;
 import io.minikafka.common.acl.AclFilter;
 import io.minikafka.common.acl.AclPermission;
 import io.minikafka.common.acl.PatternType;
+import io.minikafka.common.acl.ResourceType;
 import io.minikafka.common.api.DeleteAcls;
 import io.minikafka.common.api.DescribeAcls;
 import java.util.List;
@@ -53,25 +54,29 @@ public final class AclsRemove implements Callable<Integer> {
         this.streams = streams;
     }
 
-    /** The command line that removes exactly this topic ACL. */
+    /** The command line that removes exactly this ACL. */
     public static String commandFor(Acl acl) {
-        String user = acl.principal.substring(Acl.USER.length());
+        String user = AclText.user(acl);
+        String name = ShellWord.of(AclText.name(acl));
+        boolean isTopic = acl.type == ResourceType.TOPIC;
         return "mini-kafka acls remove --" + Permission.text(acl.permission)
                 + (acl.pattern == PatternType.LITERAL && acl.name.endsWith(Acl.ANY) ? " --literal" : "")
                 + (acl.host.equals(Acl.ANY) ? "" : " --host " + ShellWord.of(acl.host))
-                + (user.startsWith("-") || acl.name.startsWith("-") ? " -- " : " ")
-                + ShellWord.of(user) + " " + Permission.text(acl.operation) + " " + ShellWord.of(AclText.name(acl));
+                + (isTopic
+                        ? ""
+                        : " --" + Permission.text(acl.type) + (acl.type == ResourceType.CLUSTER ? "" : "=" + name))
+                + (user.startsWith("-") || (isTopic && acl.name.startsWith("-")) ? " -- " : " ")
+                + ShellWord.of(user) + " " + Permission.text(acl.operation) + (isTopic ? " " + name : "");
     }
 
     @Override
     public Integer call() {
-        boolean namesKind = allow || deny;
-        List<AclFilter> named = Stream.of(AclPermission.values())
-                .filter(kind -> !namesKind || (kind == AclPermission.ALLOW ? allow : deny))
-                .map(kind -> AclFilter.of(acl(kind)))
-                .toList();
+        List<AclFilter> usual = filters(permission.user()); // checks the arguments before it connects
         try (Session session = new Session(common)) {
-            List<AclFilter> filters = namesKind ? named : List.of(AclFilter.of(onlyOne(find(session, named))));
+            String user = KnownUsers.owner(
+                    permission.userText(), name -> !find(session, filters(name)).isEmpty());
+            List<AclFilter> named = user.equals(permission.user()) ? usual : filters(user);
+            List<AclFilter> filters = allow || deny ? named : List.of(AclFilter.of(onlyOne(find(session, named))));
             List<Acl> removed = confirmation.isDryRun() ? find(session, filters) : remove(session, filters);
             if (removed.isEmpty()) {
                 throw notFound();
@@ -84,10 +89,17 @@ public final class AclsRemove implements Callable<Integer> {
         return ExitCode.OK;
     }
 
-    private Acl acl(AclPermission kind) {
+    private List<AclFilter> filters(String user) {
+        return Stream.of(AclPermission.values())
+                .filter(kind -> allow == deny || (kind == AclPermission.ALLOW ? allow : deny))
+                .map(kind -> AclFilter.of(acl(user, kind)))
+                .toList();
+    }
+
+    private Acl acl(String user, AclPermission kind) {
         Acl acl = Acl.of(
                 kind,
-                permission.principal(),
+                Acl.principal(user),
                 permission.host(),
                 permission.operation(),
                 permission.type(),
@@ -111,7 +123,7 @@ public final class AclsRemove implements Callable<Integer> {
     }
 
     private CliException notFound() {
-        boolean isPrefix = acl(AclPermission.ALLOW).pattern == PatternType.PREFIXED;
+        boolean isPrefix = acl(permission.user(), AclPermission.ALLOW).pattern == PatternType.PREFIXED;
         return new CliException(
                 ExitCode.NOT_FOUND,
                 "there is no such ACL",

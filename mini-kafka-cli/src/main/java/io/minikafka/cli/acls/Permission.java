@@ -1,25 +1,20 @@
 package io.minikafka.cli.acls;
 
-import io.minikafka.cli.connection.Session;
 import io.minikafka.cli.failure.CliException;
-import io.minikafka.cli.terminal.SafeText;
-import io.minikafka.cli.terminal.Streams;
 import io.minikafka.common.acl.Acl;
 import io.minikafka.common.acl.AclOperation;
 import io.minikafka.common.acl.ResourceType;
-import io.minikafka.common.api.DescribeUsers;
-import io.minikafka.common.config.Nearest;
+import io.minikafka.common.acl.UserNames;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** Who does what with which resource: {@code ann read orders}. */
 final class Permission {
-    @Parameters(index = "0", paramLabel = "USER", description = "The user; '*' means all users.")
+    @Parameters(index = "0", paramLabel = "USER", description = "The user, as NAME or User:NAME; '*' means all users.")
     private String user;
 
     @Parameters(
@@ -54,25 +49,21 @@ final class Permission {
                     "Applies to connections from this address. Default: ${DEFAULT-VALUE}, which means all addresses.")
     private String host;
 
+    /** As it was typed. */
+    String userText() {
+        return user;
+    }
+
+    String user() {
+        return UserNames.read(user);
+    }
+
     String principal() {
-        return Acl.principal(user);
+        return Acl.principal(user());
     }
 
     String host() {
         return host;
-    }
-
-    /** Warns of a mistyped name. Users whom a certificate or an identity provider names are not known either. */
-    void warnIfUnknown(Session session, Streams streams) {
-        DescribeUsers.Result all = session.call(new DescribeUsers.Request());
-        List<String> known = Stream.concat(
-                        all.users.stream().map(each -> each.name),
-                        all.configuredUsers.stream().map(each -> each.name))
-                .toList();
-        if (!user.equals(Acl.ANY) && !known.isEmpty() && !known.contains(user)) {
-            String hint = Nearest.hint(user, known, "mini-kafka users list shows all users");
-            streams.err().println(SafeText.of("there is no user " + user + "; " + hint));
-        }
     }
 
     AclOperation operation() {

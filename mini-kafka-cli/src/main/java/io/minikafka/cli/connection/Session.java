@@ -83,6 +83,20 @@ public final class Session implements AutoCloseable {
         }
     }
 
+    /** As {@link #call}, for an extra check. Empty if this user may not ask, or if the broker lacks the method or its feature. */
+    public <R> Optional<R> getIfServed(RpcCall<R> request) {
+        try {
+            return getIfAllowed(calling(request));
+        } catch (CliException e) {
+            if (e.getCause() instanceof BrokerException refusal
+                    && (refusal.code() == ErrorCode.METHOD_NOT_FOUND
+                            || refusal.code() == ErrorCode.SECURITY_DISABLED)) {
+                return Optional.empty();
+            }
+            throw e;
+        }
+    }
+
     /** The client asks again and again, but the user should hear soon if nobody can do what he wants. */
     private <T> T await(CompletableFuture<T> future) {
         while (!isDoneSoon(future)) {

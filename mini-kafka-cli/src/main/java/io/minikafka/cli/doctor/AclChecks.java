@@ -2,15 +2,18 @@ package io.minikafka.cli.doctor;
 
 import io.minikafka.cli.acls.AclNames;
 import io.minikafka.cli.acls.AclsRemove;
+import io.minikafka.cli.acls.KnownUsers;
 import io.minikafka.cli.connection.Session;
 import io.minikafka.cli.failure.CliException;
 import io.minikafka.common.acl.Acl;
 import io.minikafka.common.acl.AclFilter;
 import io.minikafka.common.acl.AclPermission;
 import io.minikafka.common.acl.PatternType;
+import io.minikafka.common.acl.UserNames;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Looks for stored ACLs that match nothing. Kafka's tools, mirrors and older releases can add them. */
 final class AclChecks {
@@ -20,9 +23,15 @@ final class AclChecks {
 
     static List<Finding> findings(Session session) {
         try {
+            AclNames names = new AclNames(session);
+            KnownUsers users = new KnownUsers(session);
             return session.get(session.admin().listAcls(AclFilter.ALL)).stream()
-                    .filter(new AclNames(session)::matchesNothing)
-                    .map(AclChecks::finding)
+                    .flatMap(acl -> Stream.concat(
+                            Stream.of(acl).filter(names::matchesNothing).map(AclChecks::withoutTopic),
+                            users
+                                    .mistake(UserNames.read(acl.principal))
+                                    .map(mistake -> withoutUser(acl, mistake))
+                                    .stream()))
                     .toList();
         } catch (CliException e) {
             return e.getCause() instanceof BrokerException refusal && refusal.code() == ErrorCode.SECURITY_DISABLED
@@ -31,7 +40,16 @@ final class AclChecks {
         }
     }
 
-    private static Finding finding(Acl acl) {
+    private static Finding withoutUser(Acl acl, String mistake) {
+        return Finding.warn(
+                CHECK,
+                "the user of " + (acl.permission == AclPermission.DENY ? "a deny" : "an allow") + " ACL seems wrong: "
+                        + mistake,
+                "unless a user has exactly this name, add an ACL for each user who was meant, then run: "
+                        + AclsRemove.commandFor(acl));
+    }
+
+    private static Finding withoutTopic(Acl acl) {
         String effect = acl.permission == AclPermission.DENY
                 ? "a deny ACL of " + acl.principal + " protects nothing"
                 : "an allow ACL of " + acl.principal + " grants nothing";

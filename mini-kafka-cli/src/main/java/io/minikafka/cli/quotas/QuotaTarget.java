@@ -1,10 +1,12 @@
 package io.minikafka.cli.quotas;
 
+import io.minikafka.cli.acls.KnownUsers;
 import io.minikafka.cli.connection.CommonOptions;
 import io.minikafka.cli.connection.Session;
 import io.minikafka.cli.failure.CliException;
 import io.minikafka.cli.failure.Failures;
 import io.minikafka.cli.terminal.Streams;
+import io.minikafka.common.acl.UserNames;
 import io.minikafka.common.api.AlterQuotas;
 import io.minikafka.common.api.DescribeQuotas;
 import java.util.List;
@@ -21,7 +23,8 @@ final class QuotaTarget {
     @Option(
             names = "--user",
             paramLabel = "USER",
-            description = "Selects the quota of this user; '*' is the default for users without their own quota.")
+            description =
+                    "Selects the quota of this user, as NAME or User:NAME; '*' is the default for users without their own quota.")
     private String user;
 
     @Option(
@@ -31,11 +34,27 @@ final class QuotaTarget {
                     + "default for client ids without their own quota.")
     private String clientId;
 
-    AlterQuotas.Change change(Map<String, Double> set, List<String> remove) {
+    void require() {
         if (user == null && clientId == null) {
             throw CliException.usage("it is not clear whom the quota limits", "add --user, --client-id or both");
         }
-        return new AlterQuotas.Change(name(user), name(clientId), set, remove);
+    }
+
+    Optional<String> user() {
+        return Optional.ofNullable(user).map(UserNames::read);
+    }
+
+    AlterQuotas.Change setting(Map<String, Double> limits) {
+        return new AlterQuotas.Change(stored(user()), storedClientId(), limits, List.of());
+    }
+
+    AlterQuotas.Change removing(Session session, List<String> quotas) {
+        Optional<String> owner = Optional.ofNullable(user)
+                .map(text -> KnownUsers.owner(
+                        text,
+                        name -> find(session, stored(Optional.of(name)), storedClientId()).stream()
+                                .anyMatch(found -> quotas.stream().anyMatch(found.values::containsKey))));
+        return new AlterQuotas.Change(stored(owner), storedClientId(), Map.of(), quotas);
     }
 
     /** For a question to the user. */
@@ -47,13 +66,13 @@ final class QuotaTarget {
     }
 
     /** Prints the quotas that are left for the target of the change. */
-    static void apply(Streams streams, CommonOptions common, AlterQuotas.Change change) {
-        print(streams, common, send(common, change, false), "no quota is left for this user or client");
+    static void apply(Streams streams, CommonOptions common, Session session, AlterQuotas.Change change) {
+        print(streams, common, send(session, change, false), "no quota is left for this user or client");
     }
 
     /** Lets the broker check the change, and prints the quotas that it would remove. */
-    static void previewRemoval(Streams streams, CommonOptions common, AlterQuotas.Change change) {
-        List<DescribeQuotas.Quotas> removed = send(common, change, true).stream()
+    static void previewRemoval(Streams streams, CommonOptions common, Session session, AlterQuotas.Change change) {
+        List<DescribeQuotas.Quotas> removed = send(session, change, true).stream()
                 .map(quotas -> {
                     Map<String, Double> values = new TreeMap<>(quotas.values);
                     values.keySet().retainAll(change.remove);
@@ -68,20 +87,21 @@ final class QuotaTarget {
     }
 
     /** Returns the quotas that the target has afterwards. */
-    private static List<DescribeQuotas.Quotas> send(
-            CommonOptions common, AlterQuotas.Change change, boolean validateOnly) {
-        try (Session session = new Session(common)) {
-            session.call(new AlterQuotas.Request(List.of(change), validateOnly))
-                    .changes
-                    .get(0)
-                    .error
-                    .ifPresent(error -> {
-                        throw Failures.of(error.exception());
-                    });
-            return session.call(new DescribeQuotas.Request()).quotas.stream()
-                    .filter(quotas -> quotas.user.equals(change.user) && quotas.clientId.equals(change.clientId))
-                    .toList();
-        }
+    private static List<DescribeQuotas.Quotas> send(Session session, AlterQuotas.Change change, boolean validateOnly) {
+        session.call(new AlterQuotas.Request(List.of(change), validateOnly))
+                .changes
+                .get(0)
+                .error
+                .ifPresent(error -> {
+                    throw Failures.of(error.exception());
+                });
+        return find(session, change.user, change.clientId);
+    }
+
+    private static List<DescribeQuotas.Quotas> find(Session session, Optional<String> user, Optional<String> clientId) {
+        return session.call(new DescribeQuotas.Request()).quotas.stream()
+                .filter(quotas -> quotas.user.equals(user) && quotas.clientId.equals(clientId))
+                .toList();
     }
 
     private static void print(
@@ -95,7 +115,11 @@ final class QuotaTarget {
         }
     }
 
-    private static Optional<String> name(String option) {
-        return Optional.ofNullable(option).map(name -> name.equals(OTHERS) ? DescribeQuotas.Quotas.DEFAULT : name);
+    private Optional<String> storedClientId() {
+        return stored(Optional.ofNullable(clientId));
+    }
+
+    private static Optional<String> stored(Optional<String> option) {
+        return option.map(name -> name.equals(OTHERS) ? DescribeQuotas.Quotas.DEFAULT : name);
     }
 }

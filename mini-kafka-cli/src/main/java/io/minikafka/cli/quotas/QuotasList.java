@@ -5,6 +5,7 @@ import io.minikafka.cli.connection.Session;
 import io.minikafka.cli.failure.ExitCode;
 import io.minikafka.cli.terminal.Streams;
 import io.minikafka.cli.terminal.TextTable;
+import io.minikafka.common.acl.UserNames;
 import io.minikafka.common.api.DescribeQuotas;
 import io.minikafka.common.config.SettingText;
 import java.math.BigDecimal;
@@ -47,7 +48,8 @@ public final class QuotasList implements Callable<Integer> {
         TextTable table = new TextTable("USER", "CLIENT ID", "QUOTA", ">VALUE");
         quotas.forEach(each -> new TreeMap<>(each.values)
                 .forEach((name, value) -> table.row(
-                        shown(each.user),
+                        shown(each.user.map(
+                                user -> user.equals(DescribeQuotas.Quotas.DEFAULT) ? user : UserNames.write(user))),
                         shown(each.clientId),
                         name,
                         SettingText.withUnit(

@@ -1,17 +1,19 @@
 package io.minikafka.cli.quotas;
 
+import io.minikafka.cli.acls.KnownUsers;
 import io.minikafka.cli.connection.CommonOptions;
+import io.minikafka.cli.connection.Session;
 import io.minikafka.cli.failure.CliException;
 import io.minikafka.cli.failure.ExitCode;
 import io.minikafka.cli.terminal.Streams;
 import io.minikafka.common.config.SettingText;
 import io.minikafka.common.config.SizeText;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code quotas set}. */
@@ -32,6 +34,9 @@ public final class QuotasSet implements Callable<Integer> {
     @Mixin
     private QuotaTarget target;
 
+    @Option(names = "--force", description = "Accepts an unusual user name, such as one with a *.")
+    private boolean force;
+
     @Parameters(arity = "1..*", paramLabel = "QUOTA=VALUE", description = "The new quotas.")
     private Map<String, String> quotas;
 
@@ -46,7 +51,13 @@ public final class QuotasSet implements Callable<Integer> {
         }
         Map<String, Double> limits = new LinkedHashMap<>();
         quotas.forEach((quota, limit) -> limits.put(quota, number(quota, limit)));
-        QuotaTarget.apply(streams, common, target.change(limits, List.of()));
+        target.require();
+        try (Session session = new Session(common)) {
+            if (!force) {
+                target.user().ifPresent(new KnownUsers(session)::check);
+            }
+            QuotaTarget.apply(streams, common, session, target.setting(limits));
+        }
         return ExitCode.OK;
     }
 

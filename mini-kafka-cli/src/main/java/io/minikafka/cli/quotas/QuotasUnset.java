@@ -1,12 +1,12 @@
 package io.minikafka.cli.quotas;
 
 import io.minikafka.cli.connection.CommonOptions;
+import io.minikafka.cli.connection.Session;
 import io.minikafka.cli.failure.ExitCode;
 import io.minikafka.cli.terminal.Confirmation;
 import io.minikafka.cli.terminal.Streams;
 import io.minikafka.common.api.AlterQuotas;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -38,13 +38,16 @@ public final class QuotasUnset implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        AlterQuotas.Change change = target.change(Map.of(), quotas);
-        if (confirmation.isDryRun()) {
-            QuotaTarget.previewRemoval(streams, common, change);
-        } else {
-            confirmation.askIfTerminal(
-                    streams, "Unset " + String.join(", ", quotas) + " of " + target.described() + "?");
-            QuotaTarget.apply(streams, common, change);
+        target.require();
+        try (Session session = new Session(common)) {
+            AlterQuotas.Change change = target.removing(session, quotas);
+            if (confirmation.isDryRun()) {
+                QuotaTarget.previewRemoval(streams, common, session, change);
+            } else {
+                confirmation.askIfTerminal(
+                        streams, "Unset " + String.join(", ", quotas) + " of " + target.described() + "?");
+                QuotaTarget.apply(streams, common, session, change);
+            }
         }
         return ExitCode.OK;
     }

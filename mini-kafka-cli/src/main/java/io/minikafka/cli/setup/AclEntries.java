@@ -7,6 +7,7 @@ import io.minikafka.common.acl.AclOperation;
 import io.minikafka.common.acl.AclPermission;
 import io.minikafka.common.acl.PatternType;
 import io.minikafka.common.acl.ResourceType;
+import io.minikafka.common.acl.UserNames;
 import io.netty.util.NetUtil;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -48,7 +49,7 @@ final class AclEntries {
         }
         ResourceType type = types.get(0);
         String name = resourceName(type, fields.all().get(Setup.word(type))).orElse("");
-        String principal = Acl.principal(fields.name("user").orElse("").replaceFirst("^" + Acl.USER + "(?=.)", ""));
+        String principal = Acl.principal(UserNames.read(fields.name("user").orElse("")));
         String host = fields.get("host").map(AclEntries::host).orElse(Acl.ANY);
         boolean isLiteral = fields.flag("literal").orElse(false);
         List<Acl> acls = new ArrayList<>();
@@ -94,8 +95,7 @@ final class AclEntries {
 
     private static Map<String, Object> target(Acl acl) {
         Map<String, Object> target = new LinkedHashMap<>();
-        String user = acl.principal.substring(Acl.USER.length());
-        target.put("user", user.startsWith(Acl.USER) ? acl.principal : user);
+        target.put("user", UserNames.write(UserNames.read(acl.principal)));
         boolean isPrefix = acl.pattern == PatternType.PREFIXED;
         String name = isPrefix ? acl.name + Acl.ANY : acl.name;
         target.put(Setup.word(acl.type), acl.type == ResourceType.CLUSTER && !isPrefix ? true : name);

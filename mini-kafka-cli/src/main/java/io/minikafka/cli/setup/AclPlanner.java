@@ -5,7 +5,6 @@ import io.minikafka.cli.connection.Session;
 import io.minikafka.cli.failure.CliException;
 import io.minikafka.common.acl.Acl;
 import io.minikafka.common.acl.AclFilter;
-import io.minikafka.common.config.Nearest;
 import io.minikafka.common.error.ErrorCode;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -95,9 +94,8 @@ final class AclPlanner {
             AclNames.warn(plan.streams, acl);
         }
         String user = acl.principal.substring(Acl.USER.length());
-        if (!user.equals(Acl.ANY) && !users.isEmpty() && !users.contains(user)) {
-            plan.warn("there is no user " + user + ", whom a new ACL names; "
-                    + Nearest.hint(user, users, "mini-kafka users list shows all users"));
+        if (plan.checkUser(line, user)) {
+            plan.knownUsers.unknown(user, users).ifPresent(plan::warn);
         }
     }
 

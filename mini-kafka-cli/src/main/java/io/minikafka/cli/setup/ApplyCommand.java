@@ -41,7 +41,7 @@ public final class ApplyCommand implements Callable<Integer> {
             names = "--force",
             description =
                     "Skips the same checks as in topics grow and acls add: adds partitions although a streams group"
-                            + " depends on their number, and accepts ACLs that can match no topic.")
+                            + " depends on their number, and accepts ACLs that can match no topic, and unusual user names.")
     private boolean force;
 
     @Parameters(paramLabel = "FILE", description = "The file, or - for standard input.")

@@ -1,5 +1,6 @@
 package io.minikafka.cli.setup;
 
+import io.minikafka.cli.acls.KnownUsers;
 import io.minikafka.cli.connection.CommonOptions;
 import io.minikafka.cli.connection.Session;
 import io.minikafka.cli.failure.CliException;
@@ -50,6 +51,7 @@ final class Plan {
     final Session session;
     final Contents contents;
     final ClusterState cluster;
+    final KnownUsers knownUsers;
     final Setup setup;
     final Problems problems;
     final Streams streams;
@@ -62,6 +64,7 @@ final class Plan {
         this.session = session;
         this.cluster = new ClusterState(session, common);
         this.contents = new Contents(session, queue -> ReadyJobs.counted(session, common, queue));
+        this.knownUsers = new KnownUsers(session);
         this.setup = setup;
         this.problems = problems;
         this.streams = streams;
@@ -115,6 +118,20 @@ final class Plan {
         } else {
             problems.add(line, text);
         }
+    }
+
+    /** Checks the user of a new ACL or quota. Returns whether the name is an ordinary one. */
+    boolean checkUser(int line, String name) {
+        if (setup.users().containsKey(name)) {
+            return true;
+        }
+        Optional<String> mistake = knownUsers.mistake(name);
+        if (options.force) {
+            mistake.ifPresent(this::warn);
+        } else {
+            validate(line, () -> knownUsers.check(name));
+        }
+        return mistake.isEmpty();
     }
 
     void warn(String text) {

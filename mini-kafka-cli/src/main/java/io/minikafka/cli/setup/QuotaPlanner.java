@@ -1,5 +1,6 @@
 package io.minikafka.cli.setup;
 
+import io.minikafka.admin.ClientQuotas;
 import io.minikafka.common.acl.AclOperation;
 import io.minikafka.common.api.AlterQuotas;
 import io.minikafka.common.config.SettingText;
@@ -54,6 +55,9 @@ final class QuotaPlanner {
         plan.need(Plan.Stage.QUOTAS, Resource.CLUSTER, AclOperation.ALTER_CONFIGS);
         Runnable request = () -> send(new AlterQuotas.Request(changes, false));
         if (now.isEmpty()) {
+            owner.user()
+                    .filter(user -> !user.equals(ClientQuotas.DEFAULT))
+                    .ifPresent(user -> plan.checkUser(wanted.line(), user));
             plan.add(Plan.Stage.QUOTAS, Change.create(KIND, owner.toString(), fields, request));
         } else if (wanted.limits().isEmpty()) {
             plan.requireComplete(Setup.QUOTAS);

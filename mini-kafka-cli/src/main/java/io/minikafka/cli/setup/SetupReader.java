@@ -4,6 +4,7 @@ import io.minikafka.cli.setup.YamlDocument.Fields;
 import io.minikafka.cli.setup.YamlDocument.Value;
 import io.minikafka.common.TopicName;
 import io.minikafka.common.acl.Acl;
+import io.minikafka.common.acl.UserNames;
 import io.minikafka.common.acl.UserRules;
 import io.minikafka.common.config.ConfigException;
 import io.minikafka.common.config.References;
@@ -46,13 +47,19 @@ final class SetupReader {
                 file.get(name).ifPresent(value -> sections.put(name, new Setup.Section(value.line, !value.isNull()))));
         Scope scope = file.get(Setup.SCOPE).map(SetupReader::scope).orElse(Scope.ALL);
         Optional<Setup.Exporter> visibleTo = file.get(Setup.VISIBLE_TO)
-                .flatMap(value -> value.name().map(user -> new Setup.Exporter(value.line, user)));
+                .flatMap(value -> value.name().map(UserNames::read).map(user -> new Setup.Exporter(value.line, user)));
         Map<String, Setup.Topic> topics = new TreeMap<>();
         file.entries(Setup.TOPICS).forEach((name, entry) -> topics.put(name, topic(name, entry)));
         Map<String, Setup.Queue> queues = new TreeMap<>();
         file.entries(Setup.QUEUES).forEach((name, entry) -> queues.put(name, queue(entry)));
         Map<String, Setup.User> users = new TreeMap<>();
-        file.entries(Setup.USERS).forEach((name, entry) -> users.put(name, user(name, entry)));
+        file.entries(Setup.USERS).forEach((key, entry) -> {
+            String name = UserNames.read(key);
+            Setup.User other = users.put(name, user(name, entry));
+            if (other != null) {
+                entry.refuse("repeats user " + name + " of line " + other.line(), "one entry for each");
+            }
+        });
         Map<Acl, Integer> acls = new LinkedHashMap<>();
         file.items(Setup.ACLS)
                 .forEach(entry -> AclEntries.read(entry).forEach(acl -> acls.putIfAbsent(acl, entry.line)));

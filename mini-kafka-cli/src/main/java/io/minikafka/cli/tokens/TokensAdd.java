@@ -5,6 +5,7 @@ import io.minikafka.cli.connection.Session;
 import io.minikafka.cli.failure.CliException;
 import io.minikafka.cli.failure.ExitCode;
 import io.minikafka.cli.terminal.Streams;
+import io.minikafka.common.acl.UserNames;
 import io.minikafka.common.api.CreateToken;
 import io.minikafka.common.config.DurationText;
 import java.util.concurrent.Callable;
@@ -44,7 +45,7 @@ public final class TokensAdd implements Callable<Integer> {
                                 "--expires is '" + expires + "'", "allowed: times such as " + DurationText.EXAMPLES))
                         .toMillis();
         try (Session session = new Session(common)) {
-            CreateToken.Result created = session.call(new CreateToken.Request(user, lifetimeMs));
+            CreateToken.Result created = session.call(new CreateToken.Request(UserNames.read(user), lifetimeMs));
             if (common.json()) {
                 streams.out().json(created);
             } else {

@@ -9,6 +9,7 @@ import io.minikafka.common.acl.Acl;
 import io.minikafka.common.acl.AclOperation;
 import io.minikafka.common.acl.AclPermission;
 import io.minikafka.common.acl.ResourceType;
+import io.minikafka.common.acl.UserNames;
 import io.minikafka.common.api.CreateUser;
 import io.minikafka.common.api.NewPassword;
 import java.util.ArrayList;
@@ -68,6 +69,7 @@ public final class UsersAdd implements Callable<Integer> {
 
     @Override
     public Integer call() {
+        name = UserNames.read(name);
         try (Session session = new Session(common)) {
             List<Acl> grants = grants();
             if (!force) {

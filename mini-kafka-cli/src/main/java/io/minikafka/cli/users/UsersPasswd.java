@@ -4,6 +4,7 @@ import io.minikafka.cli.connection.CommonOptions;
 import io.minikafka.cli.connection.Session;
 import io.minikafka.cli.failure.ExitCode;
 import io.minikafka.cli.terminal.Streams;
+import io.minikafka.common.acl.UserNames;
 import io.minikafka.common.api.ChangePassword;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -31,6 +32,7 @@ public final class UsersPasswd implements Callable<Integer> {
 
     @Override
     public Integer call() {
+        name = UserNames.read(name);
         try (Session session = new Session(common)) {
             Optional<Namesake> namesake = Namesake.find(session, name);
             PasswordInput.print(

@@ -8,6 +8,7 @@ import io.minikafka.cli.terminal.Amount;
 import io.minikafka.cli.terminal.Confirmation;
 import io.minikafka.cli.terminal.SafeText;
 import io.minikafka.cli.terminal.Streams;
+import io.minikafka.common.acl.UserNames;
 import io.minikafka.common.api.DeleteUser;
 import io.minikafka.common.api.DescribeUsers;
 import io.minikafka.common.config.Nearest;
@@ -38,6 +39,7 @@ public final class UsersRemove implements Callable<Integer> {
 
     @Override
     public Integer call() {
+        name = UserNames.read(name);
         try (Session session = new Session(common)) {
             DescribeUsers.Result all = session.call(new DescribeUsers.Request());
             Optional<Namesake> namesake = Namesake.in(all, name);

@@ -1,0 +1,56 @@
+package io.minikafka.common.acl;
+
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/**
+ * User names as people write them in commands and files: {@code ann}, or {@code User:ann} as in Apache Kafka. The console has the same
+ * rules in {@code user-names.js}. Not for applications.
+ */
+public final class UserNames {
+    private static final String GROUP = "Group:";
+    private static final Pattern LIST = Pattern.compile("[,;\\s]User:");
+
+    /** As {@code keytool} and {@code openssl} print a subject: with a space after a comma, or before an equals sign. */
+    private static final Pattern SPACED_SUBJECT = Pattern.compile("^[A-Z]+( =|=.*[^\\\\], [A-Z]+=)");
+
+    private UserNames() {}
+
+    /** The name of the user whom the text or principal names. */
+    public static String read(String text) {
+        return text.startsWith(Acl.USER) ? text.substring(Acl.USER.length()) : text;
+    }
+
+    /** The text that {@link #read} turns into this name, and that nobody takes for another principal. */
+    public static String write(String name) {
+        return name.isEmpty() || name.startsWith(Acl.USER) || name.startsWith(GROUP) ? Acl.principal(name) : name;
+    }
+
+    /**
+     * Says why a rule for this name does not apply to the users that it seems to name; empty for an ordinary name and for {@code *}.
+     * Only a user who has exactly this name would match, such as the owner of a certificate for {@code CN=*.example.com}.
+     */
+    public static Optional<String> mistake(String name) {
+        if (name.isEmpty()) {
+            return Optional.of("the name is empty");
+        }
+        if (name.startsWith(Acl.USER)) {
+            return Optional.of("User: is a part of the name itself");
+        }
+        if (name.startsWith(GROUP)) {
+            return Optional.of("there are no groups of users");
+        }
+        if (LIST.matcher(name).find()) {
+            return Optional.of("a name is no list of users");
+        }
+        if (name.contains(Acl.ANY) && !name.equals(Acl.ANY)) {
+            return Optional.of("a * within a name is no wildcard");
+        }
+        if (!name.equals(name.strip())) {
+            return Optional.of("the name begins or ends with a space");
+        }
+        return SPACED_SUBJECT.matcher(name).find()
+                ? Optional.of("the broker writes a certificate's subject without spaces between its parts")
+                : Optional.empty();
+    }
+}
