@@ -13,6 +13,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
@@ -46,17 +47,24 @@ final class RatisLog implements QuorumLog {
     private final RaftServer.Division division;
     private final RaftGroupId group;
     private final RatisStateMachine metadata;
-    private final MovedVoters moved;
+    private final VoterConnections connections;
+    private final FollowerProgress followers;
     private final ClientId client = ClientId.randomId();
     private final AtomicLong calls = new AtomicLong();
 
     /** For a server that has started. */
-    RatisLog(RaftServer server, RaftServer.Division division, RatisStateMachine metadata, MovedVoters moved) {
+    RatisLog(
+            RaftServer server,
+            RaftServer.Division division,
+            RatisStateMachine metadata,
+            VoterConnections connections,
+            FollowerProgress followers) {
         this.server = server;
         this.division = division;
         this.group = division.getMemberId().getGroupId();
         this.metadata = metadata;
-        this.moved = moved;
+        this.connections = connections;
+        this.followers = followers;
     }
 
     /** A request to Ratis: it may fail at once, or answer with a failure. */
@@ -122,6 +130,11 @@ final class RatisLog implements QuorumLog {
             voters.put(Voters.brokerId(peer.getId()), metadata.address(target).orElseGet(() -> Voters.addedAt(target)));
         }
         return voters;
+    }
+
+    @Override
+    public Set<Integer> laggingVoters() {
+        return followers.lagging();
     }
 
     /** The voters before a change are needed until it is complete. If the controller dies earlier, it may be unknown to all others. */
@@ -207,7 +220,7 @@ final class RatisLog implements QuorumLog {
 
     @Override
     public void close() {
-        moved.close();
+        connections.close();
         metadata.expectClose();
         try {
             server.close();

@@ -29,6 +29,14 @@ import org.apache.ratis.util.FileUtils;
 public final class RatisOpener implements QuorumLog.Opener {
     private static final int FOUNDING_SECONDS = 120;
 
+    /**
+     * The server pings a connection on which not even probes arrive, and closes it without an answer. A firewall then keeps the idle
+     * connections of earlier releases too, which send no probes. Unlike a server, a client of gRPC takes any number of pings.
+     */
+    private static final long PING_AFTER_MS = VoterConnections.IDLE_MS + 2000;
+
+    private static final long PING_TIMEOUT_MS = 5000;
+
     /** gRPC writes to standard error what it finds out about the machine. The field keeps the logger with its level. */
     private static final Logger GRPC = Logger.getLogger("org.apache.ratis.thirdparty.io.grpc");
 
@@ -87,7 +95,10 @@ public final class RatisOpener implements QuorumLog.Opener {
     private static Parameters parameters(QuorumLog.Place place) {
         Parameters parameters = new Parameters();
         GrpcConfigKeys.Server.setServicesCustomizer(
-                parameters, (server, services) -> server.intercept(new AddresseeCheck(Voters.id(place.brokerId()))));
+                parameters,
+                (server, services) -> server.intercept(new AddresseeCheck(Voters.id(place.brokerId())))
+                        .keepAliveTime(PING_AFTER_MS, TimeUnit.MILLISECONDS)
+                        .keepAliveTimeout(PING_TIMEOUT_MS, TimeUnit.MILLISECONDS));
         place.key()
                 .ifPresent(key -> GrpcConfigKeys.TLS.setConf(
                         parameters,
@@ -118,9 +129,10 @@ public final class RatisOpener implements QuorumLog.Opener {
                     .build();
             server.start();
             RaftServer.Division division = server.getDivision(group.getGroupId());
-            MovedVoters moved = new MovedVoters(server, division);
-            moved.start();
-            return new RatisLog(server, division, metadata, moved);
+            FollowerProgress followers = new FollowerProgress(division);
+            VoterConnections connections = new VoterConnections(server, division, followers);
+            connections.start();
+            return new RatisLog(server, division, metadata, connections, followers);
         } finally {
             thread.setContextClassLoader(before);
         }

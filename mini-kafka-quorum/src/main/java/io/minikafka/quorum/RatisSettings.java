@@ -59,6 +59,15 @@ final class RatisSettings {
         {RaftServerConfigKeys.Log.WRITE_BUFFER_SIZE_KEY, String.valueOf(MAX_ENTRY_BYTES + (64 << 10))},
         {RaftServerConfigKeys.Log.Appender.BUFFER_BYTE_LIMIT_KEY, String.valueOf(MAX_ENTRY_BYTES + (32 << 10))},
 
+        // Heartbeats share the connection of the entries. With one of their own, they would keep a controller in office
+        // whose
+        // entries do not arrive, and the other connection would lie idle.
+        {GrpcConfigKeys.Server.HEARTBEAT_CHANNEL_KEY, "false"},
+
+        // A probe waits behind no more bytes than these, so it is in time while a slow link makes progress. The default
+        // is 1 MB.
+        {GrpcConfigKeys.FLOW_CONTROL_WINDOW_KEY, "128KB"},
+
         // One small connection to each voter needs no more threads.
         {GrpcConfigKeys.Server.BOSS_GROUP_SIZE_KEY, "1"},
         {GrpcConfigKeys.Server.WORKER_GROUP_SIZE_KEY, "1"},

@@ -6,6 +6,7 @@ import java.util.Collection;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.ratis.proto.RaftProtos.RaftGroupIdProto;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
@@ -27,11 +28,11 @@ import org.apache.ratis.thirdparty.io.grpc.StatusRuntimeException;
  */
 final class TrialVotes {
     private static final AtomicInteger CALLS = new AtomicInteger();
-    private static final Executor THREADS = request -> {
+    private static final Executor THREADS = Executors.newCachedThreadPool(request -> {
         Thread thread = new Thread(request, "mini-kafka-trial-vote-" + CALLS.incrementAndGet());
         thread.setDaemon(true);
-        thread.start();
-    };
+        return thread;
+    });
 
     private TrialVotes() {}
 
@@ -64,6 +65,15 @@ final class TrialVotes {
         return wins;
     }
 
+    /**
+     * Completes with whether the other voter answers in time. The request names an empty log, so it is refused: a vote that is
+     * granted would put off the other's own election.
+     */
+    static CompletableFuture<Boolean> probe(RaftServer server, RaftServer.Division division, RaftPeerId other) {
+        return CompletableFuture.supplyAsync(() -> ask(server, division, other, 0, TermIndex.INITIAL_VALUE), THREADS)
+                .handle((answer, failure) -> failure == null);
+    }
+
     private static RequestVoteReplyProto ask(
             RaftServer server, RaftServer.Division division, RaftPeerId other, long term, TermIndex last) {
         RequestVoteRequestProto request = RequestVoteRequestProto.newBuilder()
@@ -85,7 +95,7 @@ final class TrialVotes {
             if (e.getStatus().getCode() == Status.Code.UNAVAILABLE) {
                 // gRPC would pause for up to two minutes before it connects again, even if this voter needs the other's
                 // vote then.
-                server.getServerRpc().handleException(other, e, true);
+                VoterConnections.reconnect(server, other);
             }
             throw e;
         }

@@ -13,6 +13,11 @@ import io.minikafka.broker.network.NetworkServer;
 import io.minikafka.broker.network.Protocols;
 import io.minikafka.broker.network.TestListener;
 import io.minikafka.broker.storage.FileSystem;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelDuplexHandler;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelPromise;
+import io.netty.util.ReferenceCountUtil;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
@@ -22,7 +27,9 @@ import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 
 /** Voters in this process. Each has its own port, which relays as a broker's port does. */
 final class RelayedMachines implements QuorumLogContract.Machines {
@@ -31,6 +38,8 @@ final class RelayedMachines implements QuorumLogContract.Machines {
     private final Map<Integer, Machine> machines = new HashMap<>();
 
     private static final class Machine {
+        final Set<Channel> connections = ConcurrentHashMap.newKeySet(); // that other voters have opened
+        final Set<Channel> forgotten = ConcurrentHashMap.newKeySet();
         int port;
         NetworkServer server;
         volatile QuorumLog log;
@@ -61,6 +70,11 @@ final class RelayedMachines implements QuorumLogContract.Machines {
             throw new AssertionError("only voters connect");
         };
         RaftRelay relay = new RaftRelay(() -> Optional.ofNullable(machine.log).map(QuorumLog::relayTarget));
+        ProtocolService counted = (channel, peer, memory) -> {
+            machine.connections.add(channel);
+            channel.closeFuture().addListener(closed -> machine.connections.remove(channel));
+            return relay.open(channel, peer, memory);
+        };
         machine.server = new NetworkServer(
                 config,
                 FileSystem.local().openFiles(),
@@ -72,10 +86,45 @@ final class RelayedMachines implements QuorumLogContract.Machines {
                     .listen(
                             config.host(),
                             config.port(),
-                            TestListener.of(new Protocols(none, none, none, Optional.of(relay))))
+                            TestListener.of(new Protocols(none, none, none, Optional.of(counted))))
                     .getPort();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
+        }
+    }
+
+    /** The working connections to this voter. */
+    long connections(int id) {
+        Machine machine = machines.get(id);
+        return machine.connections.stream()
+                .filter(channel -> !machine.forgotten.contains(channel))
+                .count();
+    }
+
+    /** Those that {@link #forgetConnections} has cut, and that the voter has not closed yet. */
+    long forgottenConnections(int id) {
+        return machines.get(id).forgotten.stream().filter(Channel::isOpen).count();
+    }
+
+    /** Drops all bytes of the open connections to this voter, as a firewall does that has forgotten them. New ones work. */
+    void forgetConnections(int id) {
+        Machine machine = machines.get(id);
+        for (Channel channel : machine.connections) {
+            machine.forgotten.add(channel);
+            channel.pipeline().addFirst(new BlackHole());
+        }
+    }
+
+    private static final class BlackHole extends ChannelDuplexHandler {
+        @Override
+        public void channelRead(ChannelHandlerContext ctx, Object bytes) {
+            ReferenceCountUtil.release(bytes);
+        }
+
+        @Override
+        public void write(ChannelHandlerContext ctx, Object bytes, ChannelPromise written) {
+            ReferenceCountUtil.release(bytes);
+            written.setSuccess();
         }
     }
 

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -109,6 +110,14 @@ public interface QuorumLog extends AutoCloseable {
      * then on the others can do without the controller that has added it.
      */
     Map<Integer, InetSocketAddress> voters();
+
+    /**
+     * The voters that the controller could not count on now, because they do not answer it or lack entries that were decided a
+     * while ago. Only the controller knows them.
+     */
+    default Set<Integer> laggingVoters() {
+        return Set.of();
+    }
 
     /** Changes the voters, on the controller. One change at a time, which adds or removes one voter, or changes addresses. */
     CompletableFuture<Void> setVoters(Map<Integer, InetSocketAddress> voters);

@@ -23,17 +23,28 @@ public final class StopCheck {
         this.broker = broker;
     }
 
+    /** For a controller that names no lagging voters. */
+    public static List<String> problems(
+            MetadataImage image, Collection<Integer> voters, ReportedDamage damage, CheckStop.Request request) {
+        return problems(image, voters, List.of(), damage, request);
+    }
+
     /**
      * Returns the problems in words for an operator; none if the broker can be stopped.
      *
      * @param voters may be empty if the broker is none of them
+     * @param lagging the voters that do not follow the metadata log, although they may run
      * @throws BrokerException if the cluster has no such broker
      */
     public static List<String> problems(
-            MetadataImage image, Collection<Integer> voters, ReportedDamage damage, CheckStop.Request request) {
+            MetadataImage image,
+            Collection<Integer> voters,
+            Collection<Integer> lagging,
+            ReportedDamage damage,
+            CheckStop.Request request) {
         StopCheck check = new StopCheck(
                 image, BrokerTable.registered(image.brokers(), request.brokerId).id());
-        check.checkVoters(voters);
+        check.checkVoters(voters, lagging);
         check.checkPartitions();
         check.checkRepairs(damage);
         List<String> problems = new ArrayList<>(check.avoidable);
@@ -43,9 +54,15 @@ public final class StopCheck {
         return problems;
     }
 
-    private void checkVoters(Collection<Integer> voters) {
+    private void checkVoters(Collection<Integer> voters, Collection<Integer> lagging) {
         List<Integer> running = otherRunning(voters);
-        if (!voters.contains(broker) || 2 * running.size() > voters.size()) {
+        List<Integer> behind = running.stream().filter(lagging::contains).toList();
+        if (!voters.contains(broker) || 2 * (running.size() - behind.size()) > voters.size()) {
+            return;
+        }
+        if (2 * running.size() > voters.size()) {
+            avoidable.add("the cluster would have no controller, because the voters " + behind
+                    + " do not follow the metadata log");
             return;
         }
         long candidates = draft.brokers().values().stream()

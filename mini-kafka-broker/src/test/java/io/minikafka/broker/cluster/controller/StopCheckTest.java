@@ -8,10 +8,12 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 final class StopCheckTest {
-    private static List<String> problems(OperatedCluster cluster, int id, boolean ignoreUnavoidable) {
+    private static List<String> problems(
+            OperatedCluster cluster, int id, boolean ignoreUnavoidable, Integer... lagging) {
         return StopCheck.problems(
                 cluster.image,
                 Set.of(1, 2, 3),
+                Set.of(lagging),
                 cluster.controller.damage(),
                 new CheckStop.Request(id, ignoreUnavoidable));
     }
@@ -26,6 +28,15 @@ final class StopCheckTest {
         assertThat(problems(cluster, 1, true)).singleElement().asString().contains("only [2] of the voters [1, 2, 3]");
         assertThat(problems(cluster, 3, false)).isEmpty();
         assertThat(problems(cluster, 4, false)).isEmpty();
+    }
+
+    @Test
+    void aVoterIsNeededWhileAnotherRunsButDoesNotFollowTheLog() {
+        OperatedCluster cluster = new OperatedCluster(5, 2, 4, 5);
+
+        assertThat(problems(cluster, 1, true, 3)).singleElement().asString().contains("the voters [3] do not follow");
+        assertThat(problems(cluster, 3, false, 3)).isEmpty();
+        assertThat(problems(cluster, 4, false, 3)).isEmpty();
     }
 
     @Test
