@@ -1,22 +1,18 @@
 package io.minikafka.broker;
 
 import io.minikafka.broker.config.BrokerConfig;
+import io.minikafka.broker.config.ListenerCertificates;
 import io.minikafka.broker.config.ListenerConfig;
-import io.minikafka.broker.handler.AclHandlers;
 import io.minikafka.broker.handler.LoginHandler;
-import io.minikafka.broker.handler.QuotaHandlers;
-import io.minikafka.broker.handler.UserHandlers;
-import io.minikafka.broker.handler.WithoutAcls;
-import io.minikafka.broker.handler.WithoutUsers;
 import io.minikafka.broker.metadata.MetadataCommand;
 import io.minikafka.broker.metadata.MetadataStore;
 import io.minikafka.broker.metrics.QuotaMetrics;
 import io.minikafka.broker.request.ChangeAudit;
-import io.minikafka.broker.request.HandlerSet;
 import io.minikafka.broker.security.AclAuthorizer;
 import io.minikafka.broker.security.Authorizer;
 import io.minikafka.broker.security.FirstUser;
 import io.minikafka.broker.security.JsonWebTokens;
+import io.minikafka.broker.security.JwtConfig;
 import io.minikafka.broker.security.LoginPolicy;
 import io.minikafka.broker.security.Logins;
 import io.minikafka.broker.security.Quotas;
@@ -76,30 +72,29 @@ final class SecurityStart {
      */
     void serve(DataFolder folder, MetadataStore metadata, Consumer<Supplier<CompletableFuture<?>>> atStart)
             throws IOException {
-        if (acls == null) {
-            context.dispatcher.with(new WithoutAcls());
-        } else {
-            serveAcls(metadata);
+        if (acls != null) {
+            follow(metadata, acls::update);
         }
         if (config.hasLogins()) {
             logins = Optional.of(logins(metadata));
+            addFirstUser(folder, metadata, atStart);
         }
-        context.dispatcher.with(users(folder, metadata, atStart)).with(new LoginHandler(logins));
+        new AccessStart(context, metadata)
+                .serve(Optional.ofNullable(acls), configuredUsers(context.config), hasExternalUsers());
         Quotas quotas = new Quotas(System::nanoTime);
         follow(metadata, quotas::update);
         context.metrics.with(new QuotaMetrics(quotas));
-        context.dispatcher
-                .with(quotas)
-                .with(new QuotaHandlers(() -> metadata.image().security(), change -> store(metadata, change)));
+        context.dispatcher.with(new LoginHandler(logins)).with(quotas);
         if (config.hasLogins() || config.hasAcls()) {
             context.dispatcher.with(new ChangeAudit(context.audit()));
         }
     }
 
-    private void serveAcls(MetadataStore metadata) {
-        follow(metadata, acls::update);
-        context.dispatcher.with(new AclHandlers(
-                acls, context.audit(), () -> metadata.image().security(), change -> store(metadata, change)));
+    /** Whether certificates or an identity provider can name users. */
+    private boolean hasExternalUsers() {
+        return context.config.listeners().all().stream()
+                .anyMatch(
+                        listener -> listener.sasl().provider().isPresent() || ListenerCertificates.areLogins(listener));
     }
 
     private static CompletableFuture<?> store(MetadataStore metadata, SecurityChange change) {
@@ -114,11 +109,25 @@ final class SecurityStart {
                 context.auth(),
                 context.clock,
                 System::nanoTime);
-        config.jsonWebTokens()
-                .ifPresent(tokens -> started.with(new JsonWebTokens(
-                        tokens, context.clock, context.threads.start("mini-kafka-jwks"), PROVIDER_PATIENCE)));
+        context.config.listeners().all().stream()
+                .flatMap(listener -> listener.sasl().provider().stream())
+                .distinct()
+                .forEach(provider -> started.with(provider, tokensOf(provider)));
         follow(metadata, started::changed);
         return started;
+    }
+
+    /** Each provider has a thread, which the watchdog does not watch: one that hangs stops neither the others nor the broker. */
+    private JsonWebTokens tokensOf(JwtConfig provider) {
+        JsonWebTokens tokens =
+                new JsonWebTokens(provider, context.clock, context.threads.start("mini-kafka-jwks"), PROVIDER_PATIENCE);
+        tokens.refresh();
+        Duration interval = JsonWebTokens.REFRESH_CHECK_INTERVAL;
+        context.threads
+                .periodic()
+                .schedule("refresh the keys for tokens", tokens::refresh, context.auth(), interval, interval);
+        context.securityProblems.add(tokens::problems);
+        return tokens;
     }
 
     /** Calls {@code listener} with the users, permissions and quotas of now, and after each change of them. */
@@ -204,12 +213,9 @@ final class SecurityStart {
         return users;
     }
 
-    private HandlerSet users(
+    private void addFirstUser(
             DataFolder folder, MetadataStore metadata, Consumer<Supplier<CompletableFuture<?>>> atStart)
             throws IOException {
-        if (!config.hasLogins()) {
-            return new WithoutUsers();
-        }
         // The very same change is repeated: another password could replace one that was stored without an answer.
         Users first = new Users(
                 () -> metadata.image().security(),
@@ -217,8 +223,5 @@ final class SecurityStart {
                         CompletableFuture.runAsync(() -> atStart.accept(() -> store(metadata, change)), Runnable::run),
                 context.clock);
         new FirstUser(first, folder.files(), folder.path()).prepare(config.adminPassword());
-        return new UserHandlers(
-                new Users(() -> metadata.image().security(), change -> store(metadata, change), context.clock),
-                configuredUsers(context.config));
     }
 }

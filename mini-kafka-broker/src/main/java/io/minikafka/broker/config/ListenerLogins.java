@@ -2,6 +2,7 @@ package io.minikafka.broker.config;
 
 import io.minikafka.broker.security.JaasFile;
 import io.minikafka.broker.security.JaasLine;
+import io.minikafka.broker.security.JwtConfig;
 import io.minikafka.broker.security.SaslConfig;
 import io.minikafka.broker.security.ScramCredential;
 import io.minikafka.broker.security.SecurityConfig;
@@ -14,6 +15,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -54,7 +56,8 @@ final class ListenerLogins {
             List<String> mechanisms,
             Map<String, String> own,
             SecurityConfig security,
-            long maxReauthMs) {
+            long maxReauthMs,
+            Optional<JwtConfig> provider) {
         SCRAM_JAAS.stream().filter(own::containsKey).forEach(name -> JaasLine.requireScram(name, own.get(name)));
         Map<String, Secret> plainUsers = new HashMap<>();
         String file = System.getProperty(JaasFile.PROPERTY);
@@ -77,7 +80,12 @@ final class ListenerLogins {
             }
         });
         return new SaslConfig(
-                listener, mechanisms, Map.copyOf(plainUsers), Map.copyOf(scramUsers), maxReauthMs(own, maxReauthMs));
+                listener,
+                mechanisms,
+                Map.copyOf(plainUsers),
+                Map.copyOf(scramUsers),
+                maxReauthMs(own, maxReauthMs),
+                provider);
     }
 
     /** The setting for a mechanism overrides that of the listener. */

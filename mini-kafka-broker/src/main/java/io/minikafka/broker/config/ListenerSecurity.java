@@ -1,6 +1,7 @@
 package io.minikafka.broker.config;
 
 import io.minikafka.broker.network.SecurityProtocol;
+import io.minikafka.broker.security.JwtConfig;
 import io.minikafka.broker.security.SaslConfig;
 import io.minikafka.broker.security.SecurityConfig;
 import io.minikafka.broker.tls.TlsConfig;
@@ -66,7 +67,7 @@ final class ListenerSecurity {
                             + CLIENT_AUTH
                             + "; with SASL, " + ListenerKeys.MECHANISMS.name() + ", "
                             + ListenerKeys.MAX_REAUTH_MS.name() + ", " + ListenerLogins.PLAIN_JAAS
-                            + " and " + ListenerLogins.USER + "NAME"
+                            + ", " + ListenerLogins.USER + "NAME and the settings of OAUTHBEARER"
                             + ". See docs/reference/security.md#per-listener-settings");
         }
         if (all.get(0).isNamed()
@@ -74,7 +75,7 @@ final class ListenerSecurity {
             checkWithoutTls();
         }
         if (all.stream().noneMatch(listener -> listener.protocol().hasLogins())) {
-            select(List.of(ListenerKeys.MECHANISMS, ListenerKeys.MAX_REAUTH_MS), given)
+            select(List.of(ListenerKeys.MECHANISMS, ListenerKeys.MAX_REAUTH_MS, JwtConfig.KEYS_URL), given)
                     .keySet()
                     .forEach(name -> warnings.accept(name + " has no effect, because no listener has logins"));
         }
@@ -103,12 +104,7 @@ final class ListenerSecurity {
                                 && shared.hasAcls()
                                 && listener.tls().clusterKey().isPresent()));
         return new SecurityConfig(
-                hasLogins,
-                shared.hasAcls(),
-                shared.superUsers(),
-                shared.allowsWithoutAcls(),
-                shared.adminPassword(),
-                shared.jsonWebTokens());
+                hasLogins, shared.hasAcls(), shared.superUsers(), shared.allowsWithoutAcls(), shared.adminPassword());
     }
 
     /** The settings for one listener, without their prefix. Takes their names out of {@code unused}. */
@@ -129,7 +125,7 @@ final class ListenerSecurity {
             unused.stream()
                     .filter(name -> name.startsWith(prefix))
                     .map(name -> name.substring(prefix.length()))
-                    .filter(ListenerLogins::reads)
+                    .filter(name -> ListenerLogins.reads(name) || ListenerProvider.reads(name))
                     .forEach(allowed::add);
         }
         for (String name : allowed) {
@@ -178,6 +174,12 @@ final class ListenerSecurity {
             warnings.accept(
                     "Clients of " + place.bound() + " may send passwords or tokens without TLS, where others can read"
                             + " them (" + ListenerKeys.MECHANISMS.name() + ")");
+        }
+        if (sasl.provider()
+                .filter(provider -> provider.keys().getScheme().equals("http"))
+                .isPresent()) {
+            warnings.accept("The keys for the tokens of " + place.bound()
+                    + " are read without TLS. Whoever replaces them on" + " their way can log in as any user");
         }
         if (protocol.hasTls() && !tls.offer().unsupported().isEmpty()) {
             warnings.accept("Clients of " + place.bound()
@@ -268,12 +270,19 @@ final class ListenerSecurity {
                         ? Settings.parse(key, select(key, own))
                         : s)
                 .get(ListenerKeys.MECHANISMS);
-        if (mechanisms.contains(SaslConfig.OAUTHBEARER)
-                && shared.jsonWebTokens().isEmpty()) {
-            throw new ConfigException(ListenerKeys.MECHANISMS.name()
-                    + " has OAUTHBEARER, which needs sasl.oauthbearer.jwks.endpoint.url");
+        boolean isNamed = mechanisms.contains(SaslConfig.OAUTHBEARER);
+        Optional<JwtConfig> provider = isNamed || mechanisms.isEmpty()
+                ? new ListenerProvider(listener, own, warnings).config(given)
+                : Optional.empty();
+        if (isNamed && provider.isEmpty()) {
+            throw new ConfigException(ListenerKeys.MECHANISMS.name() + " has OAUTHBEARER, which needs "
+                    + JwtConfig.KEYS_URL.name() + ". The broker accepts no unsigned tokens");
         }
-        return ListenerLogins.of(listener, mechanisms, own, shared, s.get(ListenerKeys.MAX_REAUTH_MS));
+        if (provider.isEmpty() && own.keySet().stream().anyMatch(ListenerProvider::reads)) {
+            warnings.accept("The settings of OAUTHBEARER have no effect on the listener " + listener + ", which lacks "
+                    + (mechanisms.isEmpty() ? JwtConfig.KEYS_URL.name() : "that mechanism"));
+        }
+        return ListenerLogins.of(listener, mechanisms, own, shared, s.get(ListenerKeys.MAX_REAUTH_MS), provider);
     }
 
     private boolean isGiven(String name, String value) {

@@ -60,9 +60,9 @@ public final class HttpLogins {
         }
         Login login = cookie(call)
                 .flatMap(value -> logins.withCookie(call.sasl(), value, host(call)))
-                .orElseThrow(() -> isForPage(call)
+                .orElseThrow(() -> isForPage(call) && call.sasl().takesPasswords()
                         ? new HttpRefusal(HttpResponseStatus.SEE_OTHER, HOW, Map.of(HttpHeaderNames.LOCATION, PAGE))
-                        : unauthorized(call, HOW));
+                        : unauthorized(call, call.sasl().takesPasswords() ? HOW : SaslConfig.ONLY_JWTS));
         return CompletableFuture.completedFuture(sender(login, true));
     }
 
@@ -95,7 +95,7 @@ public final class HttpLogins {
         String[] parts = header.split(" +", 2);
         String credentials = parts.length == 2 ? parts[1].strip() : "";
         if (parts[0].equalsIgnoreCase("Bearer")) {
-            return logins.withToken(credentials, host(call));
+            return logins.withToken(call.sasl(), credentials, host(call));
         }
         String[] pair =
                 parts[0].equalsIgnoreCase("Basic") ? decoded(credentials).split(":", 2) : new String[0];
@@ -153,7 +153,8 @@ public final class HttpLogins {
                 message,
                 Map.of(
                         HttpHeaderNames.WWW_AUTHENTICATE,
-                        (isScript ? "Bearer" : "Basic") + " realm=\"Mini Kafka\", charset=\"UTF-8\""));
+                        (isScript || !call.sasl().takesPasswords() ? "Bearer" : "Basic")
+                                + " realm=\"Mini Kafka\", charset=\"UTF-8\""));
     }
 
     /** Checks a password. Returns the header that gives the browser its cookie. */

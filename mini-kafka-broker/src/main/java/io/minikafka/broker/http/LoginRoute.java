@@ -1,5 +1,6 @@
 package io.minikafka.broker.http;
 
+import io.minikafka.broker.security.SaslConfig;
 import io.minikafka.common.config.Secret;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.rpc.Json;
@@ -20,14 +21,17 @@ final class LoginRoute implements RouteHandler {
         this.console = console;
     }
 
+    /** A listener without SASL has no logins, whatever the others have. */
     private HttpLogins logins(HttpCall call) {
-        return logins.orElseThrow(() -> HttpRefusal.notFound(call.path()));
+        return logins.filter(ofBroker -> call.newClient().mayLogIn())
+                .orElseThrow(() -> HttpRefusal.notFound(call.path()));
     }
 
     /** {@code GET /login}: nobody shall type a password that others can read on its way. */
     void page(HttpCall call) {
-        if (logins.isEmpty()) {
-            throw HttpRefusal.notFound(call.path());
+        logins(call);
+        if (!call.sasl().takesPasswords()) {
+            throw new HttpRefusal(HttpResponseStatus.FORBIDDEN, SaslConfig.ONLY_JWTS);
         }
         HttpLogins.requirePrivate(call.channel(), call.sasl());
         console.serve(call, "login.html");

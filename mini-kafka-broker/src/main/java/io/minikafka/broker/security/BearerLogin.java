@@ -10,7 +10,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** A login with OAUTHBEARER (RFC 7628): one message that contains a JSON web token. */
-record BearerLogin(Logins logins, String host) implements SaslLogin {
+record BearerLogin(Logins logins, JsonWebTokens provider, String host) implements SaslLogin {
     /** Possessive where a group is repeated: otherwise many fields would overflow the stack. */
     private static final Pattern MESSAGE = Pattern.compile(
             "n,(?:a=([^,\\x01]*))?,\\x01(?:(?!auth=)[^\\x01]++\\x01)*+auth=[Bb]earer +([^ \\x01]+)\\x01.*",
@@ -23,12 +23,20 @@ record BearerLogin(Logins logins, String host) implements SaslLogin {
             return CompletableFuture.failedFuture(refusal("OAUTHBEARER needs one message, as in RFC 7628"));
         }
         String authorizationId = message.group(1);
-        return logins.withJwt(message.group(2), host).thenApply(login -> {
-            if (authorizationId != null && !login.access().principal().equals(Acl.principal(authorizationId))) {
-                throw refusal("the token belongs to another user than the authorization id");
-            }
-            return new Answer(new byte[0], Optional.of(login));
-        });
+        return logins.withJwt(provider, message.group(2), host)
+                .exceptionallyCompose(this::asFinal)
+                .thenApply(login -> {
+                    if (authorizationId != null && !login.access().principal().equals(Acl.principal(authorizationId))) {
+                        throw refusal("the token belongs to another user than the authorization id");
+                    }
+                    return new Answer(new byte[0], Optional.of(login));
+                });
+    }
+
+    /** Clients repeat a login with a retriable error until they time out, which would hide a setup that has never worked. */
+    private CompletableFuture<Login> asFinal(Throwable failure) {
+        return CompletableFuture.failedFuture(
+                provider.isUnusable() ? refusal(BrokerException.of(failure).getMessage()) : failure);
     }
 
     private static BrokerException refusal(String message) {

@@ -16,6 +16,7 @@ import java.util.Set;
 public final class JaasLine {
     static final String PLAIN_MODULE = "org.apache.kafka.common.security.plain.PlainLoginModule";
     private static final String SCRAM_MODULE = "org.apache.kafka.common.security.scram.ScramLoginModule";
+    static final String BEARER_MODULE = "org.apache.kafka.common.security.oauthbearer.OAuthBearerLoginModule";
     static final String USER = "user_";
 
     /** With these, Kafka's brokers log in at each other. Ours have the cluster's key. */
@@ -55,6 +56,15 @@ public final class JaasLine {
         if (!options(setting, line, SCRAM_MODULE).isEmpty()) {
             throw new ConfigException(setting + " has an option that cannot be obeyed; allowed: username and password");
         }
+    }
+
+    /**
+     * The options of the module for OAUTHBEARER.
+     *
+     * @throws ConfigException that names {@code setting}
+     */
+    public static Map<String, String> bearerOptions(String setting, String line) {
+        return options(setting, line, BEARER_MODULE);
     }
 
     /** Those besides {@link #OWN_LOGIN}. */

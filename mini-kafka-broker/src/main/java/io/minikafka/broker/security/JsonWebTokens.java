@@ -1,5 +1,6 @@
 package io.minikafka.broker.security;
 
+import io.minikafka.common.api.DescribeBroker;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import java.time.Duration;
@@ -23,6 +24,8 @@ import org.jose4j.lang.JoseException;
  * <p>Threads: any.
  */
 public final class JsonWebTokens {
+    public static final Duration REFRESH_CHECK_INTERVAL = ProviderKeys.SHORTEST_INTERVAL;
+
     /** Only those with a pair of keys: whoever can check another token could also make one. */
     private static final String[] ALGORITHMS = {
         "RS256", "RS384", "RS512", "PS256", "PS384", "PS512", "ES256", "ES384", "ES512", "EdDSA"
@@ -47,6 +50,21 @@ public final class JsonWebTokens {
         this.refusals = new TokenRefusals(config, List.of(ALGORITHMS));
     }
 
+    /** Begins to read the keys if they are old or missing. Call it at startup, and then every {@link #REFRESH_CHECK_INTERVAL}. */
+    public void refresh() {
+        keys.refresh();
+    }
+
+    /** What is wrong with the keys, if anything. */
+    public List<DescribeBroker.SecurityProblem> problems() {
+        return keys.problem().stream().toList();
+    }
+
+    /** Whether no token can log in, because the keys have never been read. */
+    boolean isUnusable() {
+        return keys.isUnusable();
+    }
+
     /**
      * Completes when {@link #ownerOf} can check the token: perhaps it has a new key. Fails with a {@link BrokerException} if that is
      * not possible now.
@@ -66,16 +84,23 @@ public final class JsonWebTokens {
         JwtConsumerBuilder rules = new JwtConsumerBuilder()
                 .setJwsAlgorithmConstraints(ConstraintType.PERMIT, ALGORITHMS)
                 .setVerificationKeyResolver(resolver)
-                .setExpectedAudience(config.audience().toArray(new String[0]))
                 .setRequireExpirationTime()
                 .setEvaluationTime(NumericDate.fromMilliseconds(clock.millis()))
                 .setAllowedClockSkewInSeconds(config.clockSkewSeconds());
+        if (config.audience().isEmpty()) {
+            rules.setSkipDefaultAudienceValidation();
+        } else {
+            rules.setExpectedAudience(config.audience().toArray(new String[0]));
+        }
         config.issuer().ifPresent(rules::setExpectedIssuer);
         try {
             JwtClaims claims = rules.build().processToClaims(token);
             String user = claims.getStringClaimValue(config.userClaim());
             if (user == null || user.isBlank()) {
                 throw refusals.of("it has no " + config.userClaim());
+            }
+            if (!LoginPolicy.isUserName(user)) {
+                throw refusals.of("its " + config.userClaim() + " is the name of clients that have not logged in");
             }
             return new Owner(user, claims.getExpirationTime().getValueInMillis());
         } catch (InvalidJwtException e) {

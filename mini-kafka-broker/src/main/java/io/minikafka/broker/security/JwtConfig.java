@@ -3,17 +3,24 @@ package io.minikafka.broker.security;
 import io.minikafka.common.config.ConfigException;
 import io.minikafka.common.config.Key;
 import io.minikafka.common.config.Parser;
+import io.minikafka.common.config.Secret;
 import io.minikafka.common.config.Settings;
+import io.minikafka.common.tls.ClientTls;
 import java.net.URI;
+import java.net.URISyntaxException;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Which JSON web tokens count as logins. The settings are those of Apache Kafka.
  *
  * @param keys where the public keys are with which tokens are signed
  * @param issuer empty for any
+ * @param audience empty for any
  * @param userClaim contains the name of the user
  */
 public record JwtConfig(
@@ -22,8 +29,12 @@ public record JwtConfig(
         Optional<String> issuer,
         List<String> audience,
         String userClaim,
-        int clockSkewSeconds) {
-    private static final Key<String> KEYS_URL = new Key<>(
+        int clockSkewSeconds,
+        ProviderTls tls) {
+    /** The system property in which Kafka wants each URL of a provider. */
+    private static final String ALLOWED_URLS = "org.apache.kafka.sasl.oauthbearer.allowed.urls";
+
+    public static final Key<String> KEYS_URL = new Key<>(
             "sasl.oauthbearer.jwks.endpoint.url",
             "",
             Parser.text(),
@@ -39,6 +50,11 @@ public record JwtConfig(
             "",
             Parser.anyNumberOf(Parser.word()),
             "Accepted audiences. A token must name one of them, so that tokens issued for other services are rejected");
+    private static final Key<Boolean> ANY_AUDIENCE = new Key<>(
+            "sasl.oauthbearer.allow.unverified.audience",
+            "false",
+            Parser.bool(),
+            "Whether sasl.oauthbearer.expected.audience may be unset. Tokens for any service, or for none, are then accepted");
     private static final Key<String> ISSUER = new Key<>(
             "sasl.oauthbearer.expected.issuer",
             "",
@@ -51,21 +67,50 @@ public record JwtConfig(
             "30",
             Parser.int32(0, Integer.MAX_VALUE),
             "How far the clock of the issuer may differ from that of the broker, in seconds");
+    static final Key<String> TRUSTSTORE = new Key<>(
+            "sasl.oauthbearer.truststore.location",
+            "",
+            Parser.text(),
+            "Truststore file with the certificate of the identity provider or of its CA. If unset, the broker uses Java's default truststore");
+    private static final Key<Secret> TRUSTSTORE_PASSWORD = new Key<>(
+            "sasl.oauthbearer.truststore.password",
+            "",
+            Parser.secret(),
+            "Password of sasl.oauthbearer.truststore.location; not needed for PEM or JKS");
 
     /** In the order of {@code docs/reference/settings.md}. */
-    public static final List<Key<?>> KEYS = List.of(KEYS_URL, REFRESH_MS, AUDIENCE, ISSUER, USER_CLAIM, SKEW_SECONDS);
+    public static final List<Key<?>> KEYS = List.of(
+            KEYS_URL,
+            REFRESH_MS,
+            AUDIENCE,
+            ANY_AUDIENCE,
+            ISSUER,
+            USER_CLAIM,
+            SKEW_SECONDS,
+            TRUSTSTORE,
+            TRUSTSTORE_PASSWORD);
 
-    /** Returns empty if there are no such tokens. */
-    static Optional<JwtConfig> of(Settings s) {
+    /**
+     * Returns empty if there are no such tokens.
+     *
+     * @param tlsOptions the {@code ssl.} options of Kafka's login module, whose truststore overrides that of the settings
+     */
+    public static Optional<JwtConfig> of(Settings s, Map<String, String> tlsOptions) {
         if (s.get(KEYS_URL).isEmpty()) {
             return Optional.empty();
         }
-        URI url = URI.create(s.get(KEYS_URL));
-        if (!List.of("https", "file").contains(String.valueOf(url.getScheme()))) {
-            throw new ConfigException(KEYS_URL.name() + " is " + url + "; allowed: https://… and file:///…");
+        URI url = url(s.get(KEYS_URL));
+        if (s.get(AUDIENCE).isEmpty() && !s.get(ANY_AUDIENCE)) {
+            throw new ConfigException(KEYS_URL.name() + " needs " + AUDIENCE.name() + ": " + AUDIENCE.meaning()
+                    + ". If the provider's tokens have no audience, set " + ANY_AUDIENCE.name() + "=true");
         }
-        if (s.get(AUDIENCE).isEmpty()) {
-            throw new ConfigException(KEYS_URL.name() + " needs " + AUDIENCE.name() + ": " + AUDIENCE.meaning());
+        Map<String, String> tls = new HashMap<>(tlsOptions);
+        if (!s.get(TRUSTSTORE).isEmpty()
+                && tls.keySet().stream().noneMatch(name -> name.startsWith("ssl.truststore."))) {
+            tls.put(ClientTls.TRUSTSTORE.name(), s.get(TRUSTSTORE));
+            tls.put(
+                    ClientTls.TRUSTSTORE_PASSWORD.name(),
+                    s.get(TRUSTSTORE_PASSWORD).value());
         }
         return Optional.of(new JwtConfig(
                 url,
@@ -73,6 +118,29 @@ public record JwtConfig(
                 Optional.of(s.get(ISSUER)).filter(issuer -> !issuer.isEmpty()),
                 s.get(AUDIENCE),
                 s.get(USER_CLAIM),
-                s.get(SKEW_SECONDS)));
+                s.get(SKEW_SECONDS),
+                new ProviderTls(Map.copyOf(tls))));
+    }
+
+    /** Whoever replaces the keys on their way can log in as anybody, so HTTP needs the consent that Kafka demands for each URL. */
+    private static URI url(String text) {
+        boolean isListed = Stream.of(System.getProperty(ALLOWED_URLS, "").split(",", -1))
+                .map(String::strip)
+                .anyMatch(text::equals);
+        String problem = KEYS_URL.name() + " is " + text + "; allowed: https://…, file:///…, and an http://… that -D"
+                + ALLOWED_URLS + " lists";
+        if (!text.matches(isListed ? "(https?|file):.*" : "(https|file):.*")) {
+            throw new ConfigException(problem);
+        }
+        try {
+            return new URI(text);
+        } catch (URISyntaxException e) {
+            throw new ConfigException(problem + " (" + e.getReason() + ")", e);
+        }
+    }
+
+    /** The URL of the keys without a password or a query, which may be a secret too. */
+    String shownUrl() {
+        return keys.toString().replaceFirst("\\?.*", "").replaceFirst("//[^/]*@", "//");
     }
 }

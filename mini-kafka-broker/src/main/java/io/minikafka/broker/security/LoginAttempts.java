@@ -8,6 +8,7 @@ import io.netty.util.concurrent.EventExecutor;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
@@ -44,14 +45,23 @@ final class LoginAttempts {
     }
 
     /**
-     * Runs {@code check}, which fails with {@link ErrorCode#SASL_AUTHENTICATION_FAILED} if somebody does not prove who he is. The
-     * future then fails 100 ms later. It fails with a retriable error if too many others from the same address wait.
+     * Runs the check of a password, which fails with {@link ErrorCode#SASL_AUTHENTICATION_FAILED} if it is wrong. The future then
+     * fails 100 ms later. It fails with a retriable error if too many others from the same address wait.
      */
     <T> CompletableFuture<T> run(Attempt attempt, Supplier<T> check) {
+        return onWorker(attempt, result -> begin(attempt, check, result));
+    }
+
+    /** The same for a token. Nobody can guess one, so it neither waits for wrong passwords nor counts as one. */
+    <T> CompletableFuture<T> runForToken(Attempt attempt, Supplier<T> check) {
+        return onWorker(attempt, result -> check(attempt, check, result));
+    }
+
+    private <T> CompletableFuture<T> onWorker(Attempt attempt, Consumer<CompletableFuture<T>> task) {
         CompletableFuture<T> result = new CompletableFuture<>();
         ClientKey client = ClientKey.of(attempt.host);
         try {
-            checks.of(client.site(), client).execute(() -> begin(attempt, check, result));
+            checks.of(client.site(), client).execute(() -> task.accept(result));
         } catch (RejectedExecutionException e) {
             return CompletableFuture.failedFuture(
                     busy("too many clients log in at once, or the broker stops; try again"));
@@ -60,14 +70,26 @@ final class LoginAttempts {
     }
 
     private <T> void begin(Attempt attempt, Supplier<T> check, CompletableFuture<T> result) {
-        long delayNanos = addresses.delayNanos(attempt.host, nanoClock.getAsLong());
-        if (delayNanos > SlowedAddresses.LONGEST_DELAY_NANOS) {
+        SlowedAddresses.Turn turn = addresses.turnOf(attempt.host, attempt.user, nanoClock.getAsLong());
+        Runnable task = () -> check(attempt, () -> counted(attempt, turn, check), result);
+        if (turn.delayNanos() > SlowedAddresses.LONGEST_DELAY_NANOS) {
             result.completeExceptionally(
                     busy("there were too many wrong passwords from " + attempt.host + "; try again in a minute"));
-        } else if (delayNanos > 0) {
-            later(() -> check(attempt, check, result), delayNanos, result);
+        } else if (turn.delayNanos() > 0) {
+            later(task, turn.delayNanos(), result);
         } else {
-            check(attempt, check, result);
+            task.run();
+        }
+    }
+
+    private <T> T counted(Attempt attempt, SlowedAddresses.Turn turn, Supplier<T> check) {
+        try {
+            T proved = check.get();
+            addresses.succeeded(attempt.host, attempt.user);
+            return proved;
+        } catch (BrokerException e) {
+            addresses.failed(attempt.host, attempt.user, turn, nanoClock.getAsLong());
+            throw e;
         }
     }
 
@@ -75,7 +97,6 @@ final class LoginAttempts {
         try {
             result.complete(check.get());
         } catch (BrokerException e) {
-            addresses.failed(attempt.host, nanoClock.getAsLong());
             audit.loginFailed(attempt.user, attempt.host, attempt.mechanism);
             later(() -> result.completeExceptionally(e), REFUSAL_DELAY_NANOS, result);
         } catch (Throwable t) { // or the client would wait for ever

@@ -14,8 +14,10 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
@@ -45,7 +47,7 @@ public final class Logins {
     private final Tokens tokens;
     private final OpenLogins open;
     private final SecureRandom random = new SecureRandom();
-    private JsonWebTokens jsonWebTokens; // null if they are no logins here
+    private final Map<JwtConfig, JsonWebTokens> providers = new ConcurrentHashMap<>(); // filled at startup
 
     /**
      * @param image the users of this moment
@@ -68,9 +70,9 @@ public final class Logins {
         this.open = new OpenLogins(image, clock);
     }
 
-    /** Accepts JSON web tokens, too. To be called before the first login. */
-    public Logins with(JsonWebTokens checked) {
-        jsonWebTokens = checked;
+    /** Checks the JSON web tokens of the listeners with this provider. To be called before the first login. */
+    public Logins with(JwtConfig provider, JsonWebTokens checked) {
+        providers.put(provider, checked);
         return this;
     }
 
@@ -79,6 +81,9 @@ public final class Logins {
      * with {@link ErrorCode#SASL_AUTHENTICATION_FAILED}, or with a retriable error if too many log in at once.
      */
     public CompletableFuture<Login> withPassword(SaslConfig sasl, String user, String password, String host) {
+        if (!sasl.takesPasswords()) {
+            return refuseKind(user, host, PASSWORD);
+        }
         if (sasl.passwordOf(user).isPresent()) {
             return checkAtListener(sasl, user, password, host).thenApply(name -> loginAtListener(name, host, PASSWORD));
         }
@@ -87,6 +92,12 @@ public final class Logins {
         return token.isPresent()
                 ? CompletableFuture.completedFuture(login(token.get(), host))
                 : check(user, password, host).thenApply(found -> login(found, host, PASSWORD));
+    }
+
+    private <T> CompletableFuture<T> refuseKind(String user, String host, String mechanism) {
+        audit.loginFailed(user, host, mechanism);
+        return CompletableFuture.failedFuture(
+                BrokerException.ofElement(ErrorCode.SASL_AUTHENTICATION_FAILED, SaslConfig.ONLY_JWTS));
     }
 
     private CompletableFuture<String> checkAtListener(SaslConfig sasl, String user, String password, String host) {
@@ -108,15 +119,23 @@ public final class Logins {
     }
 
     /** The same for an API token or a JSON web token, which says whose it is. */
-    public CompletableFuture<Login> withToken(String token, String host) {
-        if (jsonWebTokens != null && !token.startsWith(TokenImage.PREFIX)) {
-            return withJwt(token, host);
+    public CompletableFuture<Login> withToken(SaslConfig sasl, String token, String host) {
+        if (sasl.provider().isPresent() && !token.startsWith(TokenImage.PREFIX)) {
+            return withJwt(providers.get(sasl.provider().get()), token, host);
+        }
+        if (!sasl.takesPasswords()) {
+            return refuseKind("", host, TOKEN);
         }
         Optional<TokenImage> known = tokens.find(image.get(), token);
         return known.isPresent()
                 ? CompletableFuture.completedFuture(login(known.get(), host))
-                : attempts.run(new LoginAttempts.Attempt("", host, TOKEN), () -> {
-                    throw Passwords.wrong();
+                : attempts.runForToken(new LoginAttempts.Attempt("", host, TOKEN), () -> {
+                    throw token.startsWith("eyJ") // how the header of each JSON web token begins
+                            ? BrokerException.ofElement(
+                                    ErrorCode.SASL_AUTHENTICATION_FAILED,
+                                    "this listener accepts no JSON web tokens: it needs OAUTHBEARER, and "
+                                            + JwtConfig.KEYS_URL.name())
+                            : Passwords.wrong();
                 });
     }
 
@@ -125,6 +144,9 @@ public final class Logins {
      * tokens, because the cookie would outlive them.
      */
     public CompletableFuture<String> newCookie(SaslConfig sasl, String user, String password, String host) {
+        if (!sasl.takesPasswords()) {
+            return refuseKind(user, host, PASSWORD);
+        }
         CompletableFuture<LoginCookie> cookie = sasl.passwordOf(user).isPresent()
                 ? checkAtListener(sasl, user, password, host)
                         .thenApply(name -> LoginCookie.ofListener(name, clock.millis()))
@@ -144,6 +166,7 @@ public final class Logins {
     /** Empty if the cookie does not count, or not any more. */
     public Optional<Login> withCookie(SaslConfig sasl, String value, String host) {
         return LoginCookie.read(image.get(), sasl, value)
+                .filter(cookie -> sasl.takesPasswords()) // a browser sends it to each port of the host
                 .filter(cookie -> cookie.isValid(image.get()) && cookie.expiresMs() > clock.millis())
                 .map(cookie -> new Login(access(cookie.user(), host, COOKIE), cookie.expiresMs(), cookie::isValid));
     }
@@ -154,10 +177,10 @@ public final class Logins {
                 && login.valid().test(image.get());
     }
 
-    CompletableFuture<Login> withJwt(String token, String host) {
+    CompletableFuture<Login> withJwt(JsonWebTokens jsonWebTokens, String token, String host) {
         return jsonWebTokens
                 .prepare(token)
-                .thenCompose(ready -> attempts.run(new LoginAttempts.Attempt("", host, OAUTHBEARER), () -> {
+                .thenCompose(ready -> attempts.runForToken(new LoginAttempts.Attempt("", host, OAUTHBEARER), () -> {
                     JsonWebTokens.Owner owner = jsonWebTokens.ownerOf(token);
                     return new Login(access(owner.user(), host, OAUTHBEARER), owner.expiresMs(), now -> true);
                 }));
@@ -197,7 +220,7 @@ public final class Logins {
         if (isPrivate) {
             names.add(PLAIN);
         }
-        if (isPrivate && jsonWebTokens != null) {
+        if (isPrivate && sasl.provider().isPresent()) {
             names.add(OAUTHBEARER);
         }
         return names;
@@ -226,8 +249,9 @@ public final class Logins {
                         host,
                         (name, stored) -> stored.map(user -> login(user, host, mechanism))
                                 .orElseGet(() -> loginAtListener(name, host, mechanism))))
-                .orElseGet(
-                        () -> mechanism.equals(PLAIN) ? new PlainLogin(this, sasl, host) : new BearerLogin(this, host));
+                .orElseGet(() -> mechanism.equals(PLAIN)
+                        ? new PlainLogin(this, sasl, host)
+                        : new BearerLogin(this, providers.get(sasl.provider().orElseThrow()), host));
     }
 
     /**

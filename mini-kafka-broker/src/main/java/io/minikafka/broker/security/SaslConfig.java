@@ -14,17 +14,30 @@ import java.util.Optional;
  * @param plainUsers the passwords of further users, who can log in with PLAIN and over HTTP, at this listener only
  * @param scramUsers the keys of those among them who can log in with SCRAM, too
  * @param maxReauthMs for each mechanism, how long a login is valid in Kafka's protocol; 0 or no entry for no limit
+ * @param provider whose JSON web tokens are logins here; empty also if the mechanisms leave out OAUTHBEARER
  */
 public record SaslConfig(
         String listener,
         List<String> mechanisms,
         Map<String, Secret> plainUsers,
         Map<String, Map<ScramMechanism, ScramCredential>> scramUsers,
-        Map<String, Long> maxReauthMs) {
+        Map<String, Long> maxReauthMs,
+        Optional<JwtConfig> provider) {
     public static final String PLAIN = "PLAIN";
     public static final String OAUTHBEARER = "OAUTHBEARER";
 
-    public static final SaslConfig DEFAULT = new SaslConfig("", List.of(), Map.of(), Map.of(), Map.of());
+    /** Why a listener refuses a password, an API token or the console. */
+    public static final String ONLY_JWTS =
+            "this listener accepts only JSON web tokens, because its sasl.enabled.mechanisms"
+                    + " names only OAUTHBEARER; send one with the header Authorization: Bearer";
+
+    public static final SaslConfig DEFAULT =
+            new SaslConfig("", List.of(), Map.of(), Map.of(), Map.of(), Optional.empty());
+
+    /** Whether passwords are logins here in any protocol, and with them the API tokens and cookies that stand in for one. */
+    public boolean takesPasswords() {
+        return mechanisms.isEmpty() || !mechanisms.stream().allMatch(OAUTHBEARER::equals);
+    }
 
     /** The password of a user of this listener. Empty also if none of the enabled mechanisms lets that user log in. */
     Optional<Secret> passwordOf(String user) {

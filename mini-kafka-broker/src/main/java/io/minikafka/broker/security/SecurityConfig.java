@@ -16,15 +16,13 @@ import java.util.Set;
  * @param superUsers principals that may do everything, such as {@code User:ann}
  * @param allowsWithoutAcls whether everybody may use what no ACL names
  * @param adminPassword for the first user; without it, the broker chooses one
- * @param jsonWebTokens with which clients can log in, too
  */
 public record SecurityConfig(
         boolean hasLogins,
         boolean hasAcls,
         Set<String> superUsers,
         boolean allowsWithoutAcls,
-        Optional<Secret> adminPassword,
-        Optional<JwtConfig> jsonWebTokens) {
+        Optional<Secret> adminPassword) {
     /** The value of each setting for a broker without the feature. */
     public static final String OFF = "off";
 
@@ -63,8 +61,7 @@ public record SecurityConfig(
                 !s.get(AUTHORIZATION).equals(OFF),
                 s.get(SUPER_USERS),
                 s.get(ALLOW_WITHOUT_ACLS),
-                s.get(ADMIN_PASSWORD).value().isEmpty() ? Optional.empty() : Optional.of(s.get(ADMIN_PASSWORD)),
-                JwtConfig.of(s));
+                s.get(ADMIN_PASSWORD).value().isEmpty() ? Optional.empty() : Optional.of(s.get(ADMIN_PASSWORD)));
     }
 
     private static Set<String> principals(String text) {

@@ -50,7 +50,7 @@ final class TokenRefusals {
         if (!algorithms.contains(String.valueOf(algorithm))) {
             return of("its algorithm is not allowed", "alg is " + shown(algorithm) + "; allowed: " + algorithms);
         }
-        String key = "kid is " + shown(signed.getObjectHeader("kid")) + ", and the keys are from " + config.keys();
+        String key = "kid is " + shown(signed.getObjectHeader("kid")) + ", and the keys are from " + config.shownUrl();
         if (e.getCause() instanceof UnresolvableKeyException || e.hasErrorCode(ErrorCodes.SIGNATURE_INVALID)) {
             return of("no key of the identity provider has signed it", key);
         }
@@ -97,7 +97,7 @@ final class TokenRefusals {
     }
 
     /** Anybody can send a token, so its text is cut and quoted. */
-    private static String shown(Object value) {
+    static String shown(Object value) {
         if (value == null) {
             return "missing";
         }

@@ -255,6 +255,9 @@ final class BrokerConfigTest {
                 "true",
                 "admin.password",
                 "secret"));
+        properties.put("sasl.oauthbearer.allow.unverified.audience", "true"); // see ListenerProviderTest
+        properties.put("sasl.oauthbearer.truststore.location", "/provider");
+        properties.put("sasl.oauthbearer.truststore.password", "secret");
         properties.put("cluster.keystore.location", "/cluster.p12");
         properties.put("controlled.shutdown.enable", "false");
         properties.put("ssl.key.password", "secret");
@@ -330,9 +333,6 @@ final class BrokerConfigTest {
                                 + "offer=TlsOffer[suites=[TLS_AES_256_GCM_SHA384], unsupported=[TLSv1]], own=Optional[/keys], clientAuth=REQUIRE, "
                                 + "trusted=Optional[/trusted (PKCS12)], "
                                 + "clientNames=PrincipalMapping[rules=[Rule[pattern=CN=(.*), replacement=$1, letters=L]]], clusterKey=Optional[/cluster.p12]]");
-        assertThat(config.security().jsonWebTokens().orElseThrow().toString())
-                .isEqualTo("JwtConfig[keys=https://id/keys, refreshInterval=PT1.045S, issuer=Optional[id], "
-                        + "audience=[here, there], userClaim=name, clockSkewSeconds=46]");
         assertThat(config.security().superUsers()).containsExactlyInAnyOrder("User:ann", "User:bob");
         assertThat(config.security().allowsWithoutAcls()).isTrue();
         assertThat(config.security().adminPassword().orElseThrow().value()).isEqualTo("secret");

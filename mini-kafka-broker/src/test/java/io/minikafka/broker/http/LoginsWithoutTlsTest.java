@@ -7,11 +7,12 @@ import io.minikafka.broker.security.SaslConfig;
 import io.netty.channel.embedded.EmbeddedChannel;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 final class LoginsWithoutTlsTest {
     private static SaslConfig listenerWith(String... mechanisms) {
-        return new SaslConfig("OUT", List.of(mechanisms), Map.of(), Map.of(), Map.of());
+        return new SaslConfig("OUT", List.of(mechanisms), Map.of(), Map.of(), Map.of(), Optional.empty());
     }
 
     @Test

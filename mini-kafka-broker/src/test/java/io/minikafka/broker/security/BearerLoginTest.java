@@ -11,6 +11,6 @@ final class BearerLoginTest {
     void manyFieldsDoNotOverflowTheStack() {
         byte[] message = ("n,,\1" + "a=b\1".repeat(16_000)).getBytes(StandardCharsets.US_ASCII);
 
-        assertThat(new BearerLogin(null, "192.0.2.1").next(message)).isCompletedExceptionally();
+        assertThat(new BearerLogin(null, null, "192.0.2.1").next(message)).isCompletedExceptionally();
     }
 }

@@ -74,7 +74,7 @@ final class JsonWebTokensTest {
 
     private JsonWebTokens tokens(Executor reader) {
         return new JsonWebTokens(
-                JwtConfig.of(Settings.parse(JwtConfig.KEYS, settings)).orElseThrow(),
+                JwtConfig.of(Settings.parse(JwtConfig.KEYS, settings), Map.of()).orElseThrow(),
                 () -> Instant.ofEpochMilli(nowMs),
                 reader,
                 patience);
@@ -297,7 +297,10 @@ final class JsonWebTokensTest {
         nowMs += Duration.ofHours(2).toMillis();
 
         assertThat(owner(signed(claims(), FIRST)).user()).isEqualTo("ann");
-        assertThatThrownBy(() -> owner(signed(claims(), key("next")))).hasMessageContaining("try again");
+        assertThatThrownBy(() -> owner(signed(claims(), key("next"))))
+                .hasMessageContaining("their file cannot be read")
+                .cause()
+                .matches(failure -> BrokerException.of(failure).retriable());
     }
 
     @Test
@@ -313,10 +316,52 @@ final class JsonWebTokensTest {
     }
 
     @Test
+    void anUnverifiedAudienceMayBeAnyOrNoneButAnExpectedOneIsStillChecked() throws JoseException {
+        JwtClaims without = claims();
+        without.unsetClaim("aud");
+        settings.put("sasl.oauthbearer.allow.unverified.audience", "true");
+        assertRefused(signed(without, FIRST), "it is for another audience", "aud is missing");
+
+        settings.remove("sasl.oauthbearer.expected.audience");
+        tokens = tokens(Runnable::run);
+
+        assertThat(owner(signed(without, FIRST)).user()).isEqualTo("ann");
+        assertThat(owner(signed(claims(), FIRST)).user()).isEqualTo("ann");
+    }
+
+    @Test
+    void keysThatAppearAfterTheStartAreFoundByTheNextTokenAndByTheNextRefresh() throws JoseException, IOException {
+        Files.delete(keysFile());
+        JsonWebTokens idle = tokens(Runnable::run);
+        idle.refresh();
+        tokens.refresh();
+        assertThat(idle.problems()).singleElement().matches(problem -> !problem.isWarning);
+
+        publish(FIRST);
+        idle.refresh();
+
+        assertThat(idle.problems()).isEmpty();
+        assertThat(owner(signed(claims(), FIRST)).user()).isEqualTo("ann");
+    }
+
+    @Test
+    void aFailedRefreshIsOnlyAWarningWhileThereAreKeys() throws IOException {
+        tokens.refresh();
+        Files.delete(keysFile());
+        tokens.refresh();
+        assertThat(tokens.problems()).as("no read is due").isEmpty();
+
+        nowMs += Duration.ofHours(2).toMillis();
+        tokens.refresh();
+
+        assertThat(tokens.problems()).singleElement().matches(problem -> problem.isWarning);
+    }
+
+    @Test
     void withoutAnAudienceTheBrokerDoesNotStart() {
         settings.remove("sasl.oauthbearer.expected.audience");
 
-        assertThatThrownBy(() -> JwtConfig.of(Settings.parse(JwtConfig.KEYS, settings)))
+        assertThatThrownBy(() -> JwtConfig.of(Settings.parse(JwtConfig.KEYS, settings), Map.of()))
                 .isInstanceOf(ConfigException.class)
                 .hasMessageContaining("sasl.oauthbearer.expected.audience");
     }

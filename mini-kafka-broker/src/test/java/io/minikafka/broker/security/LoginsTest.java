@@ -135,12 +135,13 @@ final class LoginsTest {
 
     @Test
     void aTokenWorksForItsUserUntilItExpires() {
-        assertThat(outcome(logins.withToken("annsToken", HOST))).isEqualTo("User:ann");
+        assertThat(outcome(logins.withToken(SaslConfig.DEFAULT, "annsToken", HOST)))
+                .isEqualTo("User:ann");
         assertThat(outcome(logins.withPassword(SaslConfig.DEFAULT, "ann", "annsToken", HOST)))
                 .isEqualTo("User:ann");
         CompletableFuture<Login> forAnother = logins.withPassword(SaslConfig.DEFAULT, "ben", "annsToken", HOST);
         pass(5_000);
-        CompletableFuture<Login> expired = logins.withToken("annsToken", HOST);
+        CompletableFuture<Login> expired = logins.withToken(SaslConfig.DEFAULT, "annsToken", HOST);
         pass(100);
 
         assertThat(outcome(forAnother)).isEqualTo(ErrorCode.SASL_AUTHENTICATION_FAILED);
@@ -196,7 +197,13 @@ final class LoginsTest {
     }
 
     private static SaslConfig listener(String name, String annsPassword, String... mechanisms) {
-        return new SaslConfig(name, List.of(mechanisms), Map.of("ann", new Secret(annsPassword)), Map.of(), Map.of());
+        return new SaslConfig(
+                name,
+                List.of(mechanisms),
+                Map.of("ann", new Secret(annsPassword)),
+                Map.of(),
+                Map.of(),
+                Optional.empty());
     }
 
     private Object annsLogin(SaslConfig sasl, String password) {
@@ -250,7 +257,7 @@ final class LoginsTest {
     @Test
     void manyLoginsAtOnceOfOneAddressAreRefusedWithARetriableErrorAndDelayNobodyElse() {
         for (int i = 0; i < LoginAttempts.MAX_WAITING; i++) {
-            logins.withToken("wrong", HOST);
+            logins.withToken(SaslConfig.DEFAULT, "wrong", HOST);
         }
 
         assertThat(outcome(logins.withPassword(SaslConfig.DEFAULT, "ann", "annsPassword", HOST)))
@@ -302,11 +309,11 @@ final class LoginsTest {
     @Test
     void loginsThatAreRefusedDoNotDelayTheNextOnes() {
         for (int i = 0; i < SlowedAddresses.FREE; i++) {
-            logins.withToken("wrong", HOST);
+            logins.withPassword(SaslConfig.DEFAULT, "ann", "wrong", HOST);
         }
         pass(0);
         for (int i = 0; i < 50; i++) {
-            logins.withToken("wrong", HOST);
+            logins.withPassword(SaslConfig.DEFAULT, "ann", "wrong", HOST);
         }
         pass(6_000);
 
@@ -314,6 +321,23 @@ final class LoginsTest {
         pass(0);
 
         assertThat(outcome(login)).isEqualTo("User:ann");
+    }
+
+    @Test
+    void theWrongPasswordsOfOneUserAndWrongTokensDelayNoOtherUserOfTheAddress() {
+        for (int i = 0; i < 40; i++) {
+            logins.withPassword(SaslConfig.DEFAULT, "billing", "outdated", HOST);
+            logins.withToken(SaslConfig.DEFAULT, "expired" + i, HOST);
+        }
+        pass(0);
+
+        CompletableFuture<Login> other = logins.withPassword(SaslConfig.DEFAULT, "ann", "annsPassword", HOST);
+        CompletableFuture<Login> wrongToken = logins.withToken(SaslConfig.DEFAULT, "expired", HOST);
+        pass(0);
+
+        assertThat(outcome(other)).isEqualTo("User:ann");
+        pass(100);
+        assertThat(outcome(wrongToken)).isEqualTo(ErrorCode.SASL_AUTHENTICATION_FAILED);
     }
 
     @Test
@@ -379,7 +403,7 @@ final class LoginsTest {
     void aClosedConnectionIsNotKeptUntilItsTokenExpires() {
         EmbeddedChannel connection = new EmbeddedChannel();
         connection.freezeTime();
-        Login login = logins.withToken("annsToken", HOST).join();
+        Login login = logins.withToken(SaslConfig.DEFAULT, "annsToken", HOST).join();
         logins.keep(login, connection);
         logins.keep(login, connection); // he has logged in again
 

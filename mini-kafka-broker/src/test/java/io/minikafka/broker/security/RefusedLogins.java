@@ -47,6 +47,7 @@ final class RefusedLogins {
             Set.of(),
             Map.of());
     private final Logins logins;
+    private final SaslConfig sasl;
     private final List<byte[]> seen;
     private String seenNonce;
     private int strangers;
@@ -58,14 +59,17 @@ final class RefusedLogins {
         key.setKeyId("key");
         Path keys = folder.resolve("keys.json");
         Files.writeString(keys, new JsonWebKeySet(key).toJson(OutputControlLevel.PUBLIC_ONLY));
-        JwtConfig config = JwtConfig.of(Settings.parse(
-                        JwtConfig.KEYS,
-                        Map.of(
-                                "sasl.oauthbearer.jwks.endpoint.url",
-                                keys.toUri().toString(),
-                                "sasl.oauthbearer.expected.audience",
-                                "mini-kafka")))
+        JwtConfig config = JwtConfig.of(
+                        Settings.parse(
+                                JwtConfig.KEYS,
+                                Map.of(
+                                        "sasl.oauthbearer.jwks.endpoint.url",
+                                        keys.toUri().toString(),
+                                        "sasl.oauthbearer.expected.audience",
+                                        "mini-kafka")),
+                        Map.of())
                 .orElseThrow();
+        sasl = new SaslConfig("", List.of(), Map.of(), Map.of(), Map.of(), Optional.of(config));
         logins = new Logins(
                         () -> image,
                         Authorizer.OFF,
@@ -73,8 +77,10 @@ final class RefusedLogins {
                         worker.eventLoop(),
                         () -> Instant.ofEpochMilli(NOW_MS),
                         () -> 0)
-                .with(new JsonWebTokens(
-                        config, () -> Instant.ofEpochMilli(NOW_MS), Runnable::run, Duration.ofSeconds(1)));
+                .with(
+                        config,
+                        new JsonWebTokens(
+                                config, () -> Instant.ofEpochMilli(NOW_MS), Runnable::run, Duration.ofSeconds(1)));
         seen = logInAsAnn(expired(key));
     }
 
@@ -101,7 +107,7 @@ final class RefusedLogins {
         ScramClient scram = new ScramClient(
                 sha256, "ann", (salt, count) -> sha256.saltedPassword("annsPassword", salt, count), "nonce");
         byte[] first = scram.first();
-        byte[] challenge = logins.begin(SaslConfig.DEFAULT, sha256.wireName, true, "192.0.2.1")
+        byte[] challenge = logins.begin(sasl, sha256.wireName, true, "192.0.2.1")
                 .next(first)
                 .join()
                 .token();
@@ -116,7 +122,7 @@ final class RefusedLogins {
                 bytes("n,,\1auth=Bearer " + expired + "\1\1"),
                 bytes("n,a=ann,\1host=b\1auth=Bearer " + expired + "\1\1"),
                 bytes(expired),
-                bytes(new LoginCookie("ann", 1, NOW_MS - 1).signed(image, SaslConfig.DEFAULT)),
+                bytes(new LoginCookie("ann", 1, NOW_MS - 1).signed(image, sasl)),
                 bytes("mk_annsTok"));
     }
 
@@ -125,13 +131,12 @@ final class RefusedLogins {
     }
 
     int mechanisms() {
-        return logins.mechanisms(SaslConfig.DEFAULT, true).size();
+        return logins.mechanisms(sasl, true).size();
     }
 
     /** A stranger sends these messages in one login. Where one has Ann's nonce, it gets that of this login. */
     void logIn(int mechanism, List<byte[]> messages) {
-        SaslLogin login = logins.begin(
-                SaslConfig.DEFAULT, logins.mechanisms(SaslConfig.DEFAULT, true).get(mechanism), true, newAddress());
+        SaslLogin login = logins.begin(sasl, logins.mechanisms(sasl, true).get(mechanism), true, newAddress());
         String nonce = seenNonce;
         for (byte[] message : messages) {
             byte[] sent = latin1(latin1(message).replace(seenNonce, nonce));
@@ -157,9 +162,9 @@ final class RefusedLogins {
         String text = new String(token, StandardCharsets.UTF_8);
         answer(
                 token,
-                logins.withToken(text, newAddress())
+                logins.withToken(sasl, text, newAddress())
                         .thenApply(login -> new SaslLogin.Answer(token, Optional.of(login))));
-        assertThat(logins.withCookie(SaslConfig.DEFAULT, text, newAddress())).isEmpty();
+        assertThat(logins.withCookie(sasl, text, newAddress())).isEmpty();
     }
 
     /** So that none is slowed down. */

@@ -1,0 +1,131 @@
+package io.minikafka.broker.security;
+
+import io.minikafka.common.config.ConfigException;
+import io.minikafka.common.text.UserText;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.HttpURLConnection;
+import java.net.URLConnection;
+import java.net.UnknownHostException;
+import java.security.GeneralSecurityException;
+import java.security.cert.CertificateException;
+import java.security.cert.CertificateExpiredException;
+import java.security.cert.CertificateNotYetValidException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import javax.net.ssl.SSLException;
+import org.jose4j.json.JsonUtil;
+import org.jose4j.jwk.JsonWebKey;
+import org.jose4j.jwk.JsonWebKeySet;
+import org.jose4j.lang.JoseException;
+
+/** Reads the key set (RFC 7517) of an identity provider, or finds out why that fails. It blocks. */
+record KeySetReader(JwtConfig config, Duration timeout) {
+    private static final int MAX_BYTES = 1 << 20;
+    private static final String CHECK_URL = "check " + JwtConfig.KEYS_URL.name();
+
+    /** Its message is for clients, so it names no address and no file. */
+    static final class Failure extends Exception {
+        private static final long serialVersionUID = 1L;
+
+        /** The message, with the details for the operator. */
+        final String found;
+
+        final String todo;
+
+        private Failure(String reason, String details, String todo) {
+            super(reason);
+            this.found = details.isEmpty() ? reason : reason + " (" + details + ")";
+            this.todo = todo;
+        }
+    }
+
+    List<JsonWebKey> read() throws Failure {
+        byte[] bytes;
+        try {
+            bytes = download(open());
+        } catch (IOException | RuntimeException e) {
+            throw explained(e);
+        }
+        if (bytes.length > MAX_BYTES) {
+            throw new Failure("its answer is too long", "allowed: " + MAX_BYTES + " bytes", CHECK_URL);
+        }
+        return parse(bytes);
+    }
+
+    private URLConnection open() throws IOException, Failure {
+        URLConnection connection = config.keys().toURL().openConnection();
+        connection.setConnectTimeout((int) timeout.toMillis());
+        connection.setReadTimeout((int) timeout.toMillis());
+        connection.setRequestProperty("Accept", "application/json, application/jwk-set+json, */*");
+        try {
+            config.tls().secure(connection);
+        } catch (IOException | GeneralSecurityException | ConfigException e) {
+            throw new Failure(
+                    "the broker's TLS settings for it cannot be used",
+                    e.getMessage(),
+                    "correct " + JwtConfig.TRUSTSTORE.name() + ", or the ssl. options of OAuthBearerLoginModule");
+        }
+        return connection;
+    }
+
+    private static byte[] download(URLConnection connection) throws IOException, Failure {
+        if (connection instanceof HttpURLConnection http && http.getResponseCode() / 100 != 2) {
+            int status = http.getResponseCode();
+            http.disconnect();
+            throw new Failure(
+                    "it answers with the HTTP status " + status, "", status >= 500 ? "see its log" : CHECK_URL);
+        }
+        try (InputStream in = connection.getInputStream()) {
+            return in.readNBytes(MAX_BYTES + 1);
+        }
+    }
+
+    private static List<JsonWebKey> parse(byte[] bytes) throws Failure {
+        try {
+            String json = UserText.decode("the key set", bytes);
+            Map<String, Object> members = JsonUtil.parseJson(json);
+            if (!members.containsKey("keys") && members.get("jwks_uri") instanceof String url) {
+                throw new Failure(
+                        "it answers with its discovery document instead of its keys",
+                        "",
+                        "set " + JwtConfig.KEYS_URL.name() + " to " + TokenRefusals.shown(url));
+            }
+            return List.copyOf(new JsonWebKeySet(json).getJsonWebKeys());
+        } catch (IOException | JoseException | RuntimeException e) {
+            throw new Failure("its answer is not a JSON web key set", "", CHECK_URL);
+        }
+    }
+
+    private Failure explained(Exception e) {
+        List<Throwable> causes = Stream.<Throwable>iterate(e, cause -> cause != null, Throwable::getCause)
+                .toList();
+        Throwable root = causes.get(causes.size() - 1);
+        String details = root.getMessage() == null ? root.toString() : root.getMessage();
+        if (config.keys().getScheme().equals("file")) {
+            return new Failure("their file cannot be read", details, CHECK_URL);
+        }
+        if (root instanceof CertificateExpiredException || root instanceof CertificateNotYetValidException) {
+            return new Failure(
+                    "its certificate has expired or is not valid yet", details, "renew it, or check the clock");
+        }
+        if (root instanceof CertificateException && details.matches("No (subject alternative|name matching).*")) {
+            return new Failure("its certificate is for another host", details, CHECK_URL);
+        }
+        if (causes.stream().anyMatch(CertificateException.class::isInstance)) {
+            return new Failure(
+                    "the broker does not trust its certificate",
+                    details,
+                    "name the certificate of its authority in " + JwtConfig.TRUSTSTORE.name()
+                            + ", or in the option ssl.truststore.location of OAuthBearerLoginModule");
+        }
+        if (e instanceof SSLException) {
+            return new Failure("the TLS handshake with it fails", details, CHECK_URL + ", and see its log");
+        }
+        return e instanceof UnknownHostException
+                ? new Failure("its host name is unknown", details, CHECK_URL)
+                : new Failure("it does not answer", details, "start it, or " + CHECK_URL);
+    }
+}
