@@ -11,8 +11,8 @@ import io.minikafka.broker.kafka.KafkaWithoutTls;
 import io.minikafka.broker.metrics.CertificateMetrics;
 import io.minikafka.broker.network.Encryption;
 import io.minikafka.broker.network.Protocols;
-import io.minikafka.broker.network.SecurityProtocol;
 import io.minikafka.broker.rpc.RpcWithoutTls;
+import io.minikafka.broker.security.CertificateLogins;
 import io.minikafka.broker.tls.CertificateCheck;
 import io.minikafka.broker.tls.Certificates;
 import io.minikafka.broker.tls.ClusterKey;
@@ -88,17 +88,21 @@ final class TlsStart {
                 .filter(name -> !AdvertisedAddress.isWildcard(name))
                 .findFirst();
         CertificateCheck check = new CertificateCheck(host, InstantSource.system()); // the time of the clients
+        CertificateLogins logins = new CertificateLogins(
+                tls.clientNames(),
+                CertificateLogins.Use.of(listener.isNamed(), listener.protocol().hasLogins()),
+                context.audit());
         Certificates own = new Certificates(
-                tls, tls.own().isPresent() ? tls.own().get() : made(), check, handshakes, context.audit());
+                tls, tls.own().isPresent() ? tls.own().get() : made(), check, handshakes, logins, context.audit());
         certificates.add(own);
+        context.securityProblems.add(own::problems);
         if (certificates.size() == 1) {
             context.metrics.with(new CertificateMetrics(certificates, context.clock));
         }
         context.threads
                 .periodic()
                 .schedule("look for a new certificate", own::reload, worker, RELOAD_INTERVAL, RELOAD_INTERVAL);
-        boolean needsLogin = listener.isNamed() && listener.protocol() == SecurityProtocol.SASL_SSL; // as in Kafka
-        return new Encryption.Clients(own::handler, needsLogin ? connection -> Optional.empty() : own::userOf);
+        return new Encryption.Clients(own::handler, logins::userOf);
     }
 
     /** Clients check the end of a certificate by the real time, whatever the clock of the broker says in a test. */

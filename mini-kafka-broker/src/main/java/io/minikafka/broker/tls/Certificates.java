@@ -1,32 +1,30 @@
 package io.minikafka.broker.tls;
 
 import io.minikafka.broker.security.Audit;
+import io.minikafka.broker.security.CertificateLogins;
+import io.minikafka.common.api.DescribeBroker.SecurityProblem;
 import io.minikafka.common.config.ConfigException;
-import io.minikafka.common.text.UserText;
+import io.minikafka.common.tls.FileDigests;
 import io.minikafka.common.tls.TlsRecords;
 import io.minikafka.common.tls.TrustStore;
 import io.netty.channel.Channel;
+import io.netty.handler.ssl.ClientAuth;
 import io.netty.handler.ssl.JdkSslContext;
 import io.netty.handler.ssl.OpenSsl;
 import io.netty.handler.ssl.OpenSslContext;
 import io.netty.handler.ssl.SslContext;
-import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslHandler;
-import io.netty.handler.ssl.SslProvider;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.security.GeneralSecurityException;
-import java.security.MessageDigest;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import javax.net.ssl.SSLException;
-import javax.net.ssl.SSLPeerUnverifiedException;
+import javax.net.ssl.X509ExtendedTrustManager;
+import javax.net.ssl.X509TrustManager;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -37,36 +35,46 @@ import org.slf4j.LoggerFactory;
  */
 public final class Certificates {
     private static final Logger LOG = LoggerFactory.getLogger(Certificates.class);
+    private static final String CHECK = "certificate";
 
     private final TlsConfig config;
     private final KeyFiles files;
     private final CertificateCheck check;
     private final Handshakes handshakes;
+    private final ClientCertificates clients;
     private final Audit audit;
     private volatile Loaded loaded; // written by reload
-    private String loggedFailure = "";
-    private Optional<String> loggedProblem = Optional.empty();
+    private volatile String failure = ""; // of the latest reload, which writes it
+    private volatile List<Doubt> doubts = List.of(); // written by reload
 
     /** The broker's key and certificates, with the digests that their files had just before they were read. */
     private record Own(List<String> digests, KeyFiles.Identity identity) {}
 
-    private record Loaded(SslContext context, Own own, List<String> trustedDigests) {}
+    /** @param doubts those that time does not change */
+    private record Loaded(ServerContext context, Own own, List<String> trustedDigests, List<Doubt> doubts) {}
 
     /**
      * Reads the certificate. One that fails the check only causes a warning, because some clients may accept it.
      *
      * @throws ConfigException that names the file if that is not possible
      */
-    public Certificates(TlsConfig config, KeyFiles files, CertificateCheck check, Handshakes handshakes, Audit audit) {
+    public Certificates(
+            TlsConfig config,
+            KeyFiles files,
+            CertificateCheck check,
+            Handshakes handshakes,
+            CertificateLogins logins,
+            Audit audit) {
         this.config = config;
         this.files = files;
         this.check = check;
         this.handshakes = handshakes;
+        this.clients = new ClientCertificates(logins, audit);
         this.audit = audit;
         try {
-            loaded = load(new Own(digests(files.files()), files.read()), trustedDigests());
-            warnOfProblem();
-            if (loaded.context instanceof OpenSslContext) {
+            loaded = load(read(FileDigests.of(files.files())), trustedDigests());
+            warnOfDoubts();
+            if (loaded.context.netty() instanceof OpenSslContext) {
                 LOG.info("netty-tcnative encrypts connections, with {}", OpenSsl.versionString());
             }
         } catch (IOException | GeneralSecurityException | IllegalArgumentException e) {
@@ -76,25 +84,30 @@ public final class Certificates {
 
     /** The first handler of a connection. */
     public SslHandler handler(Channel channel) {
-        SslContext context = loaded.context;
-        return TlsRecords.fill(
-                context instanceof JdkSslContext
-                        ? new KeyUpdateLimit(context.newEngine(channel.alloc()), handshakes.of(channel))
-                        : context.newHandler(channel.alloc(), handshakes.of(channel)));
+        SslContext context = loaded.context.netty();
+        SslHandler tls = context instanceof JdkSslContext
+                ? new KeyUpdateLimit(context.newEngine(channel.alloc()), handshakes.of(channel))
+                : context.newHandler(channel.alloc(), handshakes.of(channel));
+        if (config.clientAuth() != ClientAuth.NONE) {
+            clients.watch(channel, tls);
+        }
+        return TlsRecords.fill(tls);
     }
 
-    /** The user whose certificate the client has shown; empty if it has none. After the handshake. */
-    public Optional<String> userOf(SslHandler connection) {
-        try {
-            String name = connection.engine().getSession().getPeerPrincipal().getName();
-            Optional<String> user = config.clientNames().nameOf(name);
-            if (user.isEmpty()) {
-                LOG.warn("No rule in ssl.principal.mapping.rules fits the certificate of a client, {}", name);
-            }
-            return user;
-        } catch (SSLPeerUnverifiedException e) {
-            return Optional.empty();
+    /** For {@code doctor}: the files that the broker refuses, and why some clients cannot connect. */
+    public List<SecurityProblem> problems() {
+        List<SecurityProblem> problems = new ArrayList<>();
+        String refused = failure;
+        if (!refused.isEmpty()) {
+            problems.add(new SecurityProblem(
+                    CHECK,
+                    "the broker refuses its changed files, and keeps the certificate that is valid until "
+                            + validUntil() + ": " + refused,
+                    "correct the files: the broker reads them again by itself",
+                    false));
         }
+        doubts.forEach(doubt -> problems.add(new SecurityProblem(CHECK, doubt.found(), doubt.todo(), true)));
+        return problems;
     }
 
     /** The certificate that new connections get. */
@@ -107,49 +120,67 @@ public final class Certificates {
      * again: a certificate may become valid, or a file readable. The log has each failure once.
      */
     public void reload() {
-        String failure;
+        String found;
         try {
-            warnOfProblem();
-            failure = loadChanges().map(refusal -> files + ": " + refusal).orElse("");
+            warnOfDoubts();
+            found = loadChanges().map(refusal -> files + ": " + refusal).orElse("");
         } catch (IOException | GeneralSecurityException | IllegalArgumentException e) {
-            failure = reason(e);
+            found = reason(e);
         }
-        if (!failure.isEmpty() && !failure.equals(loggedFailure)) {
+        if (!found.isEmpty() && !found.equals(failure)) {
             LOG.error(
-                    "{}. New connections still get the old certificate, which is valid until {}",
-                    failure,
-                    validUntil());
+                    "{}. New connections still get the old certificate, which is valid until {}", found, validUntil());
         }
-        loggedFailure = failure;
+        failure = found;
     }
 
     /** Returns why a new certificate is refused. That does not hold back a new truststore, which may lock somebody out. */
     private Optional<String> loadChanges() throws IOException, GeneralSecurityException {
-        List<String> digests = digests(files.files());
+        List<String> digests = FileDigests.of(files.files());
         List<String> trusted = trustedDigests();
-        Own offered = digests.equals(loaded.own.digests) ? loaded.own : new Own(digests, files.read());
-        Optional<String> refusal = check.refusal(chain(), offered.identity.certificates());
-        Own next = refusal.isPresent() ? loaded.own : offered;
-        boolean isNew = !next.digests.equals(loaded.own.digests);
-        if (isNew || !trusted.equals(loaded.trustedDigests)) {
-            loaded = load(next, trusted);
-            audit.certificateChanged(current().getSubjectX500Principal().getName(), validUntil());
-            if (isNew) {
-                LOG.info("New connections get the new certificate, which is valid until {}", validUntil());
-            } else {
-                LOG.info("New connections use the new truststore");
+        try {
+            return digests.equals(loaded.own.digests) ? Optional.empty() : loadCertificate(read(digests), trusted);
+        } finally {
+            if (!trusted.equals(loaded.trustedDigests)) {
+                use(load(loaded.own, trusted), "New connections use the new truststore");
             }
-            warnOfProblem();
         }
-        return refusal;
     }
 
-    private void warnOfProblem() throws GeneralSecurityException {
-        Optional<String> problem = check.problem(chain());
-        if (problem.isPresent() && !problem.equals(loggedProblem)) {
-            LOG.warn("{}: {}. Clients that check this cannot connect", files, problem.get());
+    private Optional<String> loadCertificate(Own offered, List<String> trusted)
+            throws IOException, GeneralSecurityException {
+        Optional<String> refusal = check.refusal(chain(), offered.identity.certificates());
+        if (refusal.isPresent()) {
+            return refusal;
         }
-        loggedProblem = problem;
+        Loaded next = load(offered, trusted);
+        if (next.context.failures().size() > loaded.context.failures().size()) {
+            return Optional.of(String.join("; ", next.context.failures()));
+        }
+        use(next, "New connections get the new certificate, which is valid until " + validUntil(offered));
+        return Optional.empty();
+    }
+
+    private void use(Loaded next, String message) throws GeneralSecurityException {
+        loaded = next;
+        audit.certificateChanged(current().getSubjectX500Principal().getName(), validUntil());
+        LOG.info("{}", message);
+        warnOfDoubts();
+    }
+
+    private Own read(List<String> digests) throws IOException {
+        return new Own(digests, files.read(check.clock().instant(), check::namesHost));
+    }
+
+    private void warnOfDoubts() throws GeneralSecurityException {
+        List<Doubt> found = new ArrayList<>(loaded.doubts);
+        check.problem(chain())
+                .ifPresent(problem ->
+                        found.add(new Doubt(files + ": " + problem, "Clients that check this cannot connect")));
+        found.stream()
+                .filter(doubt -> !doubts.contains(doubt))
+                .forEach(doubt -> LOG.warn("{}. {}", doubt.found(), doubt.todo()));
+        doubts = List.copyOf(found);
     }
 
     /** Whoever reads a file names it. Netty does not, when it refuses what was read. */
@@ -163,7 +194,11 @@ public final class Certificates {
 
     /** The earliest expiry in the chain. */
     public Instant validUntil() {
-        return chain().stream()
+        return validUntil(loaded.own);
+    }
+
+    private static Instant validUntil(Own own) {
+        return own.identity.certificates().stream()
                 .map(one -> one.getNotAfter().toInstant())
                 .min(Comparator.naturalOrder())
                 .orElseThrow();
@@ -174,38 +209,29 @@ public final class Certificates {
     }
 
     private List<String> trustedDigests() throws IOException, GeneralSecurityException {
-        return digests(config.trusted().map(TrustStore::files).orElse(List.of()));
-    }
-
-    /** Skips a missing file, so that whoever reads it says what is wrong, and a pipe, which can be read only once. */
-    private static List<String> digests(List<Path> paths) throws IOException, GeneralSecurityException {
-        MessageDigest sha = MessageDigest.getInstance("SHA-256");
-        List<String> digests = new ArrayList<>();
-        for (Path file : paths) {
-            if (Files.isRegularFile(file)) {
-                digests.add(HexFormat.of().formatHex(sha.digest(UserText.readBytes(file))));
-            }
-        }
-        return digests;
+        return FileDigests.of(config.trusted().map(TrustStore::files).orElse(List.of()));
     }
 
     private Loaded load(Own read, List<String> trustedDigests) throws IOException, GeneralSecurityException {
         KeyFiles.Identity own = read.identity;
         TlsOffer offer = config.offer();
-        if (!offer.fits(own.key().getAlgorithm())) {
+        if (offer.protocolsFor(own.key().getAlgorithm()).isEmpty()) {
             throw new IOException(
                     files + ": the key is an " + own.key().getAlgorithm() + " key, and " + TlsOffer.CIPHER_SUITES.name()
                             + " leaves only suites for other keys: " + String.join(", ", offer.suites()));
         }
-        SslContextBuilder builder = SslContextBuilder.forServer(own.key(), own.certificates())
-                .sslProvider(
-                        offer.needsJava() ? SslProvider.JDK : config.provider().orElse(null))
-                .clientAuth(config.clientAuth())
-                .protocols(offer.protocols())
-                .ciphers(offer.suites());
+        Optional<X509TrustManager> trust = Optional.empty();
         if (config.trusted().isPresent()) {
-            builder.trustManager(config.trusted().get().trustManagers());
+            trust = Optional.of(clients.checking((X509ExtendedTrustManager)
+                    config.trusted().get().trustManagers().getTrustManagers()[0]));
         }
-        return new Loaded(builder.build(), read, trustedDigests);
+        ServerContext context = ServerContext.of(config, own, trust);
+        List<X509Certificate> trusted =
+                trust.map(manager -> List.of(manager.getAcceptedIssuers())).orElse(List.of());
+        List<Doubt> found = new ArrayList<>(Doubt.about(files, own, context, trusted));
+        if (config.clientAuth() != ClientAuth.NONE && trusted.isEmpty()) {
+            found.add(Doubt.emptyTruststore(config.trusted().orElseThrow()));
+        }
+        return new Loaded(context, read, trustedDigests, found);
     }
 }

@@ -1,19 +1,16 @@
 package io.minikafka.broker.tls;
 
 import io.minikafka.common.config.Secret;
-import io.minikafka.common.tls.KeyStoreFile;
-import io.minikafka.common.tls.PemKey;
-import io.minikafka.common.tls.TrustStore;
+import io.minikafka.common.tls.CertificateUse;
+import io.minikafka.common.tls.OwnKey;
+import io.minikafka.common.tls.OwnKeys;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.security.GeneralSecurityException;
-import java.security.KeyStore;
 import java.security.PrivateKey;
-import java.security.Signature;
-import java.security.cert.Certificate;
 import java.security.cert.X509Certificate;
-import java.util.Arrays;
+import java.time.Instant;
 import java.util.List;
+import java.util.function.Predicate;
 
 /** Where the private key of the broker is, and its certificate. */
 public sealed interface KeyFiles {
@@ -23,8 +20,22 @@ public sealed interface KeyFiles {
     /** The files that are looked at for changes. */
     List<Path> files();
 
-    /** Reads the files. The exceptions name the file and what is wrong with it. */
-    Identity read() throws IOException, GeneralSecurityException;
+    /** Reads all keys in the files. The exceptions name the file and what is wrong with it. */
+    OwnKeys keys() throws IOException;
+
+    /** Reads the key that can serve. */
+    default Identity read() throws IOException {
+        return read(Instant.now(), any -> true);
+    }
+
+    /** Of several keys that can serve, it takes one with a {@code preferred} certificate. */
+    default Identity read(Instant now, Predicate<X509Certificate> preferred) throws IOException {
+        OwnKey best = keys().best(CertificateUse.SERVER, now, preferred);
+        if (best.defect.isPresent()) { // somebody may be replacing one file after the other
+            throw new IOException(this + ": " + best.defect.get());
+        }
+        return new Identity(best.key, best.chain);
+    }
 
     /**
      * Two PEM files, as certbot and cert-manager write them, or one that has both.
@@ -43,9 +54,8 @@ public sealed interface KeyFiles {
         }
 
         @Override
-        public Identity read() throws IOException, GeneralSecurityException {
-            List<X509Certificate> certificates = x509(TrustStore.certificates(certificate));
-            return matching(new Identity(PemKey.read(key, keyPassword, certificates.get(0)), certificates), this);
+        public OwnKeys keys() throws IOException {
+            return OwnKeys.ofPem(certificate, key, keyPassword);
         }
 
         @Override
@@ -55,7 +65,7 @@ public sealed interface KeyFiles {
     }
 
     /**
-     * A keystore of Java, or a PEM file. Its first key counts.
+     * A keystore of Java, or a PEM file.
      *
      * @param keyPassword empty if the key has that of the keystore
      */
@@ -67,11 +77,8 @@ public sealed interface KeyFiles {
         }
 
         @Override
-        public Identity read() throws IOException, GeneralSecurityException {
-            KeyStore.PrivateKeyEntry first =
-                    KeyStoreFile.read(file, type, password, keyPassword).get(0);
-            return matching(
-                    new Identity(first.getPrivateKey(), x509(Arrays.asList(first.getCertificateChain()))), this);
+        public OwnKeys keys() throws IOException {
+            return OwnKeys.ofKeystore(file, type, password, keyPassword);
         }
 
         @Override
@@ -88,47 +95,13 @@ public sealed interface KeyFiles {
         }
 
         @Override
-        public Identity read() throws IOException {
-            List<X509Certificate> certificates =
-                    x509(TrustStore.certificates(TlsConfig.CHAIN_TEXT.name(), chain.value()));
-            PrivateKey read =
-                    PemKey.read(TlsConfig.KEY_TEXT.name(), key.value(), keyPassword.value(), certificates.get(0));
-            return matching(new Identity(read, certificates), this);
+        public OwnKeys keys() throws IOException {
+            return OwnKeys.ofText(chain.value(), key.value(), keyPassword.value());
         }
 
         @Override
         public String toString() {
             return TlsConfig.CHAIN_TEXT.name() + " and " + TlsConfig.KEY_TEXT.name();
         }
-    }
-
-    private static List<X509Certificate> x509(List<Certificate> certificates) {
-        return certificates.stream().map(X509Certificate.class::cast).toList();
-    }
-
-    /** Somebody may be replacing one file after the other. */
-    private static Identity matching(Identity read, KeyFiles files) throws IOException {
-        try {
-            if (signsForCertificate(read)) {
-                return read;
-            }
-        } catch (GeneralSecurityException e) {
-            throw new IOException(files + ": the key cannot be used with the certificate: " + e.getMessage(), e);
-        }
-        throw new IOException(files + ": the key does not belong to the certificate");
-    }
-
-    private static boolean signsForCertificate(Identity read) throws GeneralSecurityException {
-        String algorithm = read.key().getAlgorithm();
-        Signature signature = Signature.getInstance(
-                algorithm.equals("EC") || algorithm.equals("RSA")
-                        ? "SHA256with" + algorithm.replace("EC", "ECDSA")
-                        : algorithm);
-        signature.initSign(read.key());
-        signature.update(new byte[32]);
-        byte[] signed = signature.sign();
-        signature.initVerify(read.certificates().get(0));
-        signature.update(new byte[32]);
-        return signature.verify(signed);
     }
 }

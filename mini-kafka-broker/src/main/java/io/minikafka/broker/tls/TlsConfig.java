@@ -1,5 +1,6 @@
 package io.minikafka.broker.tls;
 
+import io.minikafka.broker.security.PrincipalMapping;
 import io.minikafka.common.config.ConfigException;
 import io.minikafka.common.config.Key;
 import io.minikafka.common.config.Parser;
@@ -31,7 +32,7 @@ public record TlsConfig(
         Optional<KeyFiles> own,
         ClientAuth clientAuth,
         Optional<TrustStore> trusted,
-        CertificateNames clientNames,
+        PrincipalMapping clientNames,
         Optional<Path> clusterKey) {
     /** Where the certificate comes from. */
     public enum Mode {
@@ -109,12 +110,12 @@ public record TlsConfig(
             Parser.secret(),
             "The trusted certificates as PEM text, as an alternative to ssl.truststore.location");
 
-    private static final Key<CertificateNames> CLIENT_NAMES = new Key<>(
+    private static final Key<PrincipalMapping> CLIENT_NAMES = new Key<>(
             "ssl.principal.mapping.rules",
             "DEFAULT",
             new Parser<>(
                     "Apache Kafka's rules, RULE:PATTERN/REPLACEMENT/, with L or U at the end, or DEFAULT",
-                    CertificateNames::parse),
+                    PrincipalMapping::parse),
             "Rules that map a client certificate to a user name; DEFAULT uses the full distinguished name. A client"
                     + " with a certificate needs no other authentication");
 

@@ -78,11 +78,14 @@ public record TlsOffer(List<String> suites, List<String> unsupported) {
         return !offered.isEmpty() && !offered.equals(only(SUITES, TLS_1_3));
     }
 
-    /** Whether any handshake can succeed with a key of this algorithm. Each suite of TLS 1.2 is for one kind of key. */
-    boolean fits(String keyAlgorithm) {
+    /** The versions with a suite for a key of this algorithm. Each suite of TLS 1.2 is for one kind of key. */
+    List<String> protocolsFor(String keyAlgorithm) {
         return suites.stream()
-                .anyMatch(suite ->
-                        protocolOf(suite).equals(TLS_1_3) || suite.contains("_RSA_") == keyAlgorithm.startsWith("RSA"));
+                .filter(suite ->
+                        protocolOf(suite).equals(TLS_1_3) || suite.contains("_RSA_") == keyAlgorithm.startsWith("RSA"))
+                .map(TlsOffer::protocolOf)
+                .distinct()
+                .toList();
     }
 
     private static List<String> narrow(List<String> ours, Settings s, Key<List<String>> key) {

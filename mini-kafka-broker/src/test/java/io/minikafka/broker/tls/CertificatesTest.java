@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.minikafka.broker.log.CapturedLog;
 import io.minikafka.broker.security.Audit;
+import io.minikafka.broker.security.CertificateLogins;
+import io.minikafka.broker.security.PrincipalMapping;
 import io.minikafka.common.config.ConfigException;
 import io.minikafka.common.config.Settings;
 import io.minikafka.common.tls.TlsRecords;
@@ -82,12 +84,18 @@ final class CertificatesTest {
     }
 
     private Certificates open(Executor worker) {
+        return open(TlsConfig.of(Settings.parse(TlsConfig.KEYS, Map.of("tls", "auto"))), worker);
+    }
+
+    private Certificates open(TlsConfig config, Executor worker) {
+        Audit audit = new Audit(Instant::now, System::nanoTime);
         return new Certificates(
-                TlsConfig.of(Settings.parse(TlsConfig.KEYS, Map.of("tls", "auto"))),
+                config,
                 used,
                 CHECK,
                 new Handshakes(worker),
-                new Audit(Instant::now, System::nanoTime));
+                new CertificateLogins(PrincipalMapping.parse("DEFAULT"), CertificateLogins.Use.ONLY_LOGIN, audit),
+                audit);
     }
 
     private static X509Certificate in(KeyFiles.Pem pair) throws IOException, GeneralSecurityException {
@@ -254,8 +262,7 @@ final class CertificatesTest {
         TlsConfig config = TlsConfig.of(
                 Settings.parse(TlsConfig.KEYS, Map.of("tls", "auto", "ssl.truststore.location", trusted.toString())));
 
-        assertThatThrownBy(() -> new Certificates(
-                        config, used, CHECK, new Handshakes(Runnable::run), new Audit(Instant::now, System::nanoTime)))
+        assertThatThrownBy(() -> open(config, Runnable::run))
                 .hasMessage("TLS cannot begin: " + trusted + " has no certificate");
     }
 

@@ -11,13 +11,14 @@ import static io.minikafka.common.tls.ClientTls.TRUSTSTORE_TYPE;
 import io.minikafka.cli.failure.CliException;
 import io.minikafka.common.config.Key;
 import io.minikafka.common.config.References;
-import io.minikafka.common.tls.KeyStoreFile;
+import io.minikafka.common.tls.OwnKey;
+import io.minikafka.common.tls.OwnKeys;
 import io.minikafka.common.tls.TrustStore;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
-import java.security.KeyStore;
 import java.security.cert.Certificate;
+import java.time.Instant;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
@@ -95,16 +96,16 @@ public final class SourceConfigFile {
         String type = take(prefix, KEYSTORE_TYPE, TrustStore.PEM);
         String password = take(prefix, KEYSTORE_PASSWORD, "");
         if (!file.isEmpty()) {
-            List<KeyStore.PrivateKeyEntry> keys =
-                    KeyStoreFile.read(Path.of(file), type, password, take(prefix, KEY_PASSWORD, ""));
-            if (keys.size() > 1) {
-                throw new IOException(file + " has " + keys.size() + " keys; allowed: one");
+            List<OwnKey> keys = OwnKeys.ofKeystore(Path.of(file), type, password, take(prefix, KEY_PASSWORD, ""))
+                    .forClient(Instant.now());
+            StringBuilder keyText = new StringBuilder();
+            StringBuilder chainText = new StringBuilder();
+            for (OwnKey one : keys) {
+                keyText.append(pem("PRIVATE KEY", one.key.getEncoded()));
+                chainText.append(pem(one.chain.toArray(Certificate[]::new)));
             }
-            settings.put(
-                    prefix + "ssl.keystore.key",
-                    pem("PRIVATE KEY", keys.get(0).getPrivateKey().getEncoded()));
-            settings.put(
-                    prefix + "ssl.keystore.certificate.chain", pem(keys.get(0).getCertificateChain()));
+            settings.put(prefix + "ssl.keystore.key", keyText.toString());
+            settings.put(prefix + "ssl.keystore.certificate.chain", chainText.toString());
         }
     }
 

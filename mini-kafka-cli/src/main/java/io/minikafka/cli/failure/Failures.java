@@ -6,6 +6,7 @@ import io.minikafka.common.config.SettingText;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import io.minikafka.common.text.TextException;
+import io.minikafka.common.tls.TlsRefusal;
 import java.io.UncheckedIOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.DirectoryNotEmptyException;
@@ -125,8 +126,7 @@ public final class Failures {
                 String message = MissingPermission.named(line(failure), purpose);
                 yield as(ExitCode.FAILED, message, MissingPermission.advice(message), failure);
             }
-            case SASL_AUTHENTICATION_FAILED, ILLEGAL_SASL_STATE ->
-                as(ExitCode.FAILED, failure, isAboutValidity(failure) ? RENEW : LOGIN);
+            case SASL_AUTHENTICATION_FAILED, ILLEGAL_SASL_STATE -> as(ExitCode.FAILED, failure, aboutRefusal(failure));
             case UNSUPPORTED_SASL_MECHANISM -> as(ExitCode.FAILED, failure, MECHANISM);
             case KAFKA_INVALID_REQUEST ->
                 as(ExitCode.FAILED, failure, line(failure).contains(" requires TLS") ? LOGIN : "");
@@ -144,6 +144,13 @@ public final class Failures {
     /** Whether the broker wants TLS, or the command has rejected its certificate. */
     public static boolean isAboutTls(CliException failure) {
         return line(failure).contains(" requires TLS") || hasCause(failure, CertificateException.class);
+    }
+
+    private static String aboutRefusal(BrokerException failure) {
+        if (TlsRefusal.isByServer(failure)) {
+            return "--command-config FILE gives a command its TLS settings; the broker's log names what it refuses";
+        }
+        return isAboutValidity(failure) ? RENEW : LOGIN;
     }
 
     private static boolean isAboutValidity(Throwable failure) {

@@ -19,6 +19,7 @@ import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.cert.Certificate;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import javax.net.ssl.KeyManagerFactory;
@@ -43,6 +44,9 @@ final class ClientStores {
         if (usesFile(TRUSTSTORE, TRUSTED)) {
             Path file = Path.of(settings.get(TRUSTSTORE));
             store = new TrustStore(file, settings.get(TRUSTSTORE_TYPE), text(TRUSTSTORE_PASSWORD)).load();
+            if (store.size() == 0 && !algorithms.namesTrustManager()) {
+                throw new IOException(file + " has no certificate, so the client would trust no broker");
+            }
         } else if (!text(TRUSTED).isEmpty()) {
             store = TrustStore.inline(TRUSTED.name(), text(TRUSTED)).load();
         }
@@ -52,33 +56,41 @@ final class ClientStores {
     }
 
     /** Empty if the client has no key. */
-    Optional<KeyManagerFactory> keyManagers() throws IOException, GeneralSecurityException {
-        List<KeyStore.PrivateKeyEntry> keys = keys();
+    Optional<KeyManagerFactory> keyManagers(List<OwnKey> keys) throws IOException, GeneralSecurityException {
         if (keys.isEmpty() && !algorithms.namesKeyManager()) {
             return Optional.empty();
         }
+        return Optional.of(with(keys, algorithms.newKeyManagers()));
+    }
+
+    static KeyManagerFactory with(List<OwnKey> keys, KeyManagerFactory managers)
+            throws IOException, GeneralSecurityException {
         char[] noPassword = {}; // the store is only in memory
         KeyStore store = KeyStore.getInstance("JKS");
         store.load(null, null);
-        for (KeyStore.PrivateKeyEntry key : keys) {
-            store.setKeyEntry("key" + store.size(), key.getPrivateKey(), noPassword, key.getCertificateChain());
+        for (OwnKey one : keys) {
+            store.setKeyEntry("key" + store.size(), one.key, noPassword, one.chain.toArray(Certificate[]::new));
         }
-        KeyManagerFactory managers = algorithms.newKeyManagers();
         managers.init(store, noPassword);
-        return Optional.of(managers);
+        return managers;
     }
 
-    private List<KeyStore.PrivateKeyEntry> keys() throws IOException {
+    /** The best one is the first. */
+    List<OwnKey> keys() throws IOException {
         if (usesFile(KEYSTORE, KEY)) {
             Path file = Path.of(settings.get(KEYSTORE));
-            return KeyStoreFile.read(file, settings.get(KEYSTORE_TYPE), text(KEYSTORE_PASSWORD), text(KEY_PASSWORD));
+            return OwnKeys.ofKeystore(file, settings.get(KEYSTORE_TYPE), text(KEYSTORE_PASSWORD), text(KEY_PASSWORD))
+                    .forClient(Instant.now());
         }
-        if (text(KEY).isEmpty() && text(CHAIN).isEmpty()) {
-            return List.of();
-        }
-        Certificate[] chain = TrustStore.certificates(CHAIN.name(), text(CHAIN)).toArray(Certificate[]::new);
-        return List.of(
-                new KeyStore.PrivateKeyEntry(PemKey.read(KEY.name(), text(KEY), text(KEY_PASSWORD), chain[0]), chain));
+        return inlineKeys(settings);
+    }
+
+    static List<OwnKey> inlineKeys(Settings settings) throws IOException {
+        String key = settings.get(KEY).value();
+        String chain = settings.get(CHAIN).value();
+        return key.isEmpty() && chain.isEmpty()
+                ? List.of()
+                : OwnKeys.ofText(chain, key, settings.get(KEY_PASSWORD).value()).forClient(Instant.now());
     }
 
     private boolean usesFile(Key<String> file, Key<Secret> inline) {

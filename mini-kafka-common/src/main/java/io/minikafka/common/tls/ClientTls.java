@@ -5,22 +5,19 @@ import io.minikafka.common.config.Key;
 import io.minikafka.common.config.Parser;
 import io.minikafka.common.config.Secret;
 import io.minikafka.common.config.Settings;
+import io.minikafka.common.error.BrokerException;
+import io.minikafka.common.error.ErrorCode;
 import io.netty.channel.Channel;
-import io.netty.handler.ssl.ApplicationProtocolConfig;
-import io.netty.handler.ssl.ClientAuth;
-import io.netty.handler.ssl.IdentityCipherSuiteFilter;
-import io.netty.handler.ssl.JdkSslContext;
 import io.netty.handler.ssl.SslContext;
-import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslHandler;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.security.GeneralSecurityException;
-import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
@@ -28,7 +25,7 @@ import javax.net.ssl.SSLParameters;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** How a client encrypts its connections, and which brokers it trusts. Immutable. */
+/** How a client encrypts its connections, and which brokers it trusts. New connections use renewed files. Any thread may use it. */
 public final class ClientTls {
     private static final Logger LOG = LoggerFactory.getLogger(ClientTls.class);
     private static final String PLAINTEXT = "PLAINTEXT";
@@ -111,17 +108,18 @@ public final class ClientTls {
     public static final List<Key<?>> INLINE_KEYS =
             List.of(SECURITY_PROTOCOL, TRUSTED, KEY, CHAIN, KEY_PASSWORD, IDENTIFICATION);
 
-    private final SslContext context;
+    private final Supplier<ClientContext> contexts;
     private final String identification;
 
-    private ClientTls(SslContext context, String identification) {
-        this.context = context;
+    private ClientTls(Supplier<ClientContext> contexts, String identification) {
+        this.contexts = contexts;
         this.identification = identification;
     }
 
-    /** For connections whose {@code context} alone decides whom to trust, whatever his host is called. */
+    /** For connections whose {@code context} alone decides whom to trust, whatever his host is called. No refusal is final. */
     public static ClientTls of(SslContext context) {
-        return new ClientTls(context, "");
+        ClientContext fixed = ClientContext.amongBrokers(context);
+        return new ClientTls(() -> fixed, "");
     }
 
     /**
@@ -138,7 +136,7 @@ public final class ClientTls {
             return Optional.empty();
         }
         try {
-            return Optional.of(new ClientTls(NettyContext.of(settings), settings.get(IDENTIFICATION)));
+            return Optional.of(new ClientTls(RenewedContext.of(settings)::current, settings.get(IDENTIFICATION)));
         } catch (IOException | GeneralSecurityException e) {
             throw new ConfigException("TLS cannot be used: " + e.getMessage(), e);
         }
@@ -156,25 +154,11 @@ public final class ClientTls {
             return Optional.empty();
         }
         try {
-            SslContextBuilder builder = SslContextBuilder.forClient().protocols(TlsAlgorithms.VERSIONS);
-            if (trusts) {
-                builder.trustManager(certificates(settings, TRUSTED));
-            }
-            if (hasKey) {
-                X509Certificate[] chain = certificates(settings, CHAIN);
-                TlsFile key = TlsFile.inline(KEY.name(), settings.get(KEY).value());
-                builder.keyManager(PemKey.read(key, settings.get(KEY_PASSWORD).value(), chain[0]), chain);
-            }
-            return Optional.of(new ClientTls(builder.build(), settings.get(IDENTIFICATION)));
-        } catch (IOException e) {
+            ClientContext fixed = ClientContext.ofInline(settings);
+            return Optional.of(new ClientTls(() -> fixed, settings.get(IDENTIFICATION)));
+        } catch (IOException | GeneralSecurityException e) {
             throw new ConfigException("TLS cannot be used: " + e.getMessage(), e);
         }
-    }
-
-    private static X509Certificate[] certificates(Settings settings, Key<Secret> key) throws IOException {
-        return TlsFile.inline(key.name(), settings.get(key).value()).certificates().stream()
-                .map(X509Certificate.class::cast)
-                .toArray(X509Certificate[]::new);
     }
 
     /** As Kafka's clients take the name of a protocol. */
@@ -192,38 +176,37 @@ public final class ClientTls {
         return settings.get(SECURITY_PROTOCOL).startsWith(SASL);
     }
 
-    /** A class of its own, so that a client without TLS loads no class of netty-handler. */
-    private static final class NettyContext {
-        static SslContext of(Settings settings) throws IOException, GeneralSecurityException {
-            TlsAlgorithms algorithms = new TlsAlgorithms(settings);
-            ClientStores stores = new ClientStores(settings, algorithms);
-            if (!algorithms.needsJava()) {
-                SslContextBuilder builder = SslContextBuilder.forClient().trustManager(stores.trustManagers());
-                stores.keyManagers().ifPresent(builder::keyManager);
-                return builder.protocols(algorithms.protocols()).build();
-            }
-            SSLContext java = algorithms.context(stores.keyManagers(), stores.trustManagers());
-            return new JdkSslContext(
-                    java,
-                    /* isClient= */ true,
-                    algorithms.suites(java).map(Arrays::asList).orElse(null),
-                    IdentityCipherSuiteFilter.INSTANCE,
-                    ApplicationProtocolConfig.DISABLED,
-                    ClientAuth.NONE,
-                    algorithms.protocols(),
-                    /* startTls= */ false);
-        }
-    }
-
-    /** The first handler of a connection to {@code broker}. */
+    /** The first handler of a connection to {@code broker}. It reads the files to see whether they were renewed. */
     public SslHandler handler(Channel channel, InetSocketAddress broker, Duration handshakeTimeout) {
-        SslHandler handler =
-                TlsRecords.fill(context.newHandler(channel.alloc(), broker.getHostString(), broker.getPort()));
+        SslHandler handler = TlsRecords.fill(
+                contexts.get().netty.newHandler(channel.alloc(), broker.getHostString(), broker.getPort()));
         handler.setHandshakeTimeoutMillis(handshakeTimeout.toMillis());
         SSLParameters parameters = handler.engine().getSSLParameters();
         parameters.setEndpointIdentificationAlgorithm(identification);
         handler.engine().setSSLParameters(parameters);
         return handler;
+    }
+
+    /**
+     * The error for a connection that has failed because one side does not accept the other. Empty if another attempt may succeed. With
+     * TLS 1.3, the broker's refusal comes after the handshake.
+     */
+    public Optional<BrokerException> refusal(InetSocketAddress broker, Throwable failure) {
+        if (!TlsRefusal.isOne(failure) || contexts.get().isAmongBrokers) {
+            return Optional.empty();
+        }
+        String reason = refusedBecause(failure)
+                .map(cause -> "the broker refuses the TLS handshake " + cause)
+                .orElseGet(() -> TlsRefusal.untrusted(failure));
+        return Optional.of(new BrokerException(
+                ErrorCode.SASL_AUTHENTICATION_FAILED,
+                "no connection to " + broker.getHostString() + ":" + broker.getPort() + ": " + reason,
+                failure));
+    }
+
+    /** Why the server has refused this client: its alert in parentheses, and the cause. Empty if it has not. */
+    public Optional<String> refusedBecause(Throwable failure) {
+        return TlsRefusal.alert(failure).map(alert -> TlsRefusal.explain(alert, contexts.get().keys));
     }
 
     /** For connections of Java's own, such as those with HTTPS, through {@link RestrictedSockets}. Empty without TLS. */
@@ -233,6 +216,6 @@ public final class ClientTls {
         }
         TlsAlgorithms algorithms = new TlsAlgorithms(settings);
         ClientStores stores = new ClientStores(settings, algorithms);
-        return Optional.of(algorithms.context(stores.keyManagers(), stores.trustManagers()));
+        return Optional.of(algorithms.context(stores.keyManagers(stores.keys()), stores.trustManagers()));
     }
 }

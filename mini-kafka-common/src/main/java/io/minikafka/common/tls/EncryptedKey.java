@@ -4,10 +4,12 @@ import java.io.IOException;
 import java.security.GeneralSecurityException;
 import java.security.InvalidKeyException;
 import java.security.NoSuchAlgorithmException;
+import java.security.spec.InvalidKeySpecException;
 import java.util.List;
 import java.util.Map;
 import javax.crypto.Cipher;
 import javax.crypto.EncryptedPrivateKeyInfo;
+import javax.crypto.SecretKey;
 import javax.crypto.SecretKeyFactory;
 import javax.crypto.spec.IvParameterSpec;
 import javax.crypto.spec.PBEKeySpec;
@@ -56,17 +58,33 @@ final class EncryptedKey {
      */
     static byte[] decrypt(byte[] encoded, String password) throws IOException, GeneralSecurityException {
         Der info = Der.decode(encoded);
-        Der algorithm = info.element(0);
-        Cipher cipher = algorithm.element(0).identifier().equals(PBES2)
-                ? pbes2(algorithm.element(1), password)
-                : olderScheme(new EncryptedPrivateKeyInfo(encoded), password);
-        byte[] key = cipher.doFinal(info.element(1).content());
+        byte[] key = decrypt(info.element(0), info.element(1).content(), password);
         try {
             Der.decode(key).element(2);
         } catch (IOException e) { // one wrong password in 256 gives a valid padding
             throw new InvalidKeyException(e);
         }
         return key;
+    }
+
+    /** Decrypts any content. The parts of a PKCS12 file are encrypted as keys are. */
+    static byte[] decrypt(Der algorithm, byte[] content, String password) throws IOException, GeneralSecurityException {
+        Cipher cipher = algorithm.element(0).identifier().equals(PBES2)
+                ? pbes2(algorithm.element(1), password)
+                : olderScheme(
+                        new EncryptedPrivateKeyInfo(
+                                Der.encode(Der.SEQUENCE, algorithm.encoded(), Der.encode(Der.OCTET_STRING, content))),
+                        password);
+        return cipher.doFinal(content);
+    }
+
+    /** Reads the number of iterations for a password. */
+    static int iterations(Der number) throws IOException {
+        if (number.number().bitLength() > MAX_ITERATION_BITS) {
+            throw new IOException(
+                    "its password needs too many iterations; allowed: less than " + (1 << MAX_ITERATION_BITS));
+        }
+        return number.number().intValue();
     }
 
     private static Cipher pbes2(Der parameters, String password) throws IOException, GeneralSecurityException {
@@ -90,11 +108,7 @@ final class EncryptedKey {
     private static byte[] pbkdf2(Der parameters, String password, int keyBits)
             throws IOException, GeneralSecurityException {
         byte[] salt = parameters.element(0).content();
-        if (parameters.element(1).number().bitLength() > MAX_ITERATION_BITS) {
-            throw new IOException(
-                    "its password needs too many iterations; allowed: less than " + (1 << MAX_ITERATION_BITS));
-        }
-        int iterations = parameters.element(1).number().intValue();
+        int iterations = iterations(parameters.element(1));
         List<Der> all = parameters.elements();
         Der last = all.get(all.size() - 1);
         String hashId = last.tag() == Der.SEQUENCE ? last.element(0).identifier() : HMAC_SHA1;
@@ -106,10 +120,13 @@ final class EncryptedKey {
     @SuppressWarnings("InsecureCryptoUsage") // whoever wrote the file has chosen the cipher
     private static Cipher olderScheme(EncryptedPrivateKeyInfo info, String password) throws GeneralSecurityException {
         Cipher cipher = Cipher.getInstance(info.getAlgName());
-        cipher.init(
-                Cipher.DECRYPT_MODE,
-                SecretKeyFactory.getInstance(info.getAlgName()).generateSecret(new PBEKeySpec(password.toCharArray())),
-                info.getAlgParameters());
+        try {
+            SecretKey key = SecretKeyFactory.getInstance(info.getAlgName())
+                    .generateSecret(new PBEKeySpec(password.toCharArray()));
+            cipher.init(Cipher.DECRYPT_MODE, key, info.getAlgParameters());
+        } catch (InvalidKeySpecException e) { // Java 17 allows only ASCII in the passwords of these schemes
+            throw new NoSuchAlgorithmException(e);
+        }
         return cipher;
     }
 }

@@ -7,10 +7,14 @@ import java.security.KeyStore;
 import java.security.PrivateKey;
 import java.security.UnrecoverableKeyException;
 import java.security.cert.Certificate;
+import java.security.cert.X509Certificate;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Reads the file of {@code ssl.keystore.location}: a keystore of Java, or PEM with a key and its certificates. Not for applications. */
 public final class KeyStoreFile {
@@ -25,36 +29,59 @@ public final class KeyStoreFile {
      */
     public static List<KeyStore.PrivateKeyEntry> read(Path file, String type, String password, String keyPassword)
             throws IOException {
-        TlsFile content = TlsFile.read(file);
-        Optional<KeyStore> store = content.keystore(type, password);
-        try {
-            if (store.isPresent()) {
-                return keysOf(store.get(), file, keyPassword.isEmpty() ? password : keyPassword);
+        List<KeyStore.PrivateKeyEntry> entries = new ArrayList<>();
+        for (OwnKey one : OwnKeys.ofKeystore(file, type, password, keyPassword).all()) {
+            if (one.defect.isPresent()) {
+                throw new IOException(file + ": " + one.defect.get());
             }
-            Certificate[] chain = content.certificates().toArray(new Certificate[0]);
-            return List.of(new KeyStore.PrivateKeyEntry(PemKey.read(file, keyPassword, chain[0]), chain));
+            entries.add(new KeyStore.PrivateKeyEntry(one.key, one.chain.toArray(Certificate[]::new)));
+        }
+        return entries;
+    }
+
+    static OwnKeys keys(TlsFile file, String type, String password, String keyPassword) throws IOException {
+        Optional<KeyStore> store = file.keystore(type, password);
+        if (store.isEmpty() && !file.isPkcs12()) {
+            return PemKey.keys(file, keyPassword, file.certificates());
+        }
+        String ofKeys = keyPassword.isEmpty() ? password : keyPassword;
+        try {
+            List<OwnKey> keys = store.isPresent() ? keysOf(store.get(), ofKeys) : List.of();
+            if (!keys.isEmpty()) {
+                return new OwnKeys(keys, true);
+            }
         } catch (UnrecoverableKeyException e) {
-            throw new IOException(
-                    file
-                            + " has a key with another password; that of a key is ssl.key.password, or else ssl.keystore.password",
-                    e);
-        } catch (GeneralSecurityException | IllegalArgumentException e) {
+            if (!file.isPkcs12With(ofKeys)) {
+                throw new IOException(
+                        file + " has a key with another password; that of a key is ssl.key.password, or else"
+                                + " ssl.keystore.password",
+                        e);
+            }
+        } catch (GeneralSecurityException e) {
             throw new IOException(file + " has a key that cannot be used: " + e.getMessage(), e);
         }
+        if (file.isPkcs12()) {
+            TlsFile unpacked = file.unpacked(password, "ssl.keystore.password");
+            if (unpacked.hasKey()) {
+                return PemKey.keys(unpacked, ofKeys, unpacked.certificates());
+            }
+        }
+        throw new IOException(file + " has no private key with a certificate");
     }
 
     /** Skips keys with other passwords, if one has this password. */
-    private static List<KeyStore.PrivateKeyEntry> keysOf(KeyStore store, Path file, String password)
-            throws IOException, GeneralSecurityException {
-        List<KeyStore.PrivateKeyEntry> keys = new ArrayList<>();
+    private static List<OwnKey> keysOf(KeyStore store, String password) throws GeneralSecurityException {
+        List<OwnKey> keys = new ArrayList<>();
         UnrecoverableKeyException locked = null;
+        Instant now = Instant.now();
+        List<X509Certificate> valid = validCertificates(store, now);
         for (String alias : Collections.list(store.aliases())) {
             if (store.entryInstanceOf(alias, KeyStore.PrivateKeyEntry.class)) {
                 try {
                     PrivateKey key = (PrivateKey) store.getKey(alias, password.toCharArray());
-                    Certificate[] chain = store.getCertificateChain(alias);
-                    if (chain != null) {
-                        keys.add(new KeyStore.PrivateKeyEntry(key, chain));
+                    List<X509Certificate> own = x509(store.getCertificateChain(alias));
+                    if (!own.isEmpty()) {
+                        keys.add(withChain(key, own, valid, now));
                     }
                 } catch (UnrecoverableKeyException e) {
                     locked = e;
@@ -64,9 +91,37 @@ public final class KeyStoreFile {
         if (keys.isEmpty() && locked != null) {
             throw locked;
         }
-        if (keys.isEmpty()) {
-            throw new IOException(file + " has no private key with a certificate");
-        }
         return keys;
+    }
+
+    /** The issuers of a key may be in entries of their own. */
+    private static OwnKey withChain(
+            PrivateKey key, List<X509Certificate> own, List<X509Certificate> others, Instant now) {
+        List<X509Certificate> all =
+                Stream.concat(own.stream(), others.stream()).distinct().collect(Collectors.toList());
+        Optional<X509Certificate> its =
+                all.stream().filter(one -> OwnKey.defect(key, one).isEmpty()).findFirst();
+        return its.isPresent()
+                ? new OwnKey(key, Chains.of(its.get(), all, now), Optional.empty())
+                : new OwnKey(key, own, OwnKey.defect(key, own.get(0)));
+    }
+
+    private static List<X509Certificate> validCertificates(KeyStore store, Instant now)
+            throws GeneralSecurityException {
+        List<X509Certificate> all = new ArrayList<>();
+        for (String alias : Collections.list(store.aliases())) {
+            all.addAll(x509(store.getCertificateChain(alias)));
+            all.addAll(x509(new Certificate[] {store.getCertificate(alias)}));
+        }
+        all.removeIf(one -> CertificateUse.wrongTime(List.of(one), now).isPresent());
+        return all;
+    }
+
+    private static List<X509Certificate> x509(Certificate[] certificates) {
+        return Stream.ofNullable(certificates)
+                .flatMap(Stream::of)
+                .filter(X509Certificate.class::isInstance)
+                .map(X509Certificate.class::cast)
+                .collect(Collectors.toList());
     }
 }

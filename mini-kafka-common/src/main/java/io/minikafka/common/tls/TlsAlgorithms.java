@@ -32,7 +32,7 @@ final class TlsAlgorithms {
             "ssl.cipher.suites",
             "",
             Parser.anyNumberOf(Parser.word()),
-            "Cipher suites that the client may use, by Java's names. If unset, Netty's default suites");
+            "Cipher suites that the client may use, by Java's names. If unset, Netty's default suites and those with ChaCha20");
     private static final Key<String> PROVIDER =
             text("ssl.provider", "Name of the installed Java security provider that implements TLS");
     private static final Key<String> KEY_MANAGER = text(
@@ -96,6 +96,11 @@ final class TlsAlgorithms {
                 : Optional.of(supported(
                         SUITES,
                         Arrays.asList(context.getSupportedSSLParameters().getCipherSuites())));
+    }
+
+    /** Whether the trust managers may trust somebody without a truststore. */
+    boolean namesTrustManager() {
+        return !List.of("", "PKIX", "SunX509").contains(settings.get(TRUST_MANAGER));
     }
 
     /** Whether the key managers may have keys without a keystore, as those for hardware do. */

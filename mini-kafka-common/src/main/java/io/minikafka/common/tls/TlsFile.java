@@ -12,6 +12,7 @@ import java.security.UnrecoverableKeyException;
 import java.security.cert.Certificate;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
+import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
@@ -20,10 +21,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** The content of a file with keys or certificates: PEM (RFC 7468), DER, or a keystore of Java. Each exception names the file. */
 final class TlsFile {
-    private static final Pattern BEGIN = Pattern.compile("-----BEGIN ([A-Z0-9 ]+)-----");
+    private static final Pattern BEGIN = Pattern.compile("-----BEGIN ((?:RSA-)?[A-Z0-9 ]+)-----");
+
+    private static final Pattern PLAIN_WORD = Pattern.compile("[\\w./:-]+");
 
     /** The first bytes of such a file tell its type. */
     private static final Set<String> KNOWN_TYPES = Set.of(TrustStore.PEM, "PKCS12", "JKS", "JCEKS");
@@ -35,13 +39,15 @@ final class TlsFile {
     private final String path; // or the name of a setting
     private final byte[] bytes;
     private final String text; // one character for each byte
+    private final Optional<List<Block>> unpacked; // the entries of a PKCS12 file that Java cannot read
+    private final boolean isFile;
 
     /** What stands between a line with BEGIN and its line with END. */
     static final class Block {
         final String label;
         final String body;
 
-        private Block(String label, String body) {
+        Block(String label, String body) {
             this.label = label;
             this.body = body;
         }
@@ -52,15 +58,17 @@ final class TlsFile {
         }
     }
 
-    private TlsFile(String path, byte[] bytes) {
+    private TlsFile(String path, byte[] bytes, Optional<List<Block>> unpacked, boolean isFile) {
         this.path = path;
         this.bytes = bytes;
         this.text = new String(bytes, StandardCharsets.ISO_8859_1);
+        this.unpacked = unpacked;
+        this.isFile = isFile;
     }
 
     static TlsFile read(Path path) throws IOException {
         try {
-            return new TlsFile(path.toString(), UserText.readBytes(path));
+            return new TlsFile(path.toString(), UserText.readBytes(path), Optional.empty(), true);
         } catch (NoSuchFileException e) {
             throw new IOException(path + " does not exist" + UserText.backslashHint(path), e);
         }
@@ -68,7 +76,8 @@ final class TlsFile {
 
     /** The value of a setting, in place of a file. In a variable, its line breaks are often escaped as in a properties file. */
     static TlsFile inline(String setting, String value) {
-        return new TlsFile(setting, value.replaceAll("\\\\[nr]", "\n").getBytes(StandardCharsets.UTF_8));
+        return new TlsFile(
+                setting, value.replaceAll("\\\\[nr]", "\n").getBytes(StandardCharsets.UTF_8), Optional.empty(), false);
     }
 
     @Override
@@ -78,6 +87,9 @@ final class TlsFile {
 
     /** Skips all text around the blocks. */
     List<Block> blocks() throws IOException {
+        if (unpacked.isPresent()) {
+            return unpacked.get();
+        }
         String ascii = isDer() || typeOfContent().isPresent() ? "" : UserText.decodeLeniently(path, bytes);
         List<Block> blocks = new ArrayList<>();
         Matcher begin = BEGIN.matcher(ascii);
@@ -93,8 +105,15 @@ final class TlsFile {
         return blocks;
     }
 
-    /** One at least. */
-    List<Certificate> certificates() throws IOException {
+    boolean hasKey() throws IOException {
+        return blocks().stream().anyMatch(block -> block.label.endsWith(PemKey.PKCS8));
+    }
+
+    /** One at least, and none twice. */
+    List<X509Certificate> certificates() throws IOException {
+        if (unpacked.isEmpty() && typeOfContent().isPresent()) {
+            throw new IOException(path + " has no certificate in PEM" + keyAdvice());
+        }
         List<Certificate> all = new ArrayList<>();
         List<Block> blocks = blocks();
         try {
@@ -112,13 +131,15 @@ final class TlsFile {
             throw new IOException(path + " has a certificate that cannot be read: " + e.getMessage(), e);
         }
         if (all.isEmpty()) {
-            throw new IOException(path + " has no certificate");
+            boolean hasRequest = blocks.stream().anyMatch(block -> block.label.endsWith("CERTIFICATE REQUEST"));
+            throw new IOException(path + " has no certificate"
+                    + (hasRequest ? ", only the request for one, which an authority has to sign" : ""));
         }
-        return all;
+        return all.stream().distinct().map(X509Certificate.class::cast).collect(Collectors.toList());
     }
 
     /**
-     * Empty if the file is no keystore.
+     * Empty if the file is no keystore, or a PKCS12 file that only {@link #unpacked} may be able to read.
      *
      * @param type counts only if it is one that another provider adds to Java
      * @param password empty to read what can be read without one
@@ -132,6 +153,9 @@ final class TlsFile {
         try {
             return Optional.of(load(found.get(), password));
         } catch (IOException | GeneralSecurityException e) {
+            if (isPkcs12With(password)) {
+                return Optional.empty();
+            }
             throw new IOException(
                     isWrongPassword(e)
                             ? path + " has another password"
@@ -140,10 +164,70 @@ final class TlsFile {
         }
     }
 
+    boolean isPkcs12() {
+        return PKCS12.matcher(text).lookingAt();
+    }
+
+    /** Whether it is a PKCS12 file, and nothing shows that it has another password. */
+    boolean isPkcs12With(String password) {
+        return isPkcs12() && Pkcs12.mayHavePassword(bytes, password);
+    }
+
+    /**
+     * The keys and certificates of a PKCS12 file, as if it were PEM.
+     *
+     * @param setting that of the password
+     */
+    TlsFile unpacked(String password, String setting) throws IOException {
+        try {
+            return new TlsFile(path, bytes, Optional.of(Pkcs12.entries(bytes, password)), isFile);
+        } catch (UnrecoverableKeyException e) {
+            throw new IOException(
+                    path + (password.isEmpty() ? " cannot be read without " + setting : " has another password"), e);
+        } catch (IOException | GeneralSecurityException e) {
+            throw new IOException(
+                    path + " has a format or an encryption that Java cannot read" + pkcs12Conversion(), e);
+        }
+    }
+
+    /** The end of a message about a key that cannot be read. */
+    String conversion(Block key) throws IOException {
+        if (isPkcs12()) {
+            return pkcs12Conversion();
+        }
+        String command = key.label.startsWith("OPENSSH")
+                ? "cp -p " + shown("") + " " + shown(".new") + " && ssh-keygen -p -m PKCS8 -f " + shown(".new")
+                : "openssl pkcs8 -topk8 -v2 aes256 -in " + shown("") + " -out " + shown(".new");
+        return converts(blocks().size() == 1 ? command : command + " && cat " + shown("") + " >>" + shown(".new"));
+    }
+
+    String pkcs12Conversion() {
+        return converts("openssl pkcs12 -legacy -nodes -in " + shown("") + " -out " + shown(".new"));
+    }
+
+    /** The end of the message for a file without PEM. */
+    String keyAdvice() {
+        if (typeOfContent().isPresent()) {
+            return "; it is a keystore, which belongs in ssl.keystore.location";
+        }
+        return isDer() ? converts("openssl pkey -inform DER -in " + shown("") + " -out " + shown(".new")) : "";
+    }
+
+    private static String converts(String command) {
+        return "; this converts it: " + command;
+    }
+
+    /** The name of the file as a word of a shell command. */
+    private String shown(String suffix) {
+        String name = (isFile ? path : "key.pem") + suffix;
+        return PLAIN_WORD.matcher(name).matches() ? name : "'" + name.replace("'", "'\\''") + "'";
+    }
+
     /** The tag of a sequence is also the digit 0, with which text may begin. */
     private boolean isDer() {
         return bytes.length > 0
                 && bytes[0] == Der.SEQUENCE
+                && !isPkcs12()
                 && !BEGIN.matcher(text).find();
     }
 
@@ -154,7 +238,7 @@ final class TlsFile {
         if (text.startsWith("\u00ce\u00ce\u00ce\u00ce")) {
             return Optional.of("JCEKS");
         }
-        return PKCS12.matcher(text).lookingAt() ? Optional.of("PKCS12") : Optional.empty();
+        return isPkcs12() ? Optional.of("PKCS12") : Optional.empty();
     }
 
     /** To Java, an empty password and none are two things. */

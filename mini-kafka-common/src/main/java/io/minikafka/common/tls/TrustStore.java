@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.cert.Certificate;
+import java.security.cert.X509Certificate;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -68,29 +69,45 @@ public final class TrustStore {
     KeyStore load() throws IOException, GeneralSecurityException {
         TlsFile content = file == null ? inline : TlsFile.read(file);
         Optional<KeyStore> keystore = content.keystore(type, password);
-        if (keystore.isPresent()) {
-            return withCertificates(keystore.get());
+        if (keystore.isPresent() && hasCertificate(keystore.get())) {
+            return keystore.get();
         }
+        List<X509Certificate> certificates =
+                keystore.isPresent() || content.isPkcs12() ? unmarked(content) : content.certificates();
         KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
         store.load(null, null);
-        for (Certificate certificate : content.certificates()) {
+        for (Certificate certificate : certificates) {
             store.setCertificateEntry("trusted" + store.size(), certificate);
         }
         return store;
     }
 
-    /** Or each handshake would fail, with a message that names no file. But an empty store may be meant to admit nobody. */
-    private KeyStore withCertificates(KeyStore store) throws IOException, GeneralSecurityException {
+    private static boolean hasCertificate(KeyStore store) throws GeneralSecurityException {
         for (String alias : Collections.list(store.aliases())) {
             if (store.getCertificate(alias) != null) {
-                return store;
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Java sees only the certificates that keytool has marked as trusted. An empty store may be meant to admit nobody. */
+    private List<X509Certificate> unmarked(TlsFile keystore) throws IOException {
+        if (keystore.isPkcs12()) {
+            TlsFile unpacked = keystore.unpacked(password, "ssl.truststore.password");
+            if (unpacked.hasKey()) { // the issuers of a key are not meant to be trusted
+                throw new IOException(file + " has a private key, and no certificate that Java can read as trusted"
+                        + unpacked.pkcs12Conversion());
+            }
+            if (!unpacked.blocks().isEmpty()) {
+                return unpacked.certificates();
             }
         }
         if (password.isEmpty()) {
             throw new IOException(file + " has no certificate that Java can read without ssl.truststore.password");
         }
-        LOG.warn("{} has no certificate that Java trusts; add them with keytool -importcert, or name a PEM file", file);
-        return store;
+        LOG.warn("{} has no certificate; add them with keytool -importcert, or name a PEM file", file);
+        return List.of();
     }
 
     /**
@@ -111,12 +128,12 @@ public final class TrustStore {
      * @throws IOException that names the file and what is wrong with it
      */
     public static List<Certificate> certificates(Path file) throws IOException, GeneralSecurityException {
-        return TlsFile.read(file).certificates();
+        return List.copyOf(TlsFile.read(file).certificates());
     }
 
     /** The same for the PEM text of a setting. */
     public static List<Certificate> certificates(String setting, String pem) throws IOException {
-        return TlsFile.inline(setting, pem).certificates();
+        return List.copyOf(TlsFile.inline(setting, pem).certificates());
     }
 
     @Override

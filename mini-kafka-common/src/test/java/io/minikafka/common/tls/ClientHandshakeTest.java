@@ -147,7 +147,7 @@ final class ClientHandshakeTest {
         X509Certificate certificate = (X509Certificate) certificate("ec");
         EmbeddedChannel client = new EmbeddedChannel();
         SslHandler accepting = SslContextBuilder.forServer(
-                        PemKey.read(file("ec-sec1.key"), "", certificate), certificate)
+                        PemKeyTest.key(file("ec-sec1.key"), "", certificate), certificate)
                 .trustManager(certificate)
                 .clientAuth(ClientAuth.REQUIRE)
                 .protocols(serverVersions)

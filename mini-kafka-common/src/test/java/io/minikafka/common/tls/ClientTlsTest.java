@@ -42,7 +42,8 @@ final class ClientTlsTest {
         if (keyPassword.isEmpty()) {
             store.setCertificateEntry("ec", chain[0]);
         } else {
-            store.setKeyEntry("ec", PemKey.read(file("ec-sec1.key"), "", chain[0]), keyPassword.toCharArray(), chain);
+            store.setKeyEntry(
+                    "ec", PemKeyTest.key(file("ec-sec1.key"), "", chain[0]), keyPassword.toCharArray(), chain);
         }
         Path path = folder.resolve("store");
         try (OutputStream out = Files.newOutputStream(path)) {

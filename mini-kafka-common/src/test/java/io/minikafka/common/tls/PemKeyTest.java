@@ -9,10 +9,13 @@ import java.io.IOException;
 import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.PrivateKey;
 import java.security.Signature;
 import java.security.cert.Certificate;
+import java.security.cert.X509Certificate;
 import java.util.Arrays;
 import java.util.Base64;
+import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -33,6 +36,13 @@ final class PemKeyTest {
         return TrustStore.certificates(file(name + ".pem")).get(0);
     }
 
+    static PrivateKey key(Path file, String password, Certificate certificate) throws IOException {
+        return PemKey.keys(TlsFile.read(file), password, List.of((X509Certificate) certificate))
+                .all()
+                .get(0)
+                .key;
+    }
+
     @ParameterizedTest
     @CsvSource({
         "rsa, pkcs1, '', SHA256withRSA",
@@ -46,7 +56,7 @@ final class PemKeyTest {
     void aKeySignsForItsCertificate(String owner, String format, String password, String algorithm) throws Exception {
         Signature signature = Signature.getInstance(algorithm);
 
-        signature.initSign(PemKey.read(file(owner + "-" + format + ".key"), password, certificate(owner)));
+        signature.initSign(key(file(owner + "-" + format + ".key"), password, certificate(owner)));
 
         signature.update((byte) 1);
         byte[] signed = signature.sign();
@@ -66,7 +76,7 @@ final class PemKeyTest {
         "ec.pem, '', has no private key"
     })
     void aKeyThatCannotBeUsedIsNamedWithTheReason(String name, String password, String reason) throws Exception {
-        assertThatThrownBy(() -> PemKey.read(file(name), password, certificate("ec")))
+        assertThatThrownBy(() -> key(file(name), password, certificate("ec")))
                 .hasMessageStartingWith(file(name).toString())
                 .hasMessageContaining(reason);
     }
@@ -92,7 +102,7 @@ final class PemKeyTest {
                     "-----BEGIN " + block.label + "-----\n"
                             + Base64.getEncoder().encodeToString(bytes) + "\n-----END " + block.label + "-----\n");
 
-            Throwable thrown = catchThrowable(() -> PemKey.read(damaged, "secret", certificate));
+            Throwable thrown = catchThrowable(() -> key(damaged, "secret", certificate));
 
             if (thrown != null) {
                 assertThat(thrown)

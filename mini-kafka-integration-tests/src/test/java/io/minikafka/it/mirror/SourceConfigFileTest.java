@@ -123,8 +123,10 @@ final class SourceConfigFileTest {
                 .hasMessage("--source-config: absent.jks does not exist");
         assertThatThrownBy(() -> read(TLS + "ssl.keystore.password=wrong\nssl.keystore.location=" + twoKeys, UTF_8))
                 .hasMessageEndingWith("has another password");
-        assertThatThrownBy(() -> read(TLS + "ssl.keystore.password=changeit\nssl.keystore.location=" + twoKeys, UTF_8))
-                .hasMessageEndingWith("has 2 keys; allowed: one");
+        assertThat(read(TLS + "ssl.keystore.password=changeit\nssl.keystore.location=" + twoKeys, UTF_8)
+                        .get("ssl.keystore.key"))
+                .as("a repeated key is no mistake")
+                .containsOnlyOnce("BEGIN PRIVATE KEY");
         assertThatThrownBy(
                         () -> read(TLS + "ssl.truststore.password=changeit\nssl.truststore.location=" + empty, UTF_8))
                 .hasMessageEndingWith("has no certificate");

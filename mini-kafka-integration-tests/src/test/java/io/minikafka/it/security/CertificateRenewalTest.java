@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.minikafka.broker.log.CapturedLog;
 import io.minikafka.broker.security.Audit;
+import io.minikafka.broker.security.CertificateLogins;
+import io.minikafka.broker.security.PrincipalMapping;
 import io.minikafka.broker.tls.CertificateCheck;
 import io.minikafka.broker.tls.Certificates;
 import io.minikafka.broker.tls.Handshakes;
@@ -158,12 +160,14 @@ final class CertificateRenewalTest {
                 "auto",
                 "ssl.truststore.location",
                 write(root, "trusted.pem").toString());
+        Audit audit = new Audit(Instant::now, System::nanoTime);
         certificates = new Certificates(
                 TlsConfig.of(Settings.parse(TlsConfig.KEYS, settings)),
                 new KeyFiles.Pem(file, file),
                 new CertificateCheck(host, () -> Instant.now().plus(Duration.ofDays(day))),
                 new Handshakes(Runnable::run),
-                new Audit(Instant::now, System::nanoTime));
+                new CertificateLogins(PrincipalMapping.parse("DEFAULT"), CertificateLogins.Use.ONLY_LOGIN, audit),
+                audit);
     }
 
     private boolean takes(TestCertificate next) throws IOException {

@@ -3,7 +3,6 @@ package io.minikafka.broker.feature.mirror;
 import static io.minikafka.common.formats.RegistryHttpClient.BASIC;
 import static io.minikafka.common.formats.RegistryHttpClient.BEARER;
 import static io.minikafka.common.formats.RegistryHttpClient.encoded;
-import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
@@ -11,13 +10,10 @@ import io.minikafka.common.formats.OtherRegistries;
 import io.minikafka.common.formats.RegistryHttpClient;
 import io.minikafka.common.rpc.Json;
 import io.minikafka.common.rpc.JsonObject;
-import java.io.ByteArrayInputStream;
+import io.minikafka.common.tls.TrustStore;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.security.GeneralSecurityException;
-import java.security.KeyStore;
-import java.security.cert.Certificate;
-import java.security.cert.CertificateFactory;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -172,16 +168,8 @@ final class SourceRegistry {
 
     private static SSLSocketFactory trusting(String pem) {
         try {
-            KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
-            store.load(null, null);
-            for (Certificate one : CertificateFactory.getInstance("X.509")
-                    .generateCertificates(
-                            new ByteArrayInputStream(pem.replaceAll("\\s*(-----[A-Z ]+-----)\\s*", "\n$1\n")
-                                    .getBytes(UTF_8)))) {
-                store.setCertificateEntry("trusted" + store.size(), one);
-            }
-            TrustManagerFactory managers = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-            managers.init(store);
+            TrustManagerFactory managers =
+                    TrustStore.inline(PREFIX + TRUSTED, pem).trustManagers();
             SSLContext context = SSLContext.getInstance("TLS");
             context.init(null, managers.getTrustManagers(), null);
             return context.getSocketFactory();

@@ -39,10 +39,8 @@ final class SourceErrors {
     static String ofConnection(Throwable failure, SourceLink.Stage stage, SourceConfig config, boolean given) {
         Throwable cause = failure;
         boolean untrusted = false;
-        boolean refusedTls = false;
         for (Throwable next = failure; next != null; next = next.getCause()) {
             untrusted |= next instanceof CertificateException;
-            refusedTls |= String.valueOf(next.getMessage()).contains("fatal alert");
             cause = next;
         }
         String reason = cause instanceof ClosedChannelException
@@ -53,10 +51,9 @@ final class SourceErrors {
                     + "); put that of its authority into ssl.truststore.certificates,"
                     + " and use a host that the certificate names";
         }
-        if (refusedTls) {
-            return "refuses the handshake of TLS (" + reason
-                    + "); if it wants a certificate, set ssl.keystore.key and ssl.keystore.certificate.chain;"
-                    + " if it has no TLS, set security.protocol=PLAINTEXT or SASL_PLAINTEXT";
+        Optional<String> refusal = config.tls.flatMap(tls -> tls.refusedBecause(failure));
+        if (refusal.isPresent()) {
+            return "refuses the handshake of TLS " + refusal.get();
         }
         return switch (stage) {
             case CONNECTING ->
