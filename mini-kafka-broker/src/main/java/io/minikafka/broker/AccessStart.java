@@ -1,5 +1,6 @@
 package io.minikafka.broker;
 
+import io.minikafka.broker.handler.AccessChangeHandler;
 import io.minikafka.broker.handler.AclHandlers;
 import io.minikafka.broker.handler.QuotaHandlers;
 import io.minikafka.broker.handler.UserHandlers;
@@ -8,16 +9,23 @@ import io.minikafka.broker.handler.WithoutUsers;
 import io.minikafka.broker.metadata.MetadataCommand;
 import io.minikafka.broker.metadata.MetadataStore;
 import io.minikafka.broker.security.AclAuthorizer;
+import io.minikafka.broker.security.Lockouts;
 import io.minikafka.broker.security.SecurityChange;
 import io.minikafka.broker.security.SecurityImage;
 import io.minikafka.broker.security.Users;
+import io.minikafka.common.acl.Acl;
+import io.minikafka.common.acl.UserNames;
 import io.minikafka.common.api.ConfiguredUser;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Adds the handlers that list and change users, ACLs and quotas. */
 final class AccessStart {
+    private static final Logger LOG = LoggerFactory.getLogger(AccessStart.class);
+
     private final StartContext context;
     private final MetadataStore metadata;
 
@@ -44,7 +52,23 @@ final class AccessStart {
                                         configured,
                                         hasExternalUsers)
                                 : new WithoutUsers())
-                .with(new QuotaHandlers(this::image, this::store));
+                .with(new QuotaHandlers(this::image, this::store))
+                .with(new AccessChangeHandler(
+                        new Lockouts(acls, hasExternalUsers || !configured.isEmpty()), this::image));
+        context.config.security().superUsers().forEach(this::checkSuperUser);
+    }
+
+    /** Such an entry grants nothing, so the broker is safe with it, and starts. */
+    private void checkSuperUser(String principal) {
+        String name = UserNames.read(principal);
+        Optional<String> mistake =
+                name.equals(Acl.ANY) ? Optional.of("a * is no wildcard here") : UserNames.mistake(name);
+        if (mistake.isPresent() && !image().users().containsKey(name)) {
+            LOG.warn(
+                    "super.users has \"{}\", which matches no stored user, because {}; allowed: User:NAME, or several separated by semicolons",
+                    principal,
+                    mistake.get());
+        }
     }
 
     private SecurityImage image() {

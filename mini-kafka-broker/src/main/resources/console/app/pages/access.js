@@ -9,9 +9,11 @@ import { table } from '../components/table.js';
 import { fill, h, setText } from '../dom.js';
 import { clock, count, time } from '../format.js';
 import { poll } from '../poll.js';
+import { userMistake } from '../user-names.js';
 import { ANY, sentence, what, who, words } from './access/acl-text.js';
 import { addAclDialog } from './access/add-acl.js';
 import { addUserDialog } from './access/add-user.js';
+import { refuseLockout } from './access/lockout.js';
 
 /**
  * Who may do what: the users, the ACLs, and what was refused lately, which can be allowed here.
@@ -92,8 +94,8 @@ export function accessPage({ root, signal, title }) {
             { title: 'Who', text: who, sort: who },
             { title: 'From', text: (a) => a.host === ANY ? 'everywhere' : a.host, sort: (a) => a.host },
             {
-                title: 'Rule', create: (a) => nameWarning(a)
-                    ? h('span', { class: 'badge', 'data-kind': 'warn' }, `${words(a.permission)}: ${nameWarning(a)}`)
+                title: 'Rule', create: (a) => warningOf(a)
+                    ? h('span', { class: 'badge', 'data-kind': 'warn' }, `${words(a.permission)}: ${warningOf(a)}`)
                     : h('span', { class: 'badge', 'data-kind': a.permission === 'DENY' ? 'bad' : 'good' },
                         a.permission === 'DENY' ? 'must not' : 'may'),
             },
@@ -109,13 +111,15 @@ export function accessPage({ root, signal, title }) {
         empty: 'There are no ACLs: only administrators may do anything.',
         cards: true,
     });
-    /** @type {{users: User[], configuredUsers: {name: string}[]}} */
+    /** @type {{users: User[], configuredUsers: {name: string}[], hasExternalUsers?: boolean}} */
     let all = { users: [], configuredUsers: [] };
+    const knownUsers = () => [...all.users, ...all.configuredUsers];
+    const warningOf = (/** @type {Acl} */ acl) => nameWarning(acl) || (userMistake(acl.principal, knownUsers()) && 'matches no known user');
     const addUser = h('button', {
         type: 'button', id: 'add-user', onclick: () => addUserDialog(all.configuredUsers.map((user) => user.name), () => again()),
     }, 'Add a user');
     const addAcl = h('button', {
-        type: 'button', id: 'add-acl', onclick: () => addAclDialog([...all.users, ...all.configuredUsers], () => again()),
+        type: 'button', id: 'add-acl', onclick: () => addAclDialog(knownUsers(), all.hasExternalUsers === true, () => again()),
     }, 'Add an ACL');
     const parts = [
         part('Users', 'users', 'describeUsers', h('div', {}, users.root, configuredPart), (result) => {
@@ -184,6 +188,7 @@ function allowDialog(acl, done) {
         calls: () => ({ method: 'createAcls', params: { acls: [acl] } }),
         run: async ({ method, params }) => {
             await checkName(acl);
+            await refuseLockout({ createAcls: [acl] });
             await call(method, params);
             notify(`${sentence(acl)} now.`);
             done();
@@ -203,6 +208,7 @@ function removeDialog(acl, done) {
         danger: true,
         calls: () => ({ method: 'deleteAcls', params: { filters: [acl] } }),
         run: async ({ method, params }) => {
+            await refuseLockout({ deleteAcls: [acl] });
             await call(method, params);
             notify('The ACL is removed.');
             done();

@@ -274,6 +274,7 @@ final class PermissionRows {
                     "",
                     "DESCRIBE cluster",
                     "{principal:'User:ann',operation:'read',type:'topic',name:'NAME'}"),
+            json("checkAccessChange", "", "DESCRIBE cluster", "{createAcls:[" + ACL + "]}"),
             json("describeRefusals", "", "DESCRIBE cluster", "{}"),
             json("describeQuotas", "", "DESCRIBE_CONFIGS cluster", "{}"),
             json("alterQuotas", "", "ALTER_CONFIGS cluster", "{changes:[{user:'NAME',set:{producer_byte_rate:5}}]}"),

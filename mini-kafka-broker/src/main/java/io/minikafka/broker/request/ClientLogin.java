@@ -8,6 +8,7 @@ import io.minikafka.broker.security.SaslLogin;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
@@ -21,7 +22,7 @@ public final class ClientLogin {
     private Logins logins; // null until a login begins
     private SaslLogin next; // null unless another token is expected
     private boolean checking;
-    private boolean loggedIn;
+    private Login current; // null until a login has succeeded
     private String begunMechanism = "";
     private long loggedInNanos;
     private long maxReauthMs; // of the last login that succeeded
@@ -67,6 +68,11 @@ public final class ClientLogin {
     /** Whether the current login is older than {@link #maxReauthMs}. */
     public boolean isOverdue() {
         return maxReauthMs > 0 && System.nanoTime() - loggedInNanos > TimeUnit.MILLISECONDS.toNanos(maxReauthMs);
+    }
+
+    /** The last login on this connection. Empty also for a certificate, and over HTTP. */
+    public Optional<Login> current() {
+        return Optional.ofNullable(current);
     }
 
     /** Whether a token is being checked. */
@@ -121,12 +127,13 @@ public final class ClientLogin {
 
     /** A client may log in again, but answers to the requests of one user must not reach another one. */
     private boolean isSomebodyElse(Login login) {
-        return loggedIn && !client.access().principal().equals(login.access().principal());
+        return current != null
+                && !client.access().principal().equals(login.access().principal());
     }
 
     private void finish(Login login) {
         client.loggedIn(login.access());
-        loggedIn = true;
+        current = login;
         loggedInNanos = System.nanoTime();
         maxReauthMs = sasl().maxReauthMs().getOrDefault(begunMechanism, 0L);
         logins.keep(login, client.channel());

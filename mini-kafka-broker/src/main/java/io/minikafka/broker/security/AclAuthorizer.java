@@ -49,6 +49,17 @@ public final class AclAuthorizer implements Authorizer {
         }
     }
 
+    /** An authorizer with the same settings, which decides as this one would after an {@link #update}. */
+    AclAuthorizer with(SecurityImage image) {
+        AclAuthorizer other = new AclAuthorizer(superUsers, allowsWithoutAcls, audit);
+        other.update(image);
+        return other;
+    }
+
+    Set<String> superUsers() {
+        return superUsers;
+    }
+
     private static Map<ResourceType, AclIndex> index(Set<Acl> acls) {
         Map<ResourceType, List<Acl>> byType = acls.stream().collect(Collectors.groupingBy(acl -> acl.type));
         Map<ResourceType, AclIndex> indexes = new EnumMap<>(ResourceType.class);

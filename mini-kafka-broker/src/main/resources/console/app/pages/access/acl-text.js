@@ -1,5 +1,5 @@
 // @ts-check
-import { nameOf } from '../../session.js';
+import { writtenName } from '../../user-names.js';
 
 /**
  * ACLs in words.
@@ -20,7 +20,7 @@ const VERBS = new Map([
 
 /** @param {Acl} acl */
 export function who({ principal }) {
-    return principal === 'User:*' ? 'everybody' : nameOf(principal);
+    return principal === 'User:*' ? 'everybody' : writtenName(principal);
 }
 
 /** @param {Acl} acl such as `read topic orders` */

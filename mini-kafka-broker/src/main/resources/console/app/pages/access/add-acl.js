@@ -6,7 +6,9 @@ import { formDialog } from '../../components/form-dialog.js';
 import { notify } from '../../components/notices.js';
 import { fill, h } from '../../dom.js';
 import { nameOf } from '../../session.js';
+import { userMistake } from '../../user-names.js';
 import { ANY, sentence, words } from './acl-text.js';
+import { refuseLockout } from './lockout.js';
 
 /**
  * @typedef {import('../access.js').Acl} Acl
@@ -27,9 +29,10 @@ const OPERATIONS = {
  * Adds an ACL, as `acls add` does. The dialog says in words what the ACL will mean.
  *
  * @param {KnownUser[]} users
+ * @param {boolean} hasExternalUsers whether certificates or an identity provider can name others
  * @param {() => void} done
  */
-export function addAclDialog(users, done) {
+export function addAclDialog(users, hasExternalUsers, done) {
     const user = h('input', { ...PLAIN, name: 'user', list: 'known-users', required: true, autofocus: true });
     const permission = select([['ALLOW', 'may'], ['DENY', 'must not']], { name: 'permission' });
     const type = select(Object.keys(OPERATIONS).map((each) => [each, words(each)]), { name: 'type', onchange: showType });
@@ -50,7 +53,10 @@ export function addAclDialog(users, done) {
         submit: 'Add',
         calls: () => ({ method: 'createAcls', params: { acls: [chosen()] } }),
         run: async ({ method, params }) => {
+            const mistake = userMistake(params.acls[0].principal, users);
+            if (mistake) throw new Error(`${mistake} For a user with exactly this name, use mini-kafka acls add --force.`);
             await checkName(params.acls[0]);
+            await refuseLockout({ createAcls: params.acls });
             await call(method, params);
             notify(`${sentence(params.acls[0])} now.`);
             done();
@@ -76,19 +82,23 @@ export function addAclDialog(users, done) {
         const acl = chosen();
         effect.hidden = nameOf(acl.principal) === '' || acl.name === '';
         fill(effect, h('strong', {}, `${sentence(acl)}, from ${acl.host === ANY ? 'everywhere' : acl.host}.`),
-            warningsOf(acl, users).map((warning) => h('p', { class: 'hint' }, warning)));
+            warningsOf(acl, users, hasExternalUsers).map((warning) => h('p', { class: 'hint' }, warning)));
     }
 }
 
 /**
  * @param {Acl} acl
  * @param {KnownUser[]} users
+ * @param {boolean} hasExternalUsers
  */
-function warningsOf({ principal, pattern, name }, users) {
+function warningsOf({ principal, pattern, name }, users, hasExternalUsers) {
     const who = nameOf(principal);
     const user = users.find((each) => each.name === who);
+    const isUnknown = !user && who !== ANY && who !== 'ANONYMOUS' && users.length > 0;
+    const unknown = hasExternalUsers ? `${who} has no password here, and has to log in with a certificate or through the identity provider.`
+        : `There is no user ${who}.`;
     return [
-        !user && who !== ANY && users.length > 0 && `There is no user ${who}, unless a certificate or an identity provider names one.`,
+        userMistake(principal, users) || (isUnknown && unknown),
         user?.admin && `${who} is an administrator, so ACLs have no effect.`,
         /[*,]/.test(name) && !(name === ANY && pattern === 'LITERAL') && `${name} is no pattern or list: its * or comma matches only itself.`,
     ].filter(Boolean);

@@ -7,6 +7,7 @@ import { field } from '../../components/fields.js';
 import { formDialog } from '../../components/form-dialog.js';
 import { notify } from '../../components/notices.js';
 import { h } from '../../dom.js';
+import { nameOf } from '../../session.js';
 
 const PLAIN = { type: 'text', autocomplete: 'off', autocapitalize: 'off', spellcheck: 'false' };
 
@@ -31,7 +32,7 @@ export function addUserDialog(configured, done) {
     const request = (/** @type {string} */ secret) => ({
         method: 'createUser',
         params: {
-            name: name.value.trim(), admin: admin.checked, read: namesIn(read), write: namesIn(write), groups: namesIn(groups),
+            name: nameOf(name.value.trim()), admin: admin.checked, read: namesIn(read), write: namesIn(write), groups: namesIn(groups),
             password: secret || undefined,
         },
     });
@@ -56,7 +57,7 @@ export function addUserDialog(configured, done) {
     });
     dialog.addEventListener('input', () => {
         grants.hidden = admin.checked;
-        namesake.hidden = !configured.includes(name.value.trim());
+        namesake.hidden = !configured.includes(nameOf(name.value.trim()));
     });
 }
 

@@ -35,7 +35,7 @@ public final class AclsAdd implements Callable<Integer> {
     @Option(
             names = "--force",
             description =
-                    "Accepts a name that can match no topic, for a future schema subject, and an unusual user name.")
+                    "Accepts a name for a future schema subject, an unusual user name, and an ACL that locks you out.")
     private boolean force;
 
     public AclsAdd(Streams streams) {
@@ -57,6 +57,7 @@ public final class AclsAdd implements Callable<Integer> {
                 users.check(permission.user());
                 new AclNames(session).check(acl);
             }
+            new LockoutGuard(session, streams, LockoutGuard.Mode.of(force, false)).beforeAdding(acl);
             AclText.print(streams, session.call(new CreateAcls.Request(List.of(acl))).acls, common.json());
             AclNames.warn(streams, acl);
             users.warn(streams, permission.user());

@@ -46,8 +46,7 @@ public final class AclsRemove implements Callable<Integer> {
             description = "Takes a final * as a part of the name. Kafka's tools can add such ACLs.")
     private boolean literal;
 
-    @Option(names = "--force", hidden = true)
-    @SuppressWarnings("unused") // accepted so that the arguments of acls add work here
+    @Option(names = "--force", description = "Removes the ACL even if that locks you out.")
     private boolean force;
 
     public AclsRemove(Streams streams) {
@@ -77,6 +76,8 @@ public final class AclsRemove implements Callable<Integer> {
                     permission.userText(), name -> !find(session, filters(name)).isEmpty());
             List<AclFilter> named = user.equals(permission.user()) ? usual : filters(user);
             List<AclFilter> filters = allow || deny ? named : List.of(AclFilter.of(onlyOne(find(session, named))));
+            new LockoutGuard(session, streams, LockoutGuard.Mode.of(force, confirmation.isDryRun()))
+                    .beforeRemoving(kinds().map(kind -> acl(user, kind)).toList());
             List<Acl> removed = confirmation.isDryRun() ? find(session, filters) : remove(session, filters);
             if (removed.isEmpty()) {
                 throw notFound();
@@ -90,10 +91,12 @@ public final class AclsRemove implements Callable<Integer> {
     }
 
     private List<AclFilter> filters(String user) {
+        return kinds().map(kind -> AclFilter.of(acl(user, kind))).toList();
+    }
+
+    private Stream<AclPermission> kinds() {
         return Stream.of(AclPermission.values())
-                .filter(kind -> allow == deny || (kind == AclPermission.ALLOW ? allow : deny))
-                .map(kind -> AclFilter.of(acl(user, kind)))
-                .toList();
+                .filter(kind -> allow == deny || (kind == AclPermission.ALLOW ? allow : deny));
     }
 
     private Acl acl(String user, AclPermission kind) {

@@ -1,6 +1,7 @@
 package io.minikafka.cli.failure;
 
 import io.minikafka.common.acl.AclOperation;
+import io.minikafka.common.acl.UserNames;
 import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -51,7 +52,8 @@ final class MissingPermission {
         if (operation.equals("alter") && resource.equals(CLUSTER)) { // who has this can give himself everything
             return "mini-kafka login --user admin logs in as an administrator";
         }
-        return "mini-kafka acls add " + ShellWord.of(user) + " " + operation + " " + resource + " allows it";
+        return "mini-kafka acls add " + ShellWord.of(UserNames.write(user)) + " " + operation + " " + resource
+                + " allows it";
     }
 
     private static String resource(String type, String name) {

@@ -70,7 +70,7 @@ final class AclPlanner {
         });
         surplus.forEach(acl ->
                 plan.add(lockout.stageToDelete(acl), delete(acl, effects.of(acl, Change.Action.DELETE))));
-        lockout.check(missing.keySet());
+        lockout.check(missing.keySet(), surplus);
     }
 
     private boolean isExempt(String principal) {

@@ -4,6 +4,7 @@ import io.minikafka.common.acl.Acl;
 import io.minikafka.common.acl.AclOperation;
 import io.minikafka.common.acl.AclPermission;
 import io.minikafka.common.acl.ResourceType;
+import io.minikafka.common.api.CheckAccessChange;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.EnumMap;
@@ -13,6 +14,9 @@ import java.util.stream.Stream;
 
 /** Keeps new and deleted ACLs from taking what the caller needs to finish this run, and to apply the same file again. */
 final class Lockout {
+    private static final String NOT_AGAIN =
+            ", and could not apply this file again; let the ACLs of the file allow that, or run it as an administrator";
+
     private final Plan plan;
     private final Caller caller;
     private final Collection<Acl> existing;
@@ -46,11 +50,11 @@ final class Lockout {
     }
 
     /** To be called after all other planners. */
-    void check(Collection<Acl> created) {
+    void check(Collection<Acl> created, Collection<Acl> deleted) {
         if (plan.cluster.isExempt(caller.principal())) {
             return;
         }
-        requireKept(Resource.CLUSTER, AclOperation.ALTER, AclOperation.DESCRIBE);
+        requireCluster(created, deleted);
         if (!plan.setup.quotas().isEmpty()) {
             requireKept(Resource.CLUSTER, AclOperation.DESCRIBE_CONFIGS);
         }
@@ -73,16 +77,27 @@ final class Lockout {
         }
     }
 
+    /** The broker decides this, as for the other commands and the console. An older one cannot be asked. */
+    private void requireCluster(Collection<Acl> created, Collection<Acl> deleted) {
+        plan.session
+                .getIfServed(
+                        new CheckAccessChange.Request(ofCluster(created), ofCluster(deleted), List.of(), List.of()))
+                .ifPresentOrElse(
+                        result -> result.risks.forEach(
+                                risk -> risk.operation.ifPresent(lost -> refuse(lost, Resource.CLUSTER, NOT_AGAIN))),
+                        () -> requireKept(Resource.CLUSTER, AclOperation.ALTER, AclOperation.DESCRIBE));
+    }
+
+    private static List<Acl> ofCluster(Collection<Acl> acls) {
+        return acls.stream().filter(acl -> acl.type == ResourceType.CLUSTER).toList();
+    }
+
     private void requireKept(Resource resource, AclOperation... operations) {
         Stream.of(operations)
                 .filter(operation ->
                         before.allows(caller, operation, resource) && !after.allows(caller, operation, resource))
                 .findFirst()
-                .ifPresent(operation -> refuse(
-                        operation,
-                        resource,
-                        ", and could not apply this file again; let the ACLs of the file allow that, or run it as an"
-                                + " administrator"));
+                .ifPresent(operation -> refuse(operation, resource, NOT_AGAIN));
     }
 
     /** ACLs are deleted after all changes that have needs. */

@@ -1,5 +1,6 @@
 package io.minikafka.cli.tokens;
 
+import io.minikafka.cli.acls.LockoutGuard;
 import io.minikafka.cli.connection.CommonOptions;
 import io.minikafka.cli.connection.Session;
 import io.minikafka.cli.failure.CliException;
@@ -35,6 +36,8 @@ public final class TokensRemove implements Callable<Integer> {
     @Override
     public Integer call() {
         try (Session session = new Session(common)) {
+            new LockoutGuard(session, streams, LockoutGuard.Mode.of(false, confirmation.isDryRun()))
+                    .beforeRemovingToken(id);
             if (confirmation.isDryRun()) {
                 say("token " + id + " of user " + owner(session) + " would be removed");
             } else {

@@ -1,5 +1,6 @@
 package io.minikafka.cli.users;
 
+import io.minikafka.cli.acls.LockoutGuard;
 import io.minikafka.cli.connection.CommonOptions;
 import io.minikafka.cli.connection.Session;
 import io.minikafka.cli.failure.CliException;
@@ -17,6 +18,7 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code users remove}. */
@@ -29,6 +31,9 @@ public final class UsersRemove implements Callable<Integer> {
 
     @Mixin
     private Confirmation consent;
+
+    @Option(names = "--force", description = "Removes your own user even if no administrator remains.")
+    private boolean force;
 
     @Parameters(paramLabel = "USER", description = "The user name.")
     private String name;
@@ -48,11 +53,8 @@ public final class UsersRemove implements Callable<Integer> {
                     .findFirst()
                     .orElseThrow(() -> notStored(all.users, namesake));
             namesake.ifPresent(found -> found.warn(streams));
-            if (user.admin && all.users.stream().filter(each -> each.admin).count() == 1) {
-                streams.err()
-                        .println(SafeText.of("warning: " + name + " is the last administrator; afterwards, only"
-                                + " super.users and users with ALTER on the cluster can manage users and ACLs"));
-            }
+            new LockoutGuard(session, streams, LockoutGuard.Mode.of(force, consent.isDryRun()))
+                    .beforeRemovingUser(name);
             String what = "user " + name + " with " + Amount.count(user.tokens.size(), "token");
             if (consent.isDryRun()) {
                 streams.out().line(what + " would be removed; nothing was changed");

@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.minikafka.admin.MiniKafkaAdmin;
 import io.minikafka.broker.Broker;
 import io.minikafka.common.acl.AclFilter;
+import io.minikafka.common.acl.UserNames;
 import io.minikafka.it.TestBroker;
 import java.io.IOException;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -48,9 +50,38 @@ final class ConsoleAccessTest extends ConsoleTestBase {
         }
     }
 
+    @Test
+    void aChangeThatWouldLockOutTheUserIsRefused() throws IOException {
+        try (Broker secure = TestBroker.start(
+                        folder.resolve("open"), "authorization=acl", "allow.everyone.if.no.acl.found=true");
+                MiniKafkaAdmin admin = new MiniKafkaAdmin(Map.of("bootstrap.servers", TestBroker.addressOf(secure)))) {
+            admin.rpc("createAcls", """
+                    {"acls":[{"type":"CLUSTER","name":"kafka-cluster","principal":"User:ANONYMOUS","operation":"ALTER"},
+                    {"type":"CLUSTER","name":"kafka-cluster","principal":"User:User:ann","operation":"ALL","permission":"DENY"}]}""").join();
+            browser.open("http://" + TestBroker.addressOf(secure) + "/#/access");
+            browser.awaitText("#acls", "User:User:ann");
+            browser.awaitText("#acls", "deny: matches no known user");
+
+            browser.click("#acls button[aria-label='Remove: ANONYMOUS may alter the cluster']");
+            browser.clickText("dialog", "Remove");
+            browser.awaitText("dialog .error", "would lose alter on the cluster");
+            browser.clickText("dialog", "Cancel");
+            browser.awaitGone("dialog");
+            browser.click("#add-acl");
+            browser.type("dialog [name=user]", "*");
+            browser.choose("dialog [name=type]", "CLUSTER");
+            browser.choose("dialog [name=permission]", "DENY");
+            browser.click(SUBMIT);
+            browser.awaitText("dialog .error", "would lose describe on the cluster");
+
+            assertThat(admin.listAcls(AclFilter.ALL).join()).hasSize(2);
+            browser.open("about:blank");
+        }
+    }
+
     private String addUser() {
         browser.click("#add-user");
-        browser.type("dialog [name=name]", "billing");
+        browser.type("dialog [name=name]", "User:billing");
         browser.type("dialog [name=groups]", "billing");
         browser.type("dialog [name=read]", "orders payments");
         browser.click(SUBMIT);
@@ -72,8 +103,15 @@ final class ConsoleAccessTest extends ConsoleTestBase {
         browser.awaitText("#effect", "There is no user biling");
         browser.click(SUBMIT);
         browser.awaitText("dialog .error", "Deny each topic or prefix separately");
-        browser.type("dialog [name=user]", "billing");
         browser.type("dialog [name=name]", "orders-secret*");
+        for (String user :
+                List.of("Group:eng", "CN=*.apps.test", "User:User:billing", "a,User:b", "User: b", "CN=a, O=b")) {
+            browser.type("dialog [name=user]", user);
+            browser.click(SUBMIT);
+            browser.awaitText(
+                    "dialog .error", UserNames.mistake(UserNames.read(user)).orElseThrow());
+        }
+        browser.type("dialog [name=user]", "User:billing");
         browser.awaitText("#effect", "billing must not read every topic orders-secret…");
         browser.click(SUBMIT);
         browser.awaitText("#acls", "orders-secret");

@@ -182,6 +182,7 @@ public final class Forwarder implements Forwarding {
                     CREATE_ACLS,
                     DELETE_ACLS,
                     EXPLAIN_ACCESS,
+                    CHECK_ACCESS_CHANGE,
                     DESCRIBE_REFUSALS,
                     DESCRIBE_QUOTAS,
                     ALTER_QUOTAS,

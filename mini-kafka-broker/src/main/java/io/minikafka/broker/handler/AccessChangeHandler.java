@@ -1,0 +1,66 @@
+package io.minikafka.broker.handler;
+
+import io.minikafka.broker.request.Client;
+import io.minikafka.broker.request.Dispatcher;
+import io.minikafka.broker.request.Exchange;
+import io.minikafka.broker.request.HandlerSet;
+import io.minikafka.broker.security.AclCheck;
+import io.minikafka.broker.security.Lockouts;
+import io.minikafka.broker.security.Login;
+import io.minikafka.broker.security.SecurityImage;
+import io.minikafka.broker.security.TokenImage;
+import io.minikafka.broker.security.UserImage;
+import io.minikafka.common.acl.Acl;
+import io.minikafka.common.acl.UserNames;
+import io.minikafka.common.api.ApiMethod;
+import io.minikafka.common.api.CheckAccessChange;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+
+/** The method {@code checkAccessChange}. */
+public final class AccessChangeHandler implements HandlerSet {
+    private final Lockouts lockouts;
+    private final Supplier<SecurityImage> image;
+
+    public AccessChangeHandler(Lockouts lockouts, Supplier<SecurityImage> image) {
+        this.lockouts = lockouts;
+        this.image = image;
+    }
+
+    @Override
+    public void addTo(Dispatcher dispatcher) {
+        dispatcher.with(ApiMethod.CHECK_ACCESS_CHANGE, this::check);
+    }
+
+    private void check(CheckAccessChange.Request request, Exchange<CheckAccessChange.Result> exchange) {
+        Client client = exchange.client();
+        SecurityImage before = image.get();
+        exchange.reply(new CheckAccessChange.Result(
+                lockouts.of(client.access(), isLoggedIn(client), before, changed(before, request))));
+    }
+
+    /** A request over HTTP does not keep its login, so it is taken to be that of the stored user with its name. */
+    private static Predicate<SecurityImage> isLoggedIn(Client client) {
+        String name = UserNames.read(client.access().principal());
+        return client.isKeptOpen()
+                ? client.login().current().map(Login::valid).orElse(any -> true)
+                : now -> now.users().containsKey(name);
+    }
+
+    /** Users and tokens are removed in one pass each, because a request may name very many. */
+    private static SecurityImage changed(SecurityImage before, CheckAccessChange.Request request) {
+        Map<String, UserImage> users = new HashMap<>(before.users());
+        request.deleteUsers.forEach(users::remove);
+        Map<String, TokenImage> tokens = new HashMap<>(before.tokens());
+        request.deleteTokens.forEach(tokens::remove);
+        tokens.values().removeIf(token -> !users.containsKey(token.user()));
+        Set<Acl> acls = new HashSet<>(before.acls());
+        request.createAcls.forEach(acl -> acls.add(AclCheck.checked(acl)));
+        request.deleteAcls.forEach(acl -> acls.remove(AclCheck.checked(acl)));
+        return new SecurityImage(before.cookieKey(), users, tokens, acls, before.quotas());
+    }
+}

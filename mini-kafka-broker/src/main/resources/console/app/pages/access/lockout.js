@@ -1,0 +1,14 @@
+// @ts-check
+import { call } from '../../api.js';
+
+/**
+ * Throws if the broker says that a change would lock out the user of this page.
+ *
+ * @param {object} change the params of `checkAccessChange`
+ */
+export async function refuseLockout(change) {
+    /** @type {{risks: {lockout: boolean, message: string}[]}} */
+    const { risks } = await call('checkAccessChange', change);
+    const lockout = risks.find((risk) => risk.lockout);
+    if (lockout) throw new Error(`Nothing was changed, because ${lockout.message}. An administrator can make this change.`);
+}

@@ -1,0 +1,59 @@
+package io.minikafka.cli.acls;
+
+import io.minikafka.cli.connection.Session;
+import io.minikafka.cli.failure.CliException;
+import io.minikafka.cli.terminal.SafeText;
+import io.minikafka.cli.terminal.Streams;
+import io.minikafka.common.acl.Acl;
+import io.minikafka.common.api.CheckAccessChange;
+import java.util.List;
+
+/**
+ * Asks the broker whether a change would lock out the user of this command. It refuses that, and warns of lesser risks. An older broker
+ * cannot be asked.
+ */
+public record LockoutGuard(Session session, Streams streams, Mode mode) {
+    /** What happens if the change is a lockout. */
+    public enum Mode {
+        REFUSE,
+        DRY_RUN,
+        FORCE;
+
+        public static Mode of(boolean isForced, boolean isDryRun) {
+            if (isForced) {
+                return FORCE;
+            }
+            return isDryRun ? DRY_RUN : REFUSE;
+        }
+    }
+
+    void beforeAdding(Acl acl) {
+        check(new CheckAccessChange.Request(List.of(acl), List.of(), List.of(), List.of()));
+    }
+
+    void beforeRemoving(List<Acl> acls) {
+        check(new CheckAccessChange.Request(List.of(), acls, List.of(), List.of()));
+    }
+
+    public void beforeRemovingUser(String name) {
+        check(new CheckAccessChange.Request(List.of(), List.of(), List.of(name), List.of()));
+    }
+
+    public void beforeRemovingToken(String id) {
+        check(new CheckAccessChange.Request(List.of(), List.of(), List.of(), List.of(id)));
+    }
+
+    private void check(CheckAccessChange.Request change) {
+        for (CheckAccessChange.Risk risk :
+                session.getIfServed(change).map(result -> result.risks).orElse(List.of())) {
+            if (risk.lockout && mode == Mode.REFUSE) {
+                String first = risk.operation.isPresent()
+                        ? "keep that permission with another ACL, or let an administrator do this"
+                        : "add another administrator first";
+                throw CliException.usage(risk.message + "; nothing was changed", first + "; --force does it anyway");
+            }
+            String refused = risk.lockout && mode == Mode.DRY_RUN ? "without --dry-run, this is refused: " : "";
+            streams.err().println(SafeText.of("warning: " + refused + risk.message));
+        }
+    }
+}
