@@ -32,11 +32,17 @@ public final class AclNames {
     }
 
     /**
-     * Checks the name of a new ACL.
+     * Checks the resource of a new ACL.
      *
-     * @throws CliException if the ACL {@link #matchesNothing}
+     * @throws CliException if the ACL {@link #matchesNothing}, or denies an operation that its resource does not have
      */
     public void check(Acl acl) {
+        AclOperations.mistake(acl)
+                .filter(any -> acl.permission == AclPermission.DENY)
+                .ifPresent(mistake -> {
+                    throw CliException.usage(
+                            "this ACL would deny nothing, because " + mistake, AclOperations.allowed(acl.type));
+                });
         if (matchesNothing(acl)) {
             throw CliException.usage(
                     "the name is \"" + AclText.name(acl) + "\", which can match no topic; allowed: one name of 1 to "
@@ -55,6 +61,7 @@ public final class AclNames {
 
     /** Warns of a name that probably matches less than its author expects. Groups and transactional ids may have any character. */
     public static void warn(Streams streams, Acl acl) {
+        AclOperations.mistake(acl).ifPresent(mistake -> streams.err().println(mistake + ", so its ACL matches none"));
         String name = "the " + Permission.text(acl.pattern) + " name \"" + acl.name + "\"";
         if (isDoubtful(acl)) {
             String effect = deniesRead(acl) ? "so its ACL protects nothing" : "only a schema subject";

@@ -1,6 +1,7 @@
 package io.minikafka.cli.doctor;
 
 import io.minikafka.cli.acls.AclNames;
+import io.minikafka.cli.acls.AclOperations;
 import io.minikafka.cli.acls.AclsRemove;
 import io.minikafka.cli.acls.KnownUsers;
 import io.minikafka.cli.connection.Session;
@@ -13,7 +14,7 @@ import io.minikafka.common.acl.UserNames;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import java.util.List;
-import java.util.stream.Stream;
+import java.util.Optional;
 
 /** Looks for stored ACLs that match nothing. Kafka's tools, mirrors and older releases can add them. */
 final class AclChecks {
@@ -26,12 +27,13 @@ final class AclChecks {
             AclNames names = new AclNames(session);
             KnownUsers users = new KnownUsers(session);
             return session.get(session.admin().listAcls(AclFilter.ALL)).stream()
-                    .flatMap(acl -> Stream.concat(
-                            Stream.of(acl).filter(names::matchesNothing).map(AclChecks::withoutTopic),
-                            users
-                                    .mistake(UserNames.read(acl.principal))
-                                    .map(mistake -> withoutUser(acl, mistake))
-                                    .stream()))
+                    .flatMap(acl -> Optional.of(acl)
+                            .filter(names::matchesNothing)
+                            .map(AclChecks::withoutTopic)
+                            .or(() -> users.mistake(UserNames.read(acl.principal))
+                                    .map(mistake -> withoutUser(acl, mistake)))
+                            .or(() -> AclOperations.mistake(acl).map(mistake -> withoutOperation(acl, mistake)))
+                            .stream())
                     .toList();
         } catch (CliException e) {
             return e.getCause() instanceof BrokerException refusal && refusal.code() == ErrorCode.SECURITY_DISABLED
@@ -49,13 +51,23 @@ final class AclChecks {
                         + AclsRemove.commandFor(acl));
     }
 
-    private static Finding withoutTopic(Acl acl) {
-        String effect = acl.permission == AclPermission.DENY
-                ? "a deny ACL of " + acl.principal + " protects nothing"
-                : "an allow ACL of " + acl.principal + " grants nothing";
+    private static Finding withoutOperation(Acl acl, String mistake) {
         return Finding.warn(
                 CHECK,
-                effect + ": no topic can " + (acl.pattern == PatternType.PREFIXED ? "begin with" : "have the name")
+                effect(acl) + ": " + mistake,
+                "add an ACL for the operation that was meant, then run: " + AclsRemove.commandFor(acl));
+    }
+
+    private static String effect(Acl acl) {
+        return acl.permission == AclPermission.DENY
+                ? "a deny ACL of " + acl.principal + " protects nothing"
+                : "an allow ACL of " + acl.principal + " grants nothing";
+    }
+
+    private static Finding withoutTopic(Acl acl) {
+        return Finding.warn(
+                CHECK,
+                effect(acl) + ": no topic can " + (acl.pattern == PatternType.PREFIXED ? "begin with" : "have the name")
                         + " \"" + acl.name + "\"",
                 "add an ACL for each topic or prefix that was meant, then run: " + AclsRemove.commandFor(acl));
     }

@@ -1,5 +1,6 @@
 package io.minikafka.cli.setup;
 
+import io.minikafka.cli.acls.AclOperations;
 import io.minikafka.common.acl.Acl;
 import io.minikafka.common.acl.AclOperation;
 import io.minikafka.common.acl.AclPermission;
@@ -96,7 +97,7 @@ final class AccessEffects {
             for (String host : isFirstOrLast || acl.host.equals(Acl.ANY) ? hosts(principal) : List.of(acl.host)) {
                 Set<AclOperation> operations = (isLoss ? before : after).allowed(principal, host, resource);
                 operations.removeAll((isLoss ? after : before).allowed(principal, host, resource));
-                operations.removeIf(operation -> !isFirstOrLast && !AccessRules.affects(acl, operation));
+                operations.removeIf(operation -> !isFirstOrLast && !AclOperations.affects(acl, operation));
                 Difference difference = new Difference(isLoss, operations, resource, host);
                 if (!operations.isEmpty() && found.stream().noneMatch(wider -> wider.implies(difference))) {
                     found.add(difference);

@@ -1,5 +1,6 @@
 package io.minikafka.cli.setup;
 
+import io.minikafka.cli.acls.AclOperations;
 import io.minikafka.common.acl.Acl;
 import io.minikafka.common.acl.AclOperation;
 import io.minikafka.common.acl.AclPermission;
@@ -25,13 +26,6 @@ final class AccessRules {
                 .add(acl));
     }
 
-    /** Whether the ACL has a say about this operation. */
-    static boolean affects(Acl acl, AclOperation operation) {
-        return acl.permission == AclPermission.ALLOW
-                ? acl.operation.includes(operation)
-                : acl.operation == operation || acl.operation == AclOperation.ALL;
-    }
-
     /** Whether everybody may do everything with the resource, because it has no ACL. */
     boolean isOpen(Resource resource) {
         return allowsWithoutAcls && resource.covering().stream().noneMatch(byResourceAndPrincipal::containsKey);
@@ -55,7 +49,7 @@ final class AccessRules {
                 for (Acl acl : byPrincipal.getOrDefault(who, List.of())) {
                     if (acl.host.equals(Acl.ANY) || acl.host.equals(host)) {
                         operations.stream()
-                                .filter(operation -> affects(acl, operation))
+                                .filter(operation -> AclOperations.affects(acl, operation))
                                 .forEach((acl.permission == AclPermission.ALLOW ? allowed : denied)::add);
                     }
                 }

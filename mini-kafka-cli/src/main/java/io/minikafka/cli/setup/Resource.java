@@ -1,11 +1,11 @@
 package io.minikafka.cli.setup;
 
+import io.minikafka.cli.acls.AclOperations;
 import io.minikafka.common.acl.Acl;
 import io.minikafka.common.acl.AclOperation;
 import io.minikafka.common.acl.PatternType;
 import io.minikafka.common.acl.ResourceType;
 import java.util.ArrayList;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 
@@ -46,23 +46,7 @@ record Resource(ResourceType type, String name, boolean isPrefix) {
 
     /** Those that some request needs for this type of resource. */
     Set<AclOperation> operations() {
-        Set<AclOperation> operations = EnumSet.of(AclOperation.DESCRIBE);
-        if (type != ResourceType.TRANSACTIONAL_ID) {
-            operations.addAll(List.of(AclOperation.DESCRIBE_CONFIGS, AclOperation.ALTER_CONFIGS));
-        }
-        operations.addAll(
-                switch (type) {
-                    case TOPIC -> EnumSet.range(AclOperation.READ, AclOperation.ALTER);
-                    case GROUP -> EnumSet.of(AclOperation.READ, AclOperation.DELETE);
-                    case TRANSACTIONAL_ID -> EnumSet.of(AclOperation.WRITE);
-                    case CLUSTER ->
-                        EnumSet.of(
-                                AclOperation.CREATE,
-                                AclOperation.ALTER,
-                                AclOperation.CLUSTER_ACTION,
-                                AclOperation.IDEMPOTENT_WRITE);
-                });
-        return operations;
+        return AclOperations.of(type);
     }
 
     @Override

@@ -3,10 +3,10 @@ package io.minikafka.it.cli;
 import static io.minikafka.it.cli.CliTestBase.ok;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.minikafka.broker.log.CapturedLog;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.minikafka.admin.MiniKafkaAdmin;
 import io.minikafka.broker.Broker;
+import io.minikafka.broker.log.CapturedLog;
 import io.minikafka.cli.failure.ExitCode;
 import io.minikafka.cli.terminal.Terminals;
 import io.minikafka.common.acl.Acl;

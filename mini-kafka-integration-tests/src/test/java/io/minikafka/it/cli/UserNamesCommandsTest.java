@@ -225,6 +225,19 @@ final class UserNamesCommandsTest {
     }
 
     @Test
+    void anOperationThatItsResourceLacksCannotBeDenied() throws IOException {
+        assertThat(run("acls add billing read --cluster --deny").err())
+                .contains("no request needs read on a cluster", "allowed:");
+        assertThat(apply("acls: [{user: billing, group: g, deny: write}]", "").err())
+                .contains("would deny nothing");
+        assertThat(principals()).isEmpty();
+
+        ok(run("acls add billing write --group g")); // it implies describe
+        assertThat(run("acls add billing create --group g").status()).isZero();
+        assertThat(run("doctor").out()).containsOnlyOnce("no request needs").contains("create on a group");
+    }
+
+    @Test
     void theArgumentsThatAddedAMistakeStillFindIt() {
         store("User:billing", ResourceType.TOPIC, "pay");
         store("User:billing", ResourceType.TOPIC, "both");
