@@ -46,19 +46,14 @@ public final class UserHandlers implements HandlerSet {
     private final Map<String, ConfiguredUser> configured;
     private final boolean hasExternalUsers;
 
-    /** @param configured the users of this broker's listeners, in the order of their names */
-    public UserHandlers(Users users, Map<String, ConfiguredUser> configured) {
-        this(users, configured, false);
-    }
-
     /**
      * @param configured the users of this broker's listeners, in the order of their names
      * @param hasExternalUsers whether certificates or an identity provider can name users
      */
     public UserHandlers(Users users, Map<String, ConfiguredUser> configured, boolean hasExternalUsers) {
-        this.hasExternalUsers = hasExternalUsers;
         this.users = users;
         this.configured = configured;
+        this.hasExternalUsers = hasExternalUsers;
     }
 
     @Override
