@@ -104,6 +104,21 @@ groups:
         labels: { severity: critical }
         annotations:
           summary: Some partitions have too few in-sync replicas, and reject writes with acks=all.
+      - alert: MiniKafkaLinkBroken
+        # A broker that is down has no series of its own, and is no fault of the network.
+        expr: |
+          minikafka_cluster_link_broken > 0
+            and on (job, peer) label_replace(minikafka_cluster_link_broken, "peer", "$1", "broker", "(.*)")
+        for: 1m
+        labels: { severity: critical }
+        annotations:
+          summary: Broker {{ $labels.broker }} cannot reach broker {{ $labels.peer }}, although both run. mini-kafka doctor says more.
+      - alert: MiniKafkaPartitionsBlocked
+        expr: min by (job) (minikafka_cluster_blocked_partitions) > 0
+        for: 1m
+        labels: { severity: critical }
+        annotations:
+          summary: Some partitions cannot commit records. mini-kafka doctor names them.
       - alert: MiniKafkaUnderReplicated
         expr: sum by (job) (minikafka_cluster_under_replicated_partitions) > 0
         for: 5m

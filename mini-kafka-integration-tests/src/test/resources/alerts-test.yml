@@ -21,6 +21,10 @@ tests:
       - { series: 'minikafka_transaction_oldest_open_seconds{job="mini-kafka"}', values: 300+0x20 301+0x40 }
       - { series: 'minikafka_cluster_offline_partitions{job="mini-kafka"}', values: 0+0x20 1+0x40 }
       - { series: 'minikafka_cluster_under_min_isr_partitions{job="mini-kafka"}', values: 0+0x20 1+0x40 }
+      - { series: 'minikafka_cluster_link_broken{job="mini-kafka",broker="1",peer="2"}', values: 0+0x20 1+0x40 }
+      - { series: 'minikafka_cluster_link_broken{job="mini-kafka",broker="2",peer="1"}', values: 0+0x60 }
+      - { series: 'minikafka_cluster_link_broken{job="mini-kafka",broker="1",peer="3"}', values: 1+0x60 } # broker 3 is down
+      - { series: 'minikafka_cluster_blocked_partitions{job="mini-kafka"}', values: 0+0x20 1+0x40 }
       - { series: 'minikafka_cluster_under_replicated_partitions{job="mini-kafka"}', values: 0+0x20 1+0x40 }
       - { series: 'minikafka_cluster_active_controller{job="mini-kafka"}', values: 1+0x20 0+0x40 }
       - { series: 'minikafka_cluster_retention_differences{job="mini-kafka"}', values: 0+0x20 1+0x40 }
@@ -59,6 +63,8 @@ tests:
           - { labels: '{alertname="MiniKafkaTransactionOpen"}', value: 1 }
           - { labels: '{alertname="MiniKafkaPartitionsOffline"}', value: 1 }
           - { labels: '{alertname="MiniKafkaUnderMinIsr"}', value: 1 }
+          - { labels: '{alertname="MiniKafkaLinkBroken"}', value: 1 }
+          - { labels: '{alertname="MiniKafkaPartitionsBlocked"}', value: 1 }
           - { labels: '{alertname="MiniKafkaUnderReplicated"}', value: 1 }
           - { labels: '{alertname="MiniKafkaNoController"}', value: 1 }
           - { labels: '{alertname="MiniKafkaRetentionDiffers"}', value: 1 }

@@ -143,7 +143,7 @@ final class BrokerStart {
         TopicRegistry registry = openPartitions(logs, metadata, metadataThread);
         if (cluster != null) {
             cluster.reportOffline(registry);
-            cluster.watchDisk(logs.storage(), port.server());
+            cluster.watchDiskAndLinks(logs.storage(), port.server());
             cluster.awaitActive();
         }
         security.serve(folder, metadata, this::change);

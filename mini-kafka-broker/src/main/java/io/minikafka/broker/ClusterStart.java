@@ -5,6 +5,7 @@ import io.minikafka.broker.cluster.ClusterCompaction;
 import io.minikafka.broker.cluster.ClusterConfig;
 import io.minikafka.broker.cluster.ClusterContext;
 import io.minikafka.broker.cluster.ClusterLag;
+import io.minikafka.broker.cluster.ClusterLinks;
 import io.minikafka.broker.cluster.ClusterMode;
 import io.minikafka.broker.cluster.ClusterOffsets;
 import io.minikafka.broker.cluster.ClusterTransactions;
@@ -32,6 +33,8 @@ import io.minikafka.broker.metadata.MetadataStore;
 import io.minikafka.broker.metadata.PartitionLeaders;
 import io.minikafka.broker.metadata.QuorumLog;
 import io.minikafka.broker.metrics.ClusterMetrics;
+import io.minikafka.broker.metrics.LinkMetrics;
+import io.minikafka.broker.network.ClientRelease;
 import io.minikafka.broker.network.NetworkServer;
 import io.minikafka.broker.overload.TokenBucket;
 import io.minikafka.broker.records.FollowerFetches;
@@ -217,6 +220,7 @@ final class ClusterStart {
                 config.replicaLagMax(),
                 () -> TimeUnit.NANOSECONDS.toMillis(start.clock.nanos()),
                 mode::hasLease,
+                mode.links()::cutOffFrom,
                 disk.watch::delayMs,
                 mode::propose,
                 context.connections(),
@@ -227,8 +231,8 @@ final class ClusterStart {
                 logs.logs(),
                 new ReplicaThreads(loops, start.threads.start("mini-kafka-truncation"), logs::onCleaner));
         Tier tier = start.features.bucket;
-        mode.reportLogEnds(() -> replicas.endsWithoutLeader(tier::mayLeadWithEmptyLog));
-        mode.reportLostTails(replicas.lostTails());
+        mode.replicas().reportLogEnds(() -> replicas.endsWithoutLeader(tier::mayLeadWithEmptyLog));
+        mode.replicas().reportLostTails(replicas.lostTails());
         start.metrics.with(new ClusterMetrics(context.brokerId(), mode.metadata(), replicas.isrChanges()));
         start.threads
                 .periodic()
@@ -278,12 +282,14 @@ final class ClusterStart {
 
     /** Lets the other brokers lead what this one cannot serve, until it can. */
     void reportOffline(TopicRegistry registry) {
-        mode.reportOffline(() -> Stream.concat(registry.offlineReplicas().stream(), withdrawn.stream())
-                .toList());
-        mode.reportDamaged(() -> registry.partitions().stream()
-                .filter(replica -> !replica.log().damage().pending().isEmpty())
-                .map(Partition::id)
-                .toList());
+        mode.replicas()
+                .reportOffline(() -> Stream.concat(registry.offlineReplicas().stream(), withdrawn.stream())
+                        .toList());
+        mode.replicas()
+                .reportDamaged(() -> registry.partitions().stream()
+                        .filter(replica -> !replica.log().damage().pending().isEmpty())
+                        .map(Partition::id)
+                        .toList());
         start.threads
                 .periodic()
                 .schedule(
@@ -294,15 +300,21 @@ final class ClusterStart {
                         MISSING_LOGS);
     }
 
-    /** Lets the other nodes take over while the disk hangs. */
-    void watchDisk(EventExecutor storage, NetworkServer server) {
+    /** Lets the other nodes take over while the disk hangs or the links fail. */
+    void watchDiskAndLinks(EventExecutor storage, NetworkServer server) {
         Duration probes = start.config.diskTimeout().dividedBy(PROBES_IN_DISK_TIMEOUT);
         BooleanSupplier round = mode.stepAside(disk.hanging);
+        ClusterLinks links = mode.links();
+        ClientRelease release = server.newClientRelease();
+        start.metrics.with(new LinkMetrics(context.brokerId(), mode.metadata(), links::unreachable, links::blocked));
         PeriodicTasks periodic = start.threads.periodic();
         periodic.schedule("probe of the disk", new DiskProbe(folder), storage, probes, probes);
         periodic.schedule(
-                "comparison of disks",
-                () -> server.refuseConnections(round.getAsBoolean()),
+                "comparison of disks and links",
+                () -> {
+                    server.refuseConnections(round.getAsBoolean());
+                    release.round(!links.cutOffFrom().isEmpty());
+                },
                 context.loop(),
                 Duration.ZERO,
                 DiskStart.ROUNDS);

@@ -296,6 +296,8 @@ final class PermissionRows {
             json("checkRemoval", "", "DESCRIBE cluster", "{brokerId:9}"),
             json("describeRetention", "", "DESCRIBE cluster", "{}"),
             json("describeDisks", "", "DESCRIBE cluster", "{}"),
+            json("describeLinks", "", "DESCRIBE cluster", "{}"),
+            json("checkLink", "", "CLUSTER_ACTION cluster", "{clusterId:'other',reports:[],padding:'',answerBytes:0}"),
             json(
                     "describeDisks",
                     "by another broker",

@@ -1,5 +1,6 @@
 package io.minikafka.broker.cluster;
 
+import io.minikafka.broker.cluster.controller.AsideReason;
 import io.minikafka.broker.metadata.BrokerImage;
 import io.minikafka.broker.metadata.MetadataImage;
 import io.minikafka.broker.metadata.PartitionImage;
@@ -7,7 +8,7 @@ import io.minikafka.broker.metadata.TopicImage;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.IntPredicate;
+import java.util.function.IntFunction;
 import java.util.function.Predicate;
 
 /** Says in at most one line for each broker what a decision of the controller means for it. Pure. */
@@ -16,17 +17,20 @@ final class BrokerEvents {
 
     private BrokerEvents() {}
 
-    static List<String> between(MetadataImage before, MetadataImage after, IntPredicate hasHangingDisk) {
+    static List<String> between(MetadataImage before, MetadataImage after, IntFunction<AsideReason> aside) {
         List<Change> changes = changes(before, after);
         return after.brokers().values().stream()
                 .filter(broker -> before.brokers().containsKey(broker.id()))
-                .flatMap(broker ->
-                        event(before.brokers().get(broker.id()), broker, changes, after, hasHangingDisk).stream())
+                .flatMap(broker -> event(before.brokers().get(broker.id()), broker, changes, after, aside).stream())
                 .toList();
     }
 
     private static Optional<String> event(
-            BrokerImage was, BrokerImage now, List<Change> changes, MetadataImage image, IntPredicate hasHangingDisk) {
+            BrokerImage was,
+            BrokerImage now,
+            List<Change> changes,
+            MetadataImage image,
+            IntFunction<AsideReason> aside) {
         int id = now.id();
         List<Change> left = select(
                 changes,
@@ -37,11 +41,10 @@ final class BrokerEvents {
             List<Change> led = select(changes, change -> change.before.leader() == id);
             int leaderless = select(led, change -> change.after.leader() == PartitionImage.NO_LEADER)
                     .size();
-            return Optional.of(
-                    "Broker " + id + " " + cause(was, now, hasHangingDisk) + ". Partitions with a new leader: "
-                            + (led.size() - leaderless) + ", without a leader: " + leaderless
-                            + ", with one replica fewer in sync: "
-                            + left.size());
+            return Optional.of("Broker " + id + " " + cause(was, now, aside) + ". Partitions with a new leader: "
+                    + (led.size() - leaderless) + ", without a leader: " + leaderless
+                    + ", with one replica fewer in sync: "
+                    + left.size());
         }
         if (!left.isEmpty() && now.state() == BrokerImage.State.ACTIVE) {
             return Optional.of("Broker " + id + " is no longer in sync for " + left.get(0).topic + "-"
@@ -56,14 +59,19 @@ final class BrokerEvents {
                 : Optional.empty();
     }
 
-    private static String cause(BrokerImage was, BrokerImage now, IntPredicate hasHangingDisk) {
+    private static String cause(BrokerImage was, BrokerImage now, IntFunction<AsideReason> aside) {
         if (now.epoch() != was.epoch()) {
             return "has started again";
         }
         if (now.state() == BrokerImage.State.STOPPING) {
             return "stops";
         }
-        return (hasHangingDisk.test(now.id()) ? "has a hanging disk" : "does not answer") + ", and is fenced";
+        return switch (aside.apply(now.id())) {
+                    case DISK -> "has a hanging disk";
+                    case NETWORK -> "has broken links to other brokers";
+                    case NONE -> "does not answer";
+                }
+                + ", and is fenced";
     }
 
     private static boolean isInSync(int id, MetadataImage image) {

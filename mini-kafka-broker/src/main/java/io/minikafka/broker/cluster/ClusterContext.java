@@ -7,6 +7,7 @@ import io.minikafka.broker.tls.ClusterKey;
 import io.netty.channel.EventLoop;
 import io.netty.util.concurrent.EventExecutor;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 
 /**
  * What the parts of cluster mode share.
@@ -17,6 +18,7 @@ import java.util.Optional;
  * @param key by which the brokers know each other; empty if whoever reaches them may do everything
  * @param deletesTopics whether this broker agrees to delete topics while it is the controller
  * @param disk of this broker
+ * @param connections to the other brokers
  */
 public record ClusterContext(
         int brokerId,
@@ -26,9 +28,31 @@ public record ClusterContext(
         EventExecutor controllerThread,
         Optional<ClusterKey> key,
         boolean deletesTopics,
-        DiskWatch disk) {
-    /** How this broker connects to the others. */
-    public BrokerConnections connections() {
-        return new BrokerConnections(key.map(ClusterKey::client));
+        DiskWatch disk,
+        BrokerConnections connections) {
+    public ClusterContext(
+            int brokerId,
+            ClusterConfig config,
+            TimerClock clock,
+            EventLoop loop,
+            EventExecutor controllerThread,
+            Optional<ClusterKey> key,
+            boolean deletesTopics,
+            DiskWatch disk) {
+        this(
+                brokerId,
+                config,
+                clock,
+                loop,
+                controllerThread,
+                key,
+                deletesTopics,
+                disk,
+                new BrokerConnections(key.map(ClusterKey::client)));
+    }
+
+    /** The time of a clock that nobody sets back. */
+    long nowMs() {
+        return TimeUnit.NANOSECONDS.toMillis(clock.nanos());
     }
 }

@@ -5,7 +5,6 @@ import io.minikafka.broker.cluster.controller.StopCheck;
 import io.minikafka.broker.cluster.replica.IsrProposal;
 import io.minikafka.broker.health.FailureLog;
 import io.minikafka.broker.health.HangingDisks;
-import io.minikafka.broker.log.EpochEnd;
 import io.minikafka.broker.metadata.BrokerImage;
 import io.minikafka.broker.metadata.CommandJson;
 import io.minikafka.broker.metadata.MetadataCommand;
@@ -23,6 +22,7 @@ import io.minikafka.common.api.Endpoint;
 import io.minikafka.common.api.RegisterBroker;
 import io.minikafka.common.api.Sender;
 import io.minikafka.common.error.BrokerException;
+import io.minikafka.common.error.ErrorCode;
 import io.minikafka.common.rpc.Json;
 import io.netty.channel.EventLoop;
 import io.netty.util.concurrent.EventExecutor;
@@ -31,7 +31,6 @@ import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
@@ -42,7 +41,6 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -72,14 +70,14 @@ public final class ClusterMode implements AutoCloseable {
     private final ControllerLink followed; // sends the metadata while this broker is no voter
     private final MetadataFollower follower;
     private final Membership membership;
+    private final ClusterLinks links;
+    private final PeerConnections connections;
     private final IsrProposals proposals;
+    private final ReplicaReports replicas = new ReplicaReports();
     private final WaitReason waiting = new WaitReason();
     private volatile long epoch; // of this start, or 0; written by the thread that starts the broker
     private volatile boolean isWaitingAgain; // for the controller, after the registration; written by the same thread
-    private volatile Supplier<Map<TopicPartition, EpochEnd>> logEnds = Map::of; // written by the same thread
-    private volatile Supplier<List<TopicPartition>> offline = List::of; // the same
-    private volatile Supplier<List<TopicPartition>> damaged = List::of; // the same
-    private volatile Set<TopicPartition> lostTails = Set.of(); // the same
+    private volatile List<Integer> laggingVoters = List.of(); // as the controller has said; written by the event loop
     private Runnable beforeFounding = () -> {}; // only for that thread
     private Runnable beforeRegistering = () -> {}; // the same
 
@@ -98,6 +96,7 @@ public final class ClusterMode implements AutoCloseable {
             throws IOException {
         this.context = context;
         this.folder = folder;
+        connections = new PeerConnections(context.connections(), this::address);
         metadata = new QuorumMetadata(metadataThread, new Changes());
         PortProbe probe = new PortProbe(context.loop());
         voter = new MetadataVoter(context, folder, opener, probe, metadata::logged, onFailure);
@@ -106,9 +105,12 @@ public final class ClusterMode implements AutoCloseable {
         link = link(peers);
         controller = new ControllerRetrier(link, context);
         search = new ClusterSearch(context, folder, voter, peers, waiting);
-        requests = new ClusterRequests(context, search::self, search::clusterId, voter, metadata, controller::ask);
-        followed = link(newPeers());
+
+        followed = link(ownPeers());
         membership = new Membership(new Heartbeats(onFailure, onRemoved), link, context);
+        links = new ClusterLinks(context, membership, metadata, ownPeers(), folder::clusterId);
+        requests =
+                new ClusterRequests(context, search::self, search::clusterId, voter, metadata, links, controller::ask);
         follower = new MetadataFollower(
                 context.loop(),
                 followed,
@@ -129,7 +131,12 @@ public final class ClusterMode implements AutoCloseable {
 
     /** The same on another event loop, for answers that take long to read. */
     public Peers newPeers(EventLoop loop) {
-        return new Peers(context.connections(), loop, this::address, address -> {});
+        return connections.create(loop);
+    }
+
+    /** Connections that stay open when the other node is fenced. */
+    private Peers ownPeers() {
+        return new Peers(context.connections(), context.loop(), this::address, address -> {});
     }
 
     private ControllerLink link(Peers connections) {
@@ -143,6 +150,10 @@ public final class ClusterMode implements AutoCloseable {
     /** What other brokers may ask while this one starts and runs. */
     public ClusterRequests requests() {
         return requests;
+    }
+
+    public ClusterLinks links() {
+        return links;
     }
 
     public QuorumMetadata metadata() {
@@ -164,14 +175,8 @@ public final class ClusterMode implements AutoCloseable {
         beforeRegistering = check;
     }
 
-    /** Sets where to find the ends of the replicas that have no leader. The controller compares them. */
-    public void reportLogEnds(Supplier<Map<TopicPartition, EpochEnd>> ends) {
-        logEnds = ends;
-    }
-
-    /** Sets where to find the partitions that this broker cannot serve. Others have to lead them. */
-    public void reportOffline(Supplier<List<TopicPartition>> partitions) {
-        offline = partitions;
+    public ReplicaReports replicas() {
+        return replicas;
     }
 
     /** The replicas of all brokers that wait for a repair, as the controller has last reported them. On any thread. */
@@ -179,22 +184,10 @@ public final class ClusterMode implements AutoCloseable {
         return requests.damage();
     }
 
-    /** Sets where to find the replicas that wait for a repair. Intact ones should lead their partitions. */
-    public void reportDamaged(Supplier<List<TopicPartition>> partitions) {
-        damaged = partitions;
-    }
-
-    /**
-     * Sets the replicas whose last records recovery has removed. Others have to lead them. A replica is taken out of the set once
-     * the controller knows.
-     */
-    public void reportLostTails(Set<TopicPartition> partitions) {
-        lostTails = partitions;
-    }
-
     /** Returns {@link StepAside#round}, which the caller runs on the event loop. */
     public BooleanSupplier stepAside(HangingDisks disks) {
-        return new StepAside(context, disks, membership, voter, metadata, newPeers())::round;
+        metadata.onChange((before, after) -> connections.metadataChanged(before, after, links.unreachable()));
+        return new StepAside(context, disks, links, membership, voter, metadata, ownPeers())::round;
     }
 
     /** Where connections of other voters belong; empty while this broker has no metadata log. */
@@ -204,6 +197,10 @@ public final class ClusterMode implements AutoCloseable {
 
     /** Asks the controller for another ISR of a partition that this broker leads. */
     public CompletableFuture<Void> propose(TopicPartition partition, IsrProposal proposal) {
+        if (links.isMisfit() && proposal.isr().size() == 1) { // nobody could take over from a leader that commits alone
+            return CompletableFuture.failedFuture(
+                    BrokerException.ofElement(ErrorCode.INELIGIBLE_REPLICA, "this broker is about to step aside"));
+        }
         return proposals.propose(partition, proposal);
     }
 
@@ -243,8 +240,8 @@ public final class ClusterMode implements AutoCloseable {
             return List.of(
                     controller.isPresent()
                             ? "the controller, broker " + controller.getAsInt() + ", does not answer"
-                            : "the cluster has no controller, because too few of the brokers run that elect it; its"
-                                    + " metadata cannot change");
+                            : "the cluster has no controller that this broker can reach, so its metadata cannot change; the brokers "
+                                    + links.unreachable() + " are down, or the network fails");
         }
         return stateProblems();
     }
@@ -252,7 +249,10 @@ public final class ClusterMode implements AutoCloseable {
     /** The same by the last metadata that this broker has, whether or not a controller answers now. */
     public List<String> stateProblems() {
         if (membership.isAside()) {
-            return List.of("this broker leaves its partitions to the others until its hanging disk has recovered");
+            return List.of("this broker leaves its partitions to the others"
+                    + links.reasonToStandAside()
+                            .map(reason -> ", because " + reason)
+                            .orElse(" until its hanging disk has recovered"));
         }
         BrokerImage self = metadata.newest().brokers().get(context.brokerId());
         return isActive(self)
@@ -266,7 +266,7 @@ public final class ClusterMode implements AutoCloseable {
         List<String> problems = problems();
         CheckStop.Request request = new CheckStop.Request(context.brokerId(), ignoreUnavoidable);
         return problems.isEmpty()
-                ? StopCheck.problems(metadata.newest(), voter.voters(), requests.damage(), request)
+                ? StopCheck.problems(metadata.newest(), voter.voters(), laggingVoters, requests.damage(), request)
                 : problems;
     }
 
@@ -416,7 +416,6 @@ public final class ClusterMode implements AutoCloseable {
         private final Consumer<String> onFailure;
         private final Runnable onRemoved;
         private final FailureLog opening = new FailureLog(); // of the metadata log
-        private List<TopicPartition> toldTails = List.of(); // in the heartbeat that has no answer yet
 
         private Heartbeats(Consumer<String> onFailure, Runnable onRemoved) {
             this.onFailure = onFailure;
@@ -425,28 +424,13 @@ public final class ClusterMode implements AutoCloseable {
 
         @Override
         public BrokerHeartbeat.Request heartbeat(boolean stopping) {
-            long applied = metadata.applied(); // before the tails: whoever has applied this may lead what is not lost
-            toldTails = List.copyOf(lostTails);
-            return new BrokerHeartbeat.Request(
-                    sender(),
-                    applied,
-                    stopping,
-                    voter.hasLog(),
-                    Stream.concat(offline.get().stream(), toldTails.stream())
-                            .distinct()
-                            .toList(),
-                    logEnds.get().entrySet().stream()
-                            .map(end -> new BrokerHeartbeat.LogEnd(
-                                    end.getKey(),
-                                    end.getValue().epoch(),
-                                    end.getValue().endOffset()))
-                            .toList(),
-                    damaged.get());
+            return replicas.heartbeat(sender(), metadata.applied(), stopping, voter.hasLog());
         }
 
         @Override
         public void answered(BrokerHeartbeat.Result answer) {
-            toldTails.forEach(lostTails::remove);
+            replicas.answered();
+            laggingVoters = answer.laggingVoters;
             requests.setDamage(ReportedDamage.of(answer.damaged));
             metadata.setOffline(ReportedDamage.of(answer.offline));
             link.address().thenAccept(followed::moveTo);

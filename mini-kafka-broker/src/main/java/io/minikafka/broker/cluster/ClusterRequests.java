@@ -1,5 +1,6 @@
 package io.minikafka.broker.cluster;
 
+import io.minikafka.broker.cluster.controller.AsideReason;
 import io.minikafka.broker.cluster.controller.ControllerRequest;
 import io.minikafka.broker.cluster.controller.DataLoss;
 import io.minikafka.broker.cluster.controller.ReportedDamage;
@@ -19,6 +20,7 @@ import io.minikafka.common.api.ApiMessage;
 import io.minikafka.common.api.ApiRequest;
 import io.minikafka.common.api.BrokerHeartbeat;
 import io.minikafka.common.api.ChangeMetadata;
+import io.minikafka.common.api.CheckLink;
 import io.minikafka.common.api.DescribeCluster;
 import io.minikafka.common.api.ElectLeaders;
 import io.minikafka.common.api.FollowMetadata;
@@ -64,6 +66,7 @@ public final class ClusterRequests {
     private final Supplier<String> clusterId;
     private final MetadataVoter voter;
     private final QuorumMetadata metadata;
+    private final ClusterLinks links;
     private final Forwarder forwarder;
     private volatile ReportedDamage damage = ReportedDamage.NONE; // written by the thread of the heartbeats
 
@@ -74,7 +77,9 @@ public final class ClusterRequests {
             Supplier<String> clusterId,
             MetadataVoter voter,
             QuorumMetadata metadata,
+            ClusterLinks links,
             Forwarder forwarder) {
+        this.links = links;
         this.context = context;
         this.self = self;
         this.clusterId = clusterId;
@@ -111,6 +116,10 @@ public final class ClusterRequests {
 
     void setDamage(ReportedDamage reported) {
         damage = reported;
+    }
+
+    public ClusterLinks links() {
+        return links;
     }
 
     public OperationChecks checks() {
@@ -201,8 +210,21 @@ public final class ClusterRequests {
                 Set.copyOf(request.offline),
                 logEnds,
                 Set.copyOf(request.damaged),
-                request.diskHangs);
+                asideReason(request));
         return voter.service().heartbeat(heartbeat, request.canVote, connection);
+    }
+
+    /** A broker whose heartbeats arrive, but not their answers, cannot tell its own fault from that of the others. */
+    private AsideReason asideReason(BrokerHeartbeat.Request request) {
+        if (request.linksFail || (request.unanswered && links.blames(request.sender.brokerId))) {
+            return AsideReason.NETWORK;
+        }
+        return request.diskHangs ? AsideReason.DISK : AsideReason.NONE;
+    }
+
+    public CheckLink.Result checkLink(CheckLink.Request request) {
+        requireCluster(request.clusterId);
+        return links.answer(request);
     }
 
     public CompletableFuture<AlterPartitions.Result> alterPartitions(AlterPartitions.Request request) {

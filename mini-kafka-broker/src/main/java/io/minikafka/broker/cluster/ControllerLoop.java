@@ -5,6 +5,7 @@ import io.minikafka.broker.cluster.controller.Controller;
 import io.minikafka.broker.cluster.controller.ControllerRequest;
 import io.minikafka.broker.cluster.controller.Decision;
 import io.minikafka.broker.cluster.controller.ReportedDamage;
+import io.minikafka.broker.health.FailureLog;
 import io.minikafka.broker.metadata.MetadataEntry;
 import io.minikafka.broker.metadata.MetadataImage;
 import io.minikafka.broker.metadata.QuorumLog;
@@ -46,9 +47,11 @@ final class ControllerLoop {
     private final Supplier<MetadataImage> applied;
     private final TimerClock clock;
     private final EventExecutor thread;
+    private final FailureLog unheard = new FailureLog();
     private List<Waiting> waiting = new ArrayList<>();
     private boolean inFlight;
     private boolean ended;
+    private CompletableFuture<Void> resignation = CompletableFuture.completedFuture(null);
     private Future<?> timer; // null before the first decision
 
     /** @param applied what the log has applied on this broker */
@@ -145,6 +148,7 @@ final class ControllerLoop {
                 append(image, decision.entries(image.version()), 0, requests, decision);
             }
             wakeUpAfter(decision.wakeUpMs() - nowMs);
+            resignIfUnheard(nowMs);
         } catch (RuntimeException e) {
             LOG.error("The controller cannot decide about {} requests", requests.size(), e);
             fail(requests, BrokerException.of(e));
@@ -173,7 +177,7 @@ final class ControllerLoop {
                                 append(before, entries, next + 1, requests, decision);
                                 return;
                             }
-                            BrokerEvents.between(before, applied.get(), controller::hasHangingDisk)
+                            BrokerEvents.between(before, applied.get(), controller::asideReason)
                                     .forEach(LOG::info);
                             if (isApplied) {
                                 answer(requests, decision, entries.get(next).base() + 1);
@@ -185,6 +189,17 @@ final class ControllerLoop {
                             decide();
                         },
                         thread);
+    }
+
+    /** After a failure, the next decision tries it again. */
+    private void resignIfUnheard(long nowMs) {
+        if (!controller.shouldResign(nowMs)) {
+            unheard.succeeded(() -> {});
+        } else if (resignation.isDone()) {
+            unheard.failed(() ->
+                    LOG.warn("The controller resigns, because it gets no heartbeats from a majority of the voters"));
+            resignation = log.resign();
+        }
     }
 
     /** An entry that cannot even be written as JSON fails as any other: no later decision may wait for it. */

@@ -144,7 +144,8 @@ final class ControllerService {
                             heartbeat.stopping(),
                             shouldVote(heartbeat.id(), canVote),
                             loop.damage().toSend(),
-                            loop.offline(image.get()).toSend());
+                            loop.offline(image.get()).toSend(),
+                            List.copyOf(log.laggingVoters()));
                 },
                 thread);
     }
@@ -166,7 +167,8 @@ final class ControllerService {
                             now.brokers().keySet().stream()
                                     .filter(id -> !voters.contains(id))
                                     .map(applied::position)
-                                    .toList());
+                                    .toList(),
+                            List.copyOf(log.laggingVoters()));
                 },
                 thread);
     }

@@ -43,7 +43,19 @@ final class Membership {
         /** Its disk hangs, and its heartbeats say so. */
         ASIDE,
         /** Its disk hangs, and it sends no heartbeats, so that a controller of an earlier release fences it. */
-        SILENT
+        SILENT,
+        /** The network fails between it and other brokers, and its heartbeats say so. */
+        UNFIT,
+        /** The same, once it knows that it leads only what no other broker can. It has a lease for that. */
+        HANDED_OVER;
+
+        boolean hasLease() {
+            return this == NORMAL || this == HANDED_OVER;
+        }
+
+        boolean isForLinks() {
+            return this == UNFIT || this == HANDED_OVER;
+        }
     }
 
     private final Listener listener;
@@ -52,6 +64,7 @@ final class Membership {
     private final Duration sessionTimeout;
     private final CompletableFuture<Void> mayStop = new CompletableFuture<>();
     private volatile long leaseEndNanos; // written by the event loop
+    private long answeredUntilNanos;
     private volatile Standing standing = Standing.NORMAL; // written by the event loop
     private volatile boolean stopping; // written once
     private boolean inFlight;
@@ -64,6 +77,7 @@ final class Membership {
         this.context = context;
         this.sessionTimeout = context.config().sessionTimeout();
         this.leaseEndNanos = context.clock().nanos();
+        this.answeredUntilNanos = leaseEndNanos;
     }
 
     /** Sends a heartbeat now, because the controller should know what has changed. */
@@ -85,9 +99,16 @@ final class Membership {
     void stand(Standing next) {
         if (next != standing) {
             standing = next;
-            leaseEndNanos = context.clock().nanos();
+            if (!next.hasLease()) {
+                leaseEndNanos = context.clock().nanos();
+            }
             send();
         }
+    }
+
+    /** Whether a controller has lately answered, even if this broker has given up its lease. On the event loop. */
+    boolean isAnswered() {
+        return context.clock().nanos() - answeredUntilNanos < 0;
     }
 
     boolean isAside() {
@@ -111,7 +132,7 @@ final class Membership {
         }
         inFlight = true;
         again = false;
-        boolean wasAside = isAside();
+        boolean mayRenew = standing.hasLease();
         long sentNanos = context.clock().nanos();
         Future<?> late = context.loop()
                 .schedule(
@@ -122,8 +143,9 @@ final class Membership {
             late.cancel(false);
             inFlight = false;
             if (failure == null) {
-                if (!wasAside && !isAside()) {
-                    leaseEndNanos = sentNanos + sessionTimeout.toNanos();
+                answeredUntilNanos = sentNanos + sessionTimeout.toNanos();
+                if (mayRenew && standing.hasLease()) {
+                    leaseEndNanos = answeredUntilNanos;
                 }
                 if (answer.mayStop) {
                     mayStop.complete(null);
@@ -139,7 +161,10 @@ final class Membership {
     private CompletableFuture<BrokerHeartbeat.Result> ask(boolean stops) {
         try {
             return link.ask(
-                    listener.heartbeat(stops).withDiskHangs(isAside()),
+                    listener.heartbeat(stops)
+                            .withDiskHangs(isAside())
+                            .withLinksFail(standing.isForLinks())
+                            .withUnanswered(!isAnswered()),
                     stops ? sessionTimeout : sessionTimeout.dividedBy(3));
         } catch (RuntimeException e) { // the heartbeats must go on
             LOG.error("A heartbeat could not be sent", e);

@@ -40,8 +40,8 @@ public final class OperationChecks {
 
     public CompletableFuture<CheckStop.Result> stop(CheckStop.Request request) {
         return quorum.get()
-                .thenApply(state -> state.map(
-                                known -> StopCheck.problems(current(known), voters(known), damage.get(), request))
+                .thenApply(state -> state.map(known -> StopCheck.problems(
+                                current(known), voters(known), known.laggingVoters, damage.get(), request))
                         .orElse(List.of(NO_CONTROLLER)))
                 .thenApply(CheckStop.Result::new);
     }

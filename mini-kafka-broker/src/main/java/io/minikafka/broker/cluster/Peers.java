@@ -73,11 +73,13 @@ public final class Peers implements AutoCloseable {
     }
 
     private static final class Link {
-        final CompletableFuture<Connection> opened;
+        final CompletableFuture<Connection> opening;
+        final CompletableFuture<Connection> opened; // also fails if the link is closed first
         int unanswered;
 
-        Link(CompletableFuture<Connection> opened) {
-            this.opened = opened;
+        Link(CompletableFuture<Connection> opening) {
+            this.opening = opening;
+            this.opened = opening.copy();
         }
 
         boolean isUsable() {
@@ -86,7 +88,9 @@ public final class Peers implements AutoCloseable {
         }
 
         void close() {
-            opened.thenAccept(Connection::close);
+            opening.thenAccept(Connection::close);
+            opened.completeExceptionally(
+                    new BrokerException(ErrorCode.NETWORK_EXCEPTION, "this broker has given up connecting"));
         }
     }
 

@@ -20,8 +20,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Hands the work of a node whose disk hangs to the other nodes, if their disks are healthy. The node takes part again when its disk is no
- * longer {@linkplain DiskWatch slow}, or when it responds and those of the others are slow too.
+ * Hands the work of a node to the other nodes, if its disk hangs and theirs are healthy, or if {@linkplain ClusterLinks its links} fail and
+ * theirs work. After a hang, the node takes part again when its disk is no longer {@linkplain DiskWatch slow}, or when it responds and those
+ * of the others are slow too.
  *
  * <p>Threads: the cluster's event loop, which never touches the disk. It logs after it has acted, because the log may be on that disk.
  */
@@ -31,6 +32,7 @@ final class StepAside {
 
     private final ClusterContext context;
     private final HangingDisks disks;
+    private final ClusterLinks links;
     private final Membership membership;
     private final MetadataVoter voter;
     private final QuorumMetadata metadata;
@@ -39,17 +41,21 @@ final class StepAside {
     private CompletableFuture<Void> comparison = CompletableFuture.completedFuture(null);
     private CompletableFuture<Void> resignation = CompletableFuture.completedFuture(null);
     private MetadataImage earlier = MetadataImage.EMPTY; // of the last round
+    private Standing forDisk = Standing.NORMAL;
+    private Standing forLinks = Standing.NORMAL;
     private boolean refusesClients;
 
     StepAside(
             ClusterContext context,
             HangingDisks disks,
+            ClusterLinks links,
             Membership membership,
             MetadataVoter voter,
             QuorumMetadata metadata,
             Peers peers) {
         this.context = context;
         this.disks = disks;
+        this.links = links;
         this.membership = membership;
         this.voter = voter;
         this.metadata = metadata;
@@ -57,17 +63,24 @@ final class StepAside {
     }
 
     /**
-     * Compares the disks if that of this node needs it. To be called twice a second.
+     * Compares the links, and the disks if that of this node needs it. To be called twice a second.
      *
      * @return whether the broker has to disconnect its clients, because it cannot tell them that others lead now
      */
     boolean round() {
         context.disk().tick();
+        forLinks = links.round();
+        if (forLinks != Standing.NORMAL
+                && voter.isController()
+                && voter.voters().size() > 1) {
+            resign();
+        }
+        stand();
         if (comparison.isDone()) {
             disks.own().ifPresentOrElse(hang -> comparison = compare(hang), () -> staying.succeeded(() -> {}));
         }
         // By the metadata of the last round, so that the other brokers name the new leaders when the clients ask them.
-        refusesClients = membership.isAside()
+        refusesClients = forDisk != Standing.NORMAL
                 && !voter.isController()
                 && (context.disk().mayBlockLoops() || metadata.applied() < earlier.version())
                 && (refusesClients || hasHandedOver(earlier));
@@ -94,7 +107,7 @@ final class StepAside {
 
     private void act(DiskComparison others) {
         Optional<String> hang = context.disk().hang();
-        boolean wasAside = membership.isAside();
+        boolean wasAside = forDisk != Standing.NORMAL;
         boolean canOthersLead = others.canOthersLead(metadata.newest().brokers().values());
         boolean aside = hang.isPresent()
                 ? wasAside || canOthersLead
@@ -103,7 +116,8 @@ final class StepAside {
             resign();
         }
         disks.setAside(aside);
-        membership.stand(aside ? standing(others) : Standing.NORMAL);
+        forDisk = aside ? standing(others) : Standing.NORMAL;
+        stand();
         if (aside && !wasAside) {
             LOG.error("This broker leaves its partitions to the others, because its disk hangs: {}", hang.get());
         } else if (wasAside && !aside) {
@@ -113,6 +127,10 @@ final class StepAside {
                     "This broker keeps its partitions, because too few other brokers have a healthy disk: {}",
                     hang.get()));
         }
+    }
+
+    private void stand() {
+        membership.stand(forDisk != Standing.NORMAL ? forDisk : forLinks);
     }
 
     private Standing standing(DiskComparison others) {

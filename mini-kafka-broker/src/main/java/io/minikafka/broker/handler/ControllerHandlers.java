@@ -9,14 +9,17 @@ import io.minikafka.broker.request.Exchange;
 import io.minikafka.broker.request.Handler;
 import io.minikafka.broker.request.HandlerSet;
 import io.minikafka.common.acl.AclOperation;
+import io.minikafka.common.acl.ResourceType;
 import io.minikafka.common.api.AlterPartitions;
 import io.minikafka.common.api.ApiMethod;
 import io.minikafka.common.api.ApiVersions;
 import io.minikafka.common.api.BrokerHeartbeat;
 import io.minikafka.common.api.ChangeMetadata;
+import io.minikafka.common.api.CheckLink;
 import io.minikafka.common.api.CheckRemoval;
 import io.minikafka.common.api.CheckStop;
 import io.minikafka.common.api.DescribeCluster;
+import io.minikafka.common.api.DescribeLinks;
 import io.minikafka.common.api.ElectLeaders;
 import io.minikafka.common.api.FollowMetadata;
 import io.minikafka.common.api.PartitionOutcomes;
@@ -57,6 +60,12 @@ public final class ControllerHandlers implements HandlerSet {
                 (request, exchange) -> exchange.replyWith(requests.checks().stop(request));
         Handler<CheckRemoval.Request, CheckRemoval.Result> checkRemoval =
                 (request, exchange) -> exchange.replyWith(requests.checks().removal(request));
+        Handler<CheckLink.Request, CheckLink.Result> checkLink =
+                (request, exchange) -> exchange.reply(requests.checkLink(request));
+        Handler<DescribeLinks.Request, DescribeLinks.Result> describeLinks =
+                (request, exchange) -> exchange.reply(requests.links()
+                        .describe(topic ->
+                                exchange.client().access().allows(AclOperation.DESCRIBE, ResourceType.TOPIC, topic)));
         dispatcher
                 .with(ApiMethod.API_VERSIONS, ControllerHandlers::nameOnly) // until the broker has started
                 .with(ApiMethod.DESCRIBE_CLUSTER, describe)
@@ -68,6 +77,8 @@ public final class ControllerHandlers implements HandlerSet {
                 .with(ApiMethod.ELECT_LEADERS, elect)
                 .with(ApiMethod.REASSIGN_PARTITIONS, reassign)
                 .with(ApiMethod.REMOVE_BROKER, remove)
+                .with(ApiMethod.CHECK_LINK, checkLink)
+                .with(ApiMethod.DESCRIBE_LINKS, describeLinks)
                 .with(ApiMethod.CHECK_STOP, checkStop)
                 .with(ApiMethod.CHECK_REMOVAL, checkRemoval);
     }

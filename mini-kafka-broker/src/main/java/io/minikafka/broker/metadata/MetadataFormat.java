@@ -104,6 +104,9 @@ public final class MetadataFormat {
     /** Topics and groups can have the configs that Kafka 4.4 introduced. */
     static final int KAFKA_4_4_CONFIGS = 11;
 
+    /** The controller takes a broker out of the ISRs when its heartbeat asks for that. */
+    public static final int STEP_ASIDE = 11;
+
     public static final int NEWEST = ELEVENTH;
 
     /** For each format of a data folder, from 1 on: the format that a broker needs for whatever such a folder may have. */

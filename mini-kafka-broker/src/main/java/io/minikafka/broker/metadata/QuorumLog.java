@@ -115,9 +115,7 @@ public interface QuorumLog extends AutoCloseable {
      * The voters that the controller could not count on now, because they do not answer it or lack entries that were decided a
      * while ago. Only the controller knows them.
      */
-    default Set<Integer> laggingVoters() {
-        return Set.of();
-    }
+    Set<Integer> laggingVoters();
 
     /** Changes the voters, on the controller. One change at a time, which adds or removes one voter, or changes addresses. */
     CompletableFuture<Void> setVoters(Map<Integer, InetSocketAddress> voters);

@@ -155,6 +155,10 @@ public final class NetworkServer implements AutoCloseable {
         sockets.refuse(refuses);
     }
 
+    public ClientRelease newClientRelease() {
+        return new ClientRelease(connections);
+    }
+
     private ServerBootstrap bootstrap(ListenerService service) {
         // With epoll, Netty would look at all sockets after each connection that it has accepted.
         RecvByteBufAllocator accepted = new ServerChannelRecvByteBufAllocator().respectMaybeMoreData(false);

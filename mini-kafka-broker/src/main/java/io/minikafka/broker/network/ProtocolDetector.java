@@ -244,6 +244,11 @@ final class ProtocolDetector extends ByteToMessageDecoder implements ServedConne
         }
     }
 
+    /** False for the connection of another broker. */
+    boolean isOfClient() {
+        return !peer.isBroker();
+    }
+
     /** Whether the client has sent no request for this time, or no first one for a shorter time. On the accepting thread. */
     boolean isUnused(long pauseNanos) {
         long now = System.nanoTime();

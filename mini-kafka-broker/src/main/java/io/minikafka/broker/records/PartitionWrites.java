@@ -108,8 +108,8 @@ public final class PartitionWrites {
         }
         long endOffset = appended.lastOffset() + 1;
         replicated |= waitsForReplicas;
-        pending.add(
-                new Write(index, waitsForReplicas ? role.whenCommitted(endOffset) : partition.whenStored(endOffset)));
+        pending.add(new Write(
+                index, waitsForReplicas ? role.whenAcknowledged(endOffset) : partition.whenStored(endOffset)));
     }
 
     /** To be called after the last {@link #append}. */

@@ -30,6 +30,7 @@ final class ControllerMethods {
                     DELETE_ACLS,
                     REASSIGN_PARTITIONS,
                     CHECK_STOP,
+                    DESCRIBE_LINKS,
                     CHECK_REMOVAL,
                     REMOVE_BROKER -> ListenerScope.CONTROLLER;
             case BROKER_HEARTBEAT,
@@ -38,6 +39,7 @@ final class ControllerMethods {
                     FOLLOW_METADATA,
                     DESCRIBE_RETENTION,
                     DESCRIBE_DISKS,
+                    CHECK_LINK,
                     ELECT_LEADERS -> ListenerScope.NODES;
             default -> ListenerScope.ALL;
         };

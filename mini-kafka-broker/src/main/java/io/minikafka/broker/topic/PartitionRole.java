@@ -52,6 +52,11 @@ public interface PartitionRole {
      */
     CompletableFuture<Void> whenCommitted(long offset);
 
+    /** The same for a producer. It also fails if another broker may lead by now, although the records may still be committed. */
+    default CompletableFuture<Void> whenAcknowledged(long offset) {
+        return whenCommitted(offset);
+    }
+
     /**
      * As {@link #whenCommitted}, after this broker has deleted the records before {@code offset}: completes when all replicas in sync have
      * deleted them, so that the next leader does not serve them again.

@@ -2,6 +2,7 @@ package io.minikafka.broker.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.minikafka.broker.cluster.controller.AsideReason;
 import io.minikafka.broker.cluster.controller.Controller;
 import io.minikafka.broker.cluster.controller.ControllerRequest;
 import io.minikafka.broker.cluster.controller.ElectionConfig;
@@ -39,10 +40,10 @@ final class BrokerEventsTest {
                                 .changes())
                 .applyTo(before);
 
-        assertThat(BrokerEvents.between(before, after, id -> false))
+        assertThat(BrokerEvents.between(before, after, id -> AsideReason.NONE))
                 .containsExactly(
                         "Broker 1 does not answer, and is fenced. Partitions with a new leader: 2, without a leader:"
                                 + " 1, with one replica fewer in sync: 4");
-        assertThat(BrokerEvents.between(after, after, id -> false)).isEmpty();
+        assertThat(BrokerEvents.between(after, after, id -> AsideReason.NONE)).isEmpty();
     }
 }

@@ -154,7 +154,7 @@ final class ClusterModeTest {
         start(1, 2, 3);
         AtomicInteger heartbeats = new AtomicInteger();
 
-        members.get(1).mode.reportOffline(() -> {
+        members.get(1).mode.replicas().reportOffline(() -> {
             if (heartbeats.incrementAndGet() == 1) {
                 throw new IllegalStateException("thrown by the test");
             }
@@ -391,7 +391,7 @@ final class ClusterModeTest {
         Set<TopicPartition> lost = ConcurrentHashMap.newKeySet();
         lost.add(new TopicPartition("orders", 1));
 
-        members.get(2).mode.reportLostTails(lost);
+        members.get(2).mode.replicas().reportLostTails(lost);
         create(members.get(1), "payments").join(); // each broker tells with a heartbeat that it has the topic
 
         await().atMost(LIMIT).until(lost::isEmpty);

@@ -23,6 +23,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /**
  * The metadata log of one cluster whose brokers all run in this JVM. It keeps what was decided while brokers stop and start.
@@ -35,15 +36,20 @@ public final class MemoryQuorum implements QuorumLog.Opener, AutoCloseable {
     private final ScheduledExecutorService thread;
     private final Map<Integer, Log> logs = new TreeMap<>(); // of the brokers that run
     private final Set<Integer> cutOff = new HashSet<>();
+    private final List<Link> brokenLinks = new CopyOnWriteArrayList<>(); // written by the thread
     private final Set<Integer> withNewDisk = new HashSet<>();
     private final List<String> mistakes = new CopyOnWriteArrayList<>(); // of the brokers
     private final List<BiConsumer<MetadataImage, MetadataImage>> observers = new CopyOnWriteArrayList<>();
     private MetadataImage decided = MetadataImage.EMPTY;
     private volatile Map<Integer, InetSocketAddress> voters = Map.of(); // written by the thread
+    private volatile List<Integer> following = List.of(); // written by the thread
     private volatile OptionalInt controller = OptionalInt.empty(); // written by the thread
     private volatile CompletableFuture<Void> votersMayChange = CompletableFuture.completedFuture(null);
 
     private volatile Predicate<MetadataEntry> failing = entry -> false;
+
+    /** The connections that one voter opens to another. */
+    public record Link(int from, int to) {}
 
     public MemoryQuorum() {
         this(Duration.ofMillis(300));
@@ -139,6 +145,15 @@ public final class MemoryQuorum implements QuorumLog.Opener, AutoCloseable {
         run(this::changed);
     }
 
+    /** These links carry neither entries nor requests for votes for as long as {@code meanwhile} runs. */
+    public void breakLinks(List<Link> links, Runnable meanwhile) {
+        run(() -> brokenLinks.addAll(links));
+        run(this::changed);
+        meanwhile.run();
+        links.forEach(link -> run(() -> brokenLinks.remove(link)));
+        run(this::changed);
+    }
+
     /** The folder of the broker is empty at its next start. */
     public void loseDisk(int broker) {
         run(() -> withNewDisk.add(broker));
@@ -178,13 +193,30 @@ public final class MemoryQuorum implements QuorumLog.Opener, AutoCloseable {
     }
 
     private boolean hasMajority() {
-        return connected().size() > voters.size() / 2;
+        return connected().stream().anyMatch(this::reachesMajority);
+    }
+
+    private boolean reachesMajority(int from) {
+        return connected().stream()
+                        .filter(to -> !brokenLinks.contains(new Link(from, to)))
+                        .count()
+                > voters.size() / 2;
+    }
+
+    private void catchUpAll() {
+        following = connected().stream().filter(id -> !missesController(id)).toList();
+        following.forEach(id -> logs.get(id).catchUp());
+    }
+
+    private boolean missesController(int id) {
+        return brokenLinks.contains(new Link(controller.orElse(id), id));
     }
 
     /** Brings voters up to date, and has a controller elected if there is none any more. */
     private Void changed() {
-        connected().forEach(id -> logs.get(id).catchUp());
-        boolean controls = controller.isPresent() && isConnected(controller.getAsInt()) && hasMajority();
+        catchUpAll();
+        boolean controls =
+                controller.isPresent() && isConnected(controller.getAsInt()) && reachesMajority(controller.getAsInt());
         if (!controls) {
             Log deposed = controller.isPresent() ? logs.get(controller.getAsInt()) : null;
             controller = OptionalInt.empty();
@@ -212,12 +244,14 @@ public final class MemoryQuorum implements QuorumLog.Opener, AutoCloseable {
     /** Makes the first of the connected voters the controller, those in {@code unwanted} last. */
     private void elect(List<Integer> unwanted) {
         if (controller.isEmpty() && hasMajority()) {
-            List<Integer> able = connected();
+            List<Integer> able =
+                    connected().stream().filter(this::reachesMajority).toList();
             int elected = able.stream()
                     .filter(id -> !unwanted.contains(id))
                     .findFirst()
                     .orElse(able.get(0));
             controller = OptionalInt.of(elected);
+            catchUpAll();
             logs.get(elected).listener.controls();
         }
     }
@@ -237,7 +271,7 @@ public final class MemoryQuorum implements QuorumLog.Opener, AutoCloseable {
         }
 
         private void catchUp() {
-            if (isConnected(id) && applied < decided.version()) {
+            if (isConnected(id) && !missesController(id) && applied < decided.version()) {
                 applied = decided.version();
                 listener.applied(decided);
             }
@@ -259,6 +293,13 @@ public final class MemoryQuorum implements QuorumLog.Opener, AutoCloseable {
         }
 
         @Override
+        public Set<Integer> laggingVoters() {
+            return voters.keySet().stream()
+                    .filter(voter -> !following.contains(voter))
+                    .collect(Collectors.toSet());
+        }
+
+        @Override
         public long term() {
             return 1;
         }
@@ -274,14 +315,14 @@ public final class MemoryQuorum implements QuorumLog.Opener, AutoCloseable {
                 MetadataImage before = decided;
                 decided = entry.applyTo(decided);
                 observers.forEach(observer -> observer.accept(before, decided));
-                connected().forEach(voter -> logs.get(voter).catchUp());
+                catchUpAll();
                 return applies;
             });
         }
 
         @Override
         public OptionalInt controller() {
-            return cutOff.contains(id) ? OptionalInt.empty() : controller;
+            return cutOff.contains(id) || missesController(id) ? OptionalInt.empty() : controller;
         }
 
         @Override

@@ -133,7 +133,8 @@ public record ClusterView(DescribeCluster.Result cluster, List<Replicated> parti
                 .collect(Collectors.joining(","));
     }
 
-    private static String address(DescribeCluster.Broker broker) {
+    /** As {@code --bootstrap-server} takes it. */
+    public static String address(DescribeCluster.Broker broker) {
         return (broker.host.contains(":") ? "[" + broker.host + "]" : broker.host) + ":" + broker.port;
     }
 

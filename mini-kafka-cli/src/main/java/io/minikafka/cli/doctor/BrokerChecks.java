@@ -45,10 +45,16 @@ final class BrokerChecks {
         findings.add(version(broker));
         findings.addAll(new AddressCheck(session, common).findings(broker.clusterId));
         findings.addAll(new HttpChecks(common).findings());
+        NetworkCheck network = NetworkCheck.of(session, common, broker);
+        findings.addAll(network.findings());
+        network.outdatedSource().ifPresentOrElse(findings::add, () -> addContents(findings, broker, network));
+    }
+
+    private void addContents(List<Finding> findings, ApiVersions.Result broker, NetworkCheck network) {
         List<TopicListing> topics = session.get(session.admin().listTopics());
         Collection<TopicDescription> described = describe(topics);
         if (broker.methods.contains(ApiMethod.DESCRIBE_CLUSTER.wireName())) { // not in older brokers
-            findings.addAll(new ClusterChecks(session).findings(described));
+            findings.addAll(new ClusterChecks(session).findings(described, network));
         }
         if (broker.methods.contains(ApiMethod.DESCRIBE_RETENTION.wireName())) { // not in older brokers
             RetentionCheck.addTo(findings, session);
@@ -90,8 +96,9 @@ final class BrokerChecks {
         List<ConfigEntry> configs = session.get(session.admin().describeBrokerConfigs());
         findings.addAll(pausedDeletion(configs));
         if (broker.methods.contains(ApiMethod.DESCRIBE_BROKER.wireName())) { // not in older brokers
-            BatchingCheck.of(session.call(new DescribeBroker.Request()).batchingPauses)
-                    .ifPresent(findings::add);
+            DescribeBroker.Result state = session.call(new DescribeBroker.Request());
+            BatchingCheck.of(state.batchingPauses).ifPresent(findings::add);
+            findings.addAll(SecurityChecks.findings(session, state));
         }
         findings.add(exposure(
                 value(configs, "host"), value(configs, "authentication").equals("required")));
@@ -106,7 +113,9 @@ final class BrokerChecks {
         try {
             return session.call(new ApiVersions.Request(Optional.of("mini-kafka doctor"), OwnVersion.current()));
         } catch (CliException e) {
-            if (Failures.isAboutLogin(e) || Failures.isAboutTls(e)) {
+            if (Failures.isAboutLogin(e)
+                    || Failures.isAboutTls(e)
+                    || e.getMessage().contains(" cannot log in at ")) {
                 throw e;
             }
             throw new ReadinessPage(common)

@@ -26,27 +26,35 @@ final class ClusterChecks {
         this.session = session;
     }
 
-    List<Finding> findings(Collection<TopicDescription> topics) {
+    List<Finding> findings(Collection<TopicDescription> topics, NetworkCheck network) {
         return ClusterView.find(session)
-                .map(cluster -> of(cluster, topics, HangingDiskCheck.hangs(session)))
+                .map(cluster -> of(cluster, topics, HangingDiskCheck.hangs(session), network))
                 .orElse(List.of());
     }
 
     static List<Finding> of(
-            DescribeCluster.Result cluster, Collection<TopicDescription> topics, List<DescribeDisks.Hang> hangs) {
+            DescribeCluster.Result cluster,
+            Collection<TopicDescription> topics,
+            List<DescribeDisks.Hang> hangs,
+            NetworkCheck network) {
         List<Finding> findings = new ArrayList<>();
         List<Integer> mayVote = ids(cluster, NodeRole::mayVote);
         int brokers = ids(cluster, NodeRole::hasPartitions).size();
         boolean hasRoles = !ids(cluster, role -> role != NodeRole.COMBINED).isEmpty();
         String voter = hasRoles ? "controller" : "broker";
-        if (cluster.controller == DescribeCluster.Result.NO_CONTROLLER) {
+        if (cluster.controller == DescribeCluster.Result.NO_CONTROLLER && !network.hasController()) {
+            List<Integer> running =
+                    cluster.voters.stream().filter(network::runs).toList();
             findings.add(Finding.fail(
                     CHECK,
                     "there is no controller, so topics and leaders cannot change",
-                    "start " + voter + "s until more than half of the voters run: "
-                            + (cluster.voters.isEmpty() ? "they are among " + mayVote : cluster.voters)));
+                    2 * running.size() > cluster.voters.size()
+                            ? "the voters " + running
+                                    + " run and are enough to elect one; if they do not, check the network between them"
+                            : "start " + voter + "s until more than half of the voters run: "
+                                    + (cluster.voters.isEmpty() ? "they are among " + mayVote : cluster.voters)));
         }
-        findings.addAll(absent(cluster, hangs));
+        findings.addAll(absent(cluster, hangs, network));
         if (cluster.missingVoters > 0) {
             findings.add(Finding.warn(
                     CHECK,
@@ -74,8 +82,10 @@ final class ClusterChecks {
             findings.add(Finding.warn(
                     CHECK,
                     "replicas are behind: " + behind,
-                    "wait if a broker has just started; else look at the log of the brokers that topics describe"
-                            + " does not list as in sync"));
+                    cluster.brokers.stream().anyMatch(node -> network.isSeparated(node.id))
+                            ? "repair the network; they then catch up"
+                            : "wait if a broker has just started; else look at the log of the brokers that topics describe"
+                                    + " does not list as in sync"));
         }
         String nodes =
                 Amount.count(brokers, "broker") + (hasRoles ? " and " + Amount.count(mayVote.size(), voter) : "");
@@ -83,22 +93,25 @@ final class ClusterChecks {
     }
 
     /** The cluster treats a node whose disk hangs like one that is down, but a restart would not help it. */
-    private static List<Finding> absent(DescribeCluster.Result cluster, List<DescribeDisks.Hang> hangs) {
+    private static List<Finding> absent(
+            DescribeCluster.Result cluster, List<DescribeDisks.Hang> hangs, NetworkCheck network) {
         List<Finding> findings = new ArrayList<>();
         List<String> dead = new ArrayList<>();
-        cluster.brokers.stream().filter(node -> !ClusterView.isRunning(node)).forEach(node -> {
-            String name = (node.role.hasPartitions() ? "broker " : "controller ") + node.id + " (" + node.host + ":"
-                    + node.port + ")";
-            hangs.stream()
-                    .filter(hang -> hang.brokerId == node.id)
-                    .findAny()
-                    .map(hang -> name + " is running, but "
-                            + (hang.steppedAside ? "has stepped aside" : "is out of the cluster")
-                            + " because its disk hangs: " + hang.problem)
-                    .ifPresentOrElse(
-                            found -> findings.add(Finding.fail(CHECK, found, HangingDiskCheck.REMEDY)),
-                            () -> dead.add(name));
-        });
+        cluster.brokers.stream()
+                .filter(node -> !ClusterView.isRunning(node) && !network.isSeparated(node.id))
+                .forEach(node -> {
+                    String name = (node.role.hasPartitions() ? "broker " : "controller ") + node.id + " (" + node.host
+                            + ":" + node.port + ")";
+                    hangs.stream()
+                            .filter(hang -> hang.brokerId == node.id)
+                            .findAny()
+                            .map(hang -> name + " is running, but "
+                                    + (hang.steppedAside ? "has stepped aside" : "is out of the cluster")
+                                    + " because its disk hangs: " + hang.problem)
+                            .ifPresentOrElse(
+                                    found -> findings.add(Finding.fail(CHECK, found, HangingDiskCheck.REMEDY)),
+                                    () -> dead.add(name));
+                });
         if (!dead.isEmpty()) {
             findings.add(Finding.fail(
                     CHECK,

@@ -165,14 +165,18 @@ final class FindingsTest {
         DescribeCluster.Self self = new DescribeCluster.Self(1, "folder", "", false);
 
         assertThat(ClusterChecks.of(
-                        new DescribeCluster.Result(self, "id", 1, List.of(1), 2, 7, brokers), List.of(), List.of()))
+                        new DescribeCluster.Result(self, "id", 1, List.of(1), 2, 7, brokers),
+                        List.of(),
+                        List.of(),
+                        NetworkCheck.NONE))
                 .singleElement()
                 .satisfies(finding -> assertThat(finding.level()).isEqualTo(Level.WARN))
                 .satisfies(finding -> assertThat(finding.found()).contains("only [1] elect the controller"));
         assertThat(ClusterChecks.of(
                         new DescribeCluster.Result(self, "id", 1, List.of(1, 2, 3), 0, 7, brokers),
                         List.of(),
-                        List.of()))
+                        List.of(),
+                        NetworkCheck.NONE))
                 .extracting(Finding::level)
                 .containsExactly(Level.OK);
     }
@@ -191,7 +195,10 @@ final class FindingsTest {
                 .toList();
         DescribeCluster.Self self = new DescribeCluster.Self(nodes.size(), "folder", "", false);
         return ClusterChecks.of(
-                new DescribeCluster.Result(self, "id", controller, List.of(), 0, 7, nodes), List.of(), List.of());
+                new DescribeCluster.Result(self, "id", controller, List.of(), 0, 7, nodes),
+                List.of(),
+                List.of(),
+                NetworkCheck.NONE);
     }
 
     @Test

@@ -9,7 +9,6 @@ import io.minikafka.broker.metadata.MetadataFormat;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -23,7 +22,7 @@ final class BrokerTable {
     private final LongSupplier sessionTimeoutMs;
     private final Map<Integer, Long> heardMs = new TreeMap<>();
     private final Map<Integer, Set<TopicPartition>> offline = new TreeMap<>(); // as in the last heartbeats
-    private final Set<Integer> hangingDisks = new HashSet<>(); // the same
+    private final Map<Integer, AsideReason> aside = new TreeMap<>(); // the same
     private final Map<Integer, Long> starting =
             new TreeMap<>(); // the previous epochs of brokers without a heartbeat yet
 
@@ -64,7 +63,7 @@ final class BrokerTable {
                 request.role()));
         heardMs.put(request.id(), draft.nowMs);
         offline.remove(request.id());
-        hangingDisks.remove(request.id());
+        aside.remove(request.id());
         if (request.tailLost() || newFolder || isOldCopy(request, before)) {
             loseTails(request.id(), id -> true, draft);
         }
@@ -104,10 +103,11 @@ final class BrokerTable {
         if (!request.offline().isEmpty()) {
             loseTails(request.id(), request.offline()::contains, draft);
         }
-        hangingDisks.remove(request.id());
+        aside.remove(request.id());
         if (request.stopping()) {
             retire(broker, State.STOPPING, draft);
-        } else if (request.diskHangs()) {
+        } else if (request.aside() != AsideReason.NONE) {
+            aside.put(request.id(), request.aside());
             stepAside(broker, draft);
         } else if (broker.state() != State.ACTIVE && request.version() >= broker.epoch()) {
             draft.put(broker.with(State.ACTIVE));
@@ -117,26 +117,47 @@ final class BrokerTable {
     /** The broker leaves each ISR that has a healthy member. It stays active only for the partitions that nobody else can lead. */
     private void stepAside(BrokerImage broker, Draft draft) {
         int id = broker.id();
-        hangingDisks.add(id);
+
         if (broker.state() != State.ACTIVE) {
             return;
         }
         draft.partitions((partitionId, partition) -> partition.isr().contains(id)
-                        && partition.isr().stream().anyMatch(other -> draft.isActive(other) && !hasHangingDisk(other)))
+                        && partition.isr().stream().anyMatch(other -> mayTakeOver(other, draft)))
                 .forEach(partitionId -> draft.change(partitionId, partition -> partition.removeFromIsr(id)));
+        if (asideReason(id) == AsideReason.NETWORK) {
+            handOverToEligible(id, draft);
+        }
         if (draft.partitions((partitionId, partition) -> partition.isr().contains(id))
                 .isEmpty()) {
             retire(broker, State.FENCED, draft);
         }
     }
 
-    boolean hasHangingDisk(int id) {
-        return hangingDisks.contains(id);
+    /** Followers that could not reach their leader have left its ISR. Those that stayed eligible have all committed records. */
+    private void handOverToEligible(int id, Draft draft) {
+        for (TopicPartition led : draft.partitions((partitionId, partition) -> partition.leader() == id)) {
+            draft.partition(led).elr().stream()
+                    .filter(other -> mayTakeOver(other, draft))
+                    .findFirst()
+                    .ifPresent(successor -> draft.change(led, partition -> {
+                        partition.removeFromIsr(id);
+                        partition.lead(successor);
+                    }));
+        }
+    }
+
+    private boolean mayTakeOver(int id, Draft draft) {
+        return draft.isActive(id) && asideReason(id) == AsideReason.NONE;
+    }
+
+    AsideReason asideReason(int id) {
+        return aside.getOrDefault(id, AsideReason.NONE);
     }
 
     /** Whether the broker has said that it cannot serve its replica of the partition. */
     boolean isOffline(int id, TopicPartition partition) {
-        return hasHangingDisk(id) || offline.getOrDefault(id, Set.of()).contains(partition);
+        return asideReason(id) != AsideReason.NONE
+                || offline.getOrDefault(id, Set.of()).contains(partition);
     }
 
     /** The replicas that these brokers cannot serve. */
@@ -150,14 +171,35 @@ final class BrokerTable {
         retire(requireEpoch(draft, request.id(), request.epoch()), State.FENCED, draft);
     }
 
-    void fenceSilent(Draft draft) {
-        for (BrokerImage broker : List.copyOf(draft.brokers().values())) {
-            // A new controller has heard nobody yet.
-            long heard = heardMs.computeIfAbsent(broker.id(), id -> draft.nowMs);
-            if (draft.nowMs - heard >= sessionTimeoutMs.getAsLong()) {
-                retire(broker, State.FENCED, draft);
+    /**
+     * Fences the brokers whose session has ended, unless most voters are silent too. Then this controller is probably the one that cannot be
+     * reached. Sessions end a little apart, so a voter already counts as silent after half of one.
+     */
+    void fenceSilent(Set<Integer> voters, Draft draft) {
+        draft.brokers()
+                .keySet()
+                .forEach(id -> heardMs.putIfAbsent(id, draft.nowMs)); // a new controller has heard nobody yet
+        long sessionMs = sessionTimeoutMs.getAsLong();
+        if (hearsMajority(voters, draft.nowMs - sessionMs / 2)) {
+            for (BrokerImage broker : List.copyOf(draft.brokers().values())) {
+                if (draft.nowMs - heardMs.get(broker.id()) >= sessionMs) {
+                    retire(broker, State.FENCED, draft);
+                }
             }
         }
+    }
+
+    /** Whether the sessions of half of the voters have ended. */
+    boolean hasLostMajority(Set<Integer> voters, long nowMs) {
+        return !hearsMajority(voters, nowMs - sessionTimeoutMs.getAsLong());
+    }
+
+    /** A single voter has nobody to whom it could leave the decision. */
+    private boolean hearsMajority(Set<Integer> voters, long sinceMs) {
+        long heard = voters.stream()
+                .filter(id -> heardMs.getOrDefault(id, Long.MAX_VALUE) > sinceMs)
+                .count();
+        return voters.size() <= 1 || 2 * heard > voters.size();
     }
 
     /** The earliest end of a session. */
@@ -165,6 +207,7 @@ final class BrokerTable {
         return draft.brokers().values().stream()
                 .filter(broker -> broker.state() != State.FENCED)
                 .mapToLong(broker -> heardMs.get(broker.id()) + sessionTimeoutMs.getAsLong())
+                .filter(endMs -> endMs > draft.nowMs)
                 .min()
                 .orElse(Long.MAX_VALUE);
     }

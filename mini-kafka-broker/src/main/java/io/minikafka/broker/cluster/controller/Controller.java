@@ -59,8 +59,13 @@ public final class Controller {
     }
 
     /** As in the broker's last heartbeat. */
-    public boolean hasHangingDisk(int broker) {
-        return brokers.hasHangingDisk(broker);
+    public AsideReason asideReason(int broker) {
+        return brokers.asideReason(broker);
+    }
+
+    /** Whether another voter should take over, because this controller gets no heartbeats from a majority. Valid after a decision. */
+    public boolean shouldResign(long nowMs) {
+        return brokers.hasLostMajority(voters, nowMs);
     }
 
     public ReportedDamage damage() {
@@ -85,7 +90,7 @@ public final class Controller {
             }
             answers.add(new Decision.Answer(refusal, draft.nextProducerId()));
         }
-        brokers.fenceSilent(draft);
+        brokers.fenceSilent(voters, draft);
         if (image.version() != settledVersion
                 || draft.hasChanges()
                 || damaged.hasChanged()

@@ -52,7 +52,7 @@ public sealed interface ControllerRequest {
      * @param offline its replicas that it cannot serve, because their disk has failed
      * @param logEnds the last epochs and the ends of its replicas that have no leader
      * @param damaged its replicas that wait for a repair
-     * @param diskHangs whether other replicas should take over from all of its own
+     * @param aside why other replicas should take over from all of its own
      */
     record Heartbeat(
             int id,
@@ -62,7 +62,7 @@ public sealed interface ControllerRequest {
             Set<TopicPartition> offline,
             Map<TopicPartition, EpochEnd> logEnds,
             Set<TopicPartition> damaged,
-            boolean diskHangs)
+            AsideReason aside)
             implements ControllerRequest {
         /** From a broker without damage. */
         public Heartbeat(
@@ -72,7 +72,7 @@ public sealed interface ControllerRequest {
                 boolean stopping,
                 Set<TopicPartition> offline,
                 Map<TopicPartition, EpochEnd> logEnds) {
-            this(id, epoch, version, stopping, offline, logEnds, Set.of(), false);
+            this(id, epoch, version, stopping, offline, logEnds, Set.of(), AsideReason.NONE);
         }
 
         @Override

@@ -23,12 +23,6 @@ public final class StopCheck {
         this.broker = broker;
     }
 
-    /** For a controller that names no lagging voters. */
-    public static List<String> problems(
-            MetadataImage image, Collection<Integer> voters, ReportedDamage damage, CheckStop.Request request) {
-        return problems(image, voters, List.of(), damage, request);
-    }
-
     /**
      * Returns the problems in words for an operator; none if the broker can be stopped.
      *

@@ -81,13 +81,6 @@ public record Brokers(
                 });
     }
 
-    /** Ends requests to brokers that the cluster does not count on any more: a frozen one would answer much later. */
-    void metadataChanged(MetadataImage before, MetadataImage after) {
-        before.brokers().keySet().stream()
-                .filter(id -> isRunning(id, before) && !isRunning(id, after))
-                .forEach(peers::disconnect);
-    }
-
     private static boolean isRunning(int broker, MetadataImage image) {
         BrokerImage found = image.brokers().get(broker);
         return found != null && found.state() != BrokerImage.State.FENCED;

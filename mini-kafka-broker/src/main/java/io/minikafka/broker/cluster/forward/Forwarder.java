@@ -61,7 +61,6 @@ public final class Forwarder implements Forwarding {
         this.leaders = leaders;
         this.brokers = new Brokers(leaders.brokerId(), metadata, dispatcher, peers, new OpenFetches(), hasLogins);
         this.produce = new JsonProduce(leaders);
-        metadata.onChange(brokers::metadataChanged);
     }
 
     /** Lets a feature route its methods. Must be called before the first request. */
@@ -157,6 +156,8 @@ public final class Forwarder implements Forwarding {
                     CHECK_REMOVAL,
                     DESCRIBE_RETENTION,
                     DESCRIBE_DISKS,
+                    DESCRIBE_LINKS,
+                    CHECK_LINK,
                     REGISTER_BROKER,
                     BROKER_HEARTBEAT,
                     ALTER_PARTITIONS,

@@ -13,21 +13,40 @@ import io.netty.channel.EventLoop;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Opens connections to other brokers.
  *
  * @param tls with which they know each other; empty if the cluster has no key
+ * @param failedAddresses to which a connection could not be opened lately; for any thread
  */
-public record BrokerConnections(Optional<ClientTls> tls) {
+public record BrokerConnections(Optional<ClientTls> tls, Set<InetSocketAddress> failedAddresses) {
     private static final ApiVersions.Request NAME =
             new ApiVersions.Request(Optional.of(ClientName.BROKER), Optional.of(SoftwareVersion.CURRENT));
+
+    public BrokerConnections(Optional<ClientTls> tls) {
+        this(tls, ConcurrentHashMap.newKeySet());
+    }
+
+    /** Returns the addresses that have failed since the last call. */
+    public Set<InetSocketAddress> takeFailedAddresses() {
+        Set<InetSocketAddress> taken = Set.copyOf(failedAddresses);
+        failedAddresses.removeAll(taken);
+        return taken;
+    }
 
     /** Opens a connection, and tells the other broker that this is one. See {@link Connection#open}. */
     public CompletableFuture<Connection> open(
             EventLoop loop, InetSocketAddress address, Duration timeout, int maxAnswerBytes) {
         return Connection.open(loop, address, timeout, maxAnswerBytes, tls, (method, params) -> {})
+                .whenComplete((connection, failure) -> {
+                    if (failure != null) {
+                        failedAddresses.add(address);
+                    }
+                })
                 .thenApply(connection -> {
                     connection.tell(NAME.methodName(), NAME);
                     return connection;

@@ -10,10 +10,22 @@ import java.util.concurrent.CompletableFuture;
 final class CommitWaits {
     private final PriorityQueue<Wait> waits = new PriorityQueue<>(Comparator.comparingLong(Wait::offset));
 
-    private record Wait(long offset, CompletableFuture<Void> committed) {}
+    private record Wait(long offset, CompletableFuture<Void> committed, boolean isOfProducer) {}
 
     void add(long offset, CompletableFuture<Void> committed) {
-        waits.add(new Wait(offset, committed));
+        add(offset, committed, false);
+    }
+
+    void add(long offset, CompletableFuture<Void> committed, boolean isOfProducer) {
+        waits.add(new Wait(offset, committed, isOfProducer));
+    }
+
+    /** Removes those of producers, which can try another broker. */
+    List<CompletableFuture<Void>> takeOfProducers() {
+        List<CompletableFuture<Void>> taken =
+                waits.stream().filter(Wait::isOfProducer).map(Wait::committed).toList();
+        waits.removeIf(Wait::isOfProducer);
+        return taken;
     }
 
     boolean isEmpty() {

@@ -245,6 +245,9 @@ public final class LeaderRole implements PartitionRole {
             IsrProposal refused = refusedProposals.remove();
             change(() -> state.refused(refused, now()), Runnable::run);
         }
+        if (isCutOff()) {
+            releaseProducers();
+        }
         if (nowMs < settledUntilMs && (due == ReplicaChecks.Due.WAITS || isAtRest())) {
             return;
         }
@@ -257,6 +260,23 @@ public final class LeaderRole implements PartitionRole {
         } else if (due == ReplicaChecks.Due.EVERYTHING) {
             propose();
         }
+    }
+
+    /** Whether a replica that this leader waits for may have replaced it. */
+    private boolean isCutOff() {
+        Set<Integer> brokers = context.cutOffFrom().get();
+        return !brokers.isEmpty() && image.isr().stream().anyMatch(brokers::contains);
+    }
+
+    private void releaseProducers() {
+        List<CompletableFuture<Void>> open;
+        lock.lock();
+        try {
+            open = waits.takeOfProducers();
+        } finally {
+            lock.unlock();
+        }
+        open.forEach(write -> write.completeExceptionally(withoutLease()));
     }
 
     private boolean isAtRest() {
@@ -325,6 +345,9 @@ public final class LeaderRole implements PartitionRole {
     @Override
     public void requireWritable(boolean acksAll) {
         if (acksAll) {
+            if (isCutOff()) {
+                throw withoutLease();
+            }
             lock.lock();
             try {
                 state.requireEnoughReplicas();
@@ -339,10 +362,14 @@ public final class LeaderRole implements PartitionRole {
     @Override
     public void requireLease() {
         if (image.replicas().size() > 1 && !context.hasLease().getAsBoolean()) {
-            throw BrokerException.ofElement(
-                    ErrorCode.NOT_LEADER_OR_FOLLOWER,
-                    "this broker has lost the controller, so another one may lead " + partition.id());
+            throw withoutLease();
         }
+    }
+
+    private BrokerException withoutLease() {
+        return BrokerException.ofElement(
+                ErrorCode.NOT_LEADER_OR_FOLLOWER,
+                "this broker has lost the controller, so another one may lead " + partition.id());
     }
 
     @Override
@@ -366,6 +393,15 @@ public final class LeaderRole implements PartitionRole {
 
     @Override
     public CompletableFuture<Void> whenCommitted(long offset) {
+        return whenCommitted(offset, false);
+    }
+
+    @Override
+    public CompletableFuture<Void> whenAcknowledged(long offset) {
+        return whenCommitted(offset, true);
+    }
+
+    private CompletableFuture<Void> whenCommitted(long offset, boolean isOfProducer) {
         CompletableFuture<Void> committed = new CompletableFuture<>();
         lock.lock();
         try {
@@ -374,7 +410,7 @@ public final class LeaderRole implements PartitionRole {
             } else if (highWatermark.offset() >= offset) {
                 committed.complete(null);
             } else {
-                waits.add(offset, committed);
+                waits.add(offset, committed, isOfProducer);
             }
         } finally {
             lock.unlock();

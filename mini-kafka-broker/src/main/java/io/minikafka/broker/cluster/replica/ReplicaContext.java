@@ -2,8 +2,10 @@ package io.minikafka.broker.cluster.replica;
 
 import io.minikafka.broker.overload.TokenBucket;
 import java.time.Duration;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 
 /**
  * What the replicas of a broker share.
@@ -12,6 +14,7 @@ import java.util.function.LongSupplier;
  * @param lagTimeMax a follower that has not caught up for so long leaves the ISR
  * @param nowMs a clock that nobody sets back
  * @param hasLease whether the controller has heard of this broker lately, so that no other broker can lead its partitions
+ * @param cutOffFrom the brokers that may have taken over from this one, after it has had no lease for a while
  * @param ownDelayMs how long its disk or a pause has lately held up this broker
  * @param isr asks the controller for changes
  * @param connections to the leaders
@@ -23,6 +26,7 @@ public record ReplicaContext(
         Duration lagTimeMax,
         LongSupplier nowMs,
         BooleanSupplier hasLease,
+        Supplier<Set<Integer>> cutOffFrom,
         LongSupplier ownDelayMs,
         IsrRequests isr,
         BrokerConnections connections,

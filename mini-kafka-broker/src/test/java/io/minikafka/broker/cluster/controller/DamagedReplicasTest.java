@@ -45,7 +45,7 @@ final class DamagedReplicasTest {
 
     private PartitionImage report(int broker, TopicPartition... damaged) {
         return decide(new ControllerRequest.Heartbeat(
-                broker, 1, image.version(), false, Set.of(), Map.of(), Set.of(damaged), false));
+                broker, 1, image.version(), false, Set.of(), Map.of(), Set.of(damaged), AsideReason.NONE));
     }
 
     @Test

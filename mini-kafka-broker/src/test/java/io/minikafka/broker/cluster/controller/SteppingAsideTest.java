@@ -51,7 +51,14 @@ final class SteppingAsideTest {
 
     private void heartbeat(int broker, boolean diskHangs) {
         decide(new ControllerRequest.Heartbeat(
-                broker, 1, image.version(), false, Set.of(), Map.of(), Set.of(), diskHangs));
+                broker,
+                1,
+                image.version(),
+                false,
+                Set.of(),
+                Map.of(),
+                Set.of(),
+                diskHangs ? AsideReason.DISK : AsideReason.NONE));
     }
 
     private PartitionImage partition(int number) {

@@ -94,6 +94,7 @@ public final class ReplicaBroker {
                 lagTimeMax,
                 () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()),
                 () -> true,
+                Set::of,
                 () -> 0,
                 isr,
                 new BrokerConnections(Optional.empty()),

@@ -12,7 +12,7 @@ final class Damage {
     static void cutPower(Incident incident) {
         Machine victim = incident.victim();
         victim.haltWhileWriting();
-        incident.cluster().network().cut(victim.id(), other -> true, () -> {
+        victim.cutFrom(other -> true, () -> {
             victim.kill();
             victim.disk().cutPower();
             incident.pause();

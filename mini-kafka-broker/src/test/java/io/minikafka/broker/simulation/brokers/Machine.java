@@ -6,6 +6,7 @@ import io.minikafka.broker.Broker;
 import io.minikafka.broker.BrokerInternals;
 import io.minikafka.broker.config.BrokerConfig;
 import io.minikafka.broker.disk.MachineDisk;
+import io.minikafka.broker.simulation.runtime.LinkFault;
 import io.minikafka.broker.simulation.runtime.Network;
 import io.minikafka.broker.simulation.runtime.Scheduler;
 import io.minikafka.broker.simulation.runtime.SimulatedProcess;
@@ -20,16 +21,20 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
 
 /** The disk, the settings and the clock of one broker, and its process. The methods block the simulated thread that calls them. */
 final class Machine {
     static final Path DATA = MachineDisk.ROOT.resolve("data");
 
     private static final long RESTART_MS = 1_000;
+    private static final int MAX_ID = 20; // more than a run adds
 
     /** Background work is frequent, so that it meets the faults of a short run. */
     private static final Map<String, String> SETTINGS = Map.ofEntries(
@@ -201,7 +206,15 @@ final class Machine {
 
     /** Clients still reach the broker. */
     void isolate(Runnable meanwhile) {
-        cluster.network().cut(id, other -> other != Network.OUTSIDE, () -> withoutQuorum(meanwhile));
+        cutFrom(other -> other != Network.OUTSIDE, () -> withoutQuorum(meanwhile));
+    }
+
+    void cutFrom(IntPredicate hosts, Runnable meanwhile) {
+        List<LinkFault> drops = IntStream.rangeClosed(Network.OUTSIDE, MAX_ID)
+                .filter(other -> other != id && hosts.test(other))
+                .mapToObj(other -> new LinkFault(LinkFault.Kind.DROP, id, other))
+                .toList();
+        cluster.network().links().disturb(drops, meanwhile);
     }
 
     StoredLog read(TopicPartition partition) {

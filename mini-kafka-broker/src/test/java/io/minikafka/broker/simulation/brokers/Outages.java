@@ -40,12 +40,6 @@ final class Outages {
         incident.victim().isolate(incident::pause);
     }
 
-    static void cutLink(Incident incident) {
-        Machine other = incident.anotherBroker();
-        incident.cluster().note(incident.victim() + " cannot reach " + other);
-        incident.cluster().network().cut(incident.victim().id(), host -> host == other.id(), incident::pause);
-    }
-
     static void resetConnections(Incident incident) {
         for (int i = 0; i < 5; i++) {
             incident.cluster().network().resetConnections(incident.victim().id());

@@ -5,18 +5,15 @@ import io.netty.util.NetUtil;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
-import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 
-/** TCP between numbered hosts, each with one port. Bytes arrive in order after a random delay, and wait while their link is cut. */
+/** TCP between numbered hosts, each with one port. Bytes arrive in order after a random delay, as far as the {@link Links} let them. */
 public final class Network {
     /** The host of the clients and of the simulation's own threads. */
     public static final int OUTSIDE = 0;
@@ -25,35 +22,25 @@ public final class Network {
     static final InetAddress LOOPBACK = NetUtil.createInetAddressFromIpAddressString("127.0.0.1");
 
     private static final int FIRST_PORT = 9000;
-    private static final int RETRANSMISSION_MS = 200;
 
     private final Scheduler scheduler;
     private final Map<Integer, SimulatedListener> listeners = new HashMap<>();
     private final Set<SimulatedSocket> sockets = new LinkedHashSet<>();
-    private final List<Cut> cuts = new ArrayList<>();
+    private final Links links;
     private SimulatedThread wire; // null until it is needed
     private int socketCount;
 
-    private record Cut(int host, IntPredicate others) {
-        boolean separates(int one, int other) {
-            return one != other && ((one == host && others.test(other)) || (other == host && others.test(one)));
-        }
-    }
-
     public Network(Scheduler scheduler) {
         this.scheduler = scheduler;
+        this.links = new Links(scheduler, this::wire);
     }
 
     public static InetSocketAddress address(int host) {
         return new InetSocketAddress(LOOPBACK, FIRST_PORT + host);
     }
 
-    /** Cuts the links between a host and some others for as long as {@code meanwhile} runs. */
-    public void cut(int host, IntPredicate others, Runnable meanwhile) {
-        Cut cut = new Cut(host, others);
-        cuts.add(cut);
-        meanwhile.run();
-        cuts.remove(cut);
+    public Links links() {
+        return links;
     }
 
     /** Ends the connections of a host, and drops the bytes that it has not read. */
@@ -93,24 +80,11 @@ public final class Network {
         sockets(socket -> socket.process() == process).forEach(SimulatedSocket::doClose);
     }
 
-    /** Runs {@code arrival} when a packet has travelled from one host to the other. */
-    void transmit(int from, int to, Runnable arrival) {
+    private SimulatedThread wire() {
         if (wire == null) {
             wire = new SimulatedProcess(scheduler, this, OUTSIDE, "").newThread();
         }
-        int maxDelayMicros = scheduler.random().nextInt(100) == 0 ? 100_000 : 2_000;
-        wire.schedule(
-                () -> arrive(from, to, arrival),
-                scheduler.random().nextInt(100, maxDelayMicros),
-                TimeUnit.MICROSECONDS);
-    }
-
-    private void arrive(int from, int to, Runnable arrival) {
-        if (cuts.stream().anyMatch(cut -> cut.separates(from, to))) {
-            wire.later(RETRANSMISSION_MS, () -> arrive(from, to, arrival));
-        } else {
-            arrival.run();
-        }
+        return wire;
     }
 
     private List<SimulatedSocket> sockets(Predicate<SimulatedSocket> which) {

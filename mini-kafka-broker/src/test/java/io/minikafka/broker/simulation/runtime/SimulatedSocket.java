@@ -40,6 +40,7 @@ final class SimulatedSocket extends AbstractChannel {
     private final Queue<ByteBuffer> received = new ArrayDeque<>();
     private SocketAddress address;
     private SimulatedSocket peer; // null until it is connected
+    private Links.Flow flow; // null until it begins to connect
     private boolean open = true;
     private boolean readPending;
 
@@ -118,8 +119,10 @@ final class SimulatedSocket extends AbstractChannel {
                                 TimeUnit.MILLISECONDS);
                 promise.addListener(done -> timeout.cancel(false));
                 closeFuture().addListener(closed -> promise.tryFailure(new ClosedChannelException()));
+                flow = new Links.Flow(process.host(), Network.host(remote));
                 process.network()
-                        .transmit(process.host(), Network.host(remote), () -> onLoop(() -> establish(remote, promise)));
+                        .links()
+                        .transmit(flow, process.host(), 0, () -> onLoop(() -> establish(remote, promise)));
             }
         };
     }
@@ -182,6 +185,7 @@ final class SimulatedSocket extends AbstractChannel {
         } else if (!promise.isDone()) {
             peer = listener.get().accept();
             peer.peer = this;
+            peer.flow = flow;
             peer.address = remote;
             promise.setSuccess();
             pipeline().fireChannelActive();
@@ -190,14 +194,38 @@ final class SimulatedSocket extends AbstractChannel {
 
     private void send(byte[] bytes) {
         process.scheduler().addToTrace(Arrays.hashCode(bytes));
-        if (inFlight.isEmpty()) {
-            process.network().transmit(process.host(), peer.process.host(), () -> {
-                peer.received.addAll(inFlight);
-                inFlight.clear();
-                peer.onLoop(peer::readReceived);
-            });
-        }
         inFlight.add(ByteBuffer.wrap(bytes));
+        if (inFlight.size() == 1) {
+            transmit();
+        }
+    }
+
+    /** One packet is under way at a time, so that the bytes keep their order. */
+    private void transmit() {
+        Links links = process.network().links();
+        int bytes = Math.min(
+                inFlight.stream().mapToInt(ByteBuffer::remaining).sum(),
+                links.maxPacketBytes(process.host(), peer.process.host()));
+        links.transmit(flow, process.host(), bytes, () -> {
+            deliver(bytes);
+            peer.onLoop(peer::readReceived);
+            if (!inFlight.isEmpty()) {
+                transmit();
+            }
+        });
+    }
+
+    private void deliver(int bytes) {
+        int left = bytes;
+        while (!inFlight.isEmpty() && inFlight.element().remaining() <= left) {
+            left -= inFlight.element().remaining();
+            peer.received.add(inFlight.remove());
+        }
+        if (left > 0) {
+            ByteBuffer split = inFlight.element();
+            peer.received.add(split.slice(split.position(), left));
+            split.position(split.position() + left);
+        }
     }
 
     private void onLoop(Runnable task) {

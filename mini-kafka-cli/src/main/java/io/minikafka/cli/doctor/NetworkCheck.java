@@ -1,0 +1,183 @@
+package io.minikafka.cli.doctor;
+
+import io.minikafka.admin.MiniKafkaAdmin;
+import io.minikafka.cli.cluster.ClusterView;
+import io.minikafka.cli.connection.CommonOptions;
+import io.minikafka.cli.connection.Session;
+import io.minikafka.cli.failure.CliException;
+import io.minikafka.common.TopicPartition;
+import io.minikafka.common.api.ApiMethod;
+import io.minikafka.common.api.ApiVersions;
+import io.minikafka.common.api.BrokenLink;
+import io.minikafka.common.api.DescribeCluster;
+import io.minikafka.common.api.DescribeLinks;
+import io.minikafka.common.api.LinkReport;
+import io.minikafka.common.error.BrokerException;
+import io.minikafka.common.error.ErrorCode;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Says which running broker cannot reach which, and which partitions cannot commit. If a link is broken, it asks each broker directly,
+ * because one that is cut off from all others can tell nobody else.
+ */
+final class NetworkCheck {
+    private static final String CHECK = "network";
+    private static final String REMEDY =
+            "check the firewall, the routes and the MTU between these brokers; none of them needs a restart";
+    private static final long WAIT_MS = 2_000;
+    private static final int NAMED_PARTITIONS = 20;
+
+    /** For a broker that is in no cluster, or of an earlier release. */
+    static final NetworkCheck NONE = new NetworkCheck(-1, List.of(), List.of());
+
+    private final int asked;
+    private final Map<Integer, DescribeCluster.Broker> nodes = new TreeMap<>();
+    private final Map<Integer, LinkReport> reports = new TreeMap<>();
+    private final List<TopicPartition> blocked;
+
+    NetworkCheck(int asked, List<DescribeCluster.Broker> nodes, List<DescribeLinks.Result> answers) {
+        this.asked = asked;
+        nodes.forEach(node -> this.nodes.put(node.id, node));
+        answers.stream()
+                .flatMap(answer -> answer.reports.stream())
+                .filter(report -> this.nodes.containsKey(report.brokerId))
+                .forEach(report ->
+                        reports.merge(report.brokerId, report, (one, other) -> one.ageMs <= other.ageMs ? one : other));
+        blocked = answers.stream()
+                .max(Comparator.comparingLong(answer -> answer.version))
+                .map(answer -> answer.blocked)
+                .orElse(List.of());
+    }
+
+    static NetworkCheck of(Session session, CommonOptions common, ApiVersions.Result broker) {
+        if (!broker.methods.contains(ApiMethod.DESCRIBE_LINKS.wireName())) {
+            return NONE;
+        }
+        try {
+            DescribeLinks.Result first = session.call(new DescribeLinks.Request());
+            List<DescribeCluster.Broker> nodes = session.call(new DescribeCluster.Request()).brokers;
+            List<DescribeLinks.Result> answers = new ArrayList<>(List.of(first));
+            if (first.reports.stream().anyMatch(report -> !report.unreachable.isEmpty())) {
+                answers.addAll(askAll(nodes, common));
+            }
+            return new NetworkCheck(first.reports.get(0).brokerId, nodes, answers);
+        } catch (CliException e) {
+            if (e.getCause() instanceof BrokerException cause
+                    && (cause.code() == ErrorCode.UNSUPPORTED_VERSION || cause.code() == ErrorCode.METHOD_NOT_FOUND)) {
+                return NONE;
+            }
+            throw e;
+        }
+    }
+
+    /** Leaves out the nodes that do not answer. */
+    private static List<DescribeLinks.Result> askAll(List<DescribeCluster.Broker> nodes, CommonOptions common) {
+        DescribeLinks.Request request = new DescribeLinks.Request();
+        List<MiniKafkaAdmin> admins = nodes.stream()
+                .map(node ->
+                        new MiniKafkaAdmin(common.at(ClusterView.address(node)).adminSettings()))
+                .toList();
+        try {
+            List<CompletableFuture<Optional<DescribeLinks.Result>>> answers = admins.stream()
+                    .map(admin -> admin.rpc(request.methodName(), "{}")
+                            .thenApply(result -> Optional.of(request.readResult(Session.object(result))))
+                            .exceptionally(failure -> Optional.empty())
+                            .completeOnTimeout(Optional.empty(), WAIT_MS, TimeUnit.MILLISECONDS))
+                    .toList();
+            return answers.stream().flatMap(answer -> answer.join().stream()).toList();
+        } finally {
+            admins.forEach(admin -> admin.close(Duration.ZERO));
+        }
+    }
+
+    /** Whether the node is known to run. */
+    boolean runs(int id) {
+        return reports.containsKey(id);
+    }
+
+    /** Whether the node runs, and a broken link explains why it may be out of the cluster. */
+    boolean isSeparated(int id) {
+        return runs(id)
+                && (reports.get(id).steppedAside
+                        || reports.keySet().stream()
+                                .anyMatch(other ->
+                                        brokenFrom(other).anyMatch(link -> other == id || link.brokerId == id)));
+    }
+
+    /** Whether a controller answers the heartbeats of any node. */
+    boolean hasController() {
+        return reports.values().stream().anyMatch(NetworkCheck::hasController);
+    }
+
+    private static boolean hasController(LinkReport report) {
+        return report.controller != DescribeCluster.Result.NO_CONTROLLER;
+    }
+
+    /** Present if the broker that was asked is cut off, so that its other answers would mislead. */
+    Optional<Finding> outdatedSource() {
+        if (!isSeparated(asked) || (hasController(reports.get(asked)) && !reports.get(asked).steppedAside)) {
+            return Optional.empty();
+        }
+        return reports.values().stream()
+                .filter(report -> hasController(report)
+                        && !report.steppedAside
+                        && nodes.get(report.brokerId).role.hasPartitions())
+                .findFirst()
+                .map(report -> Finding.warn(
+                        CHECK,
+                        "the other checks are left out, because broker " + asked + " is out of the cluster",
+                        "ask another broker: mini-kafka doctor -b " + ClusterView.address(nodes.get(report.brokerId))));
+    }
+
+    List<Finding> findings() {
+        List<Finding> findings = new ArrayList<>();
+        for (LinkReport report : reports.values()) {
+            brokenFrom(report.brokerId)
+                    .forEach(link -> findings.add(Finding.fail(
+                            CHECK,
+                            "broker " + report.brokerId + " cannot reach broker " + link.brokerId
+                                    + ", although both run: " + link.problem,
+                            REMEDY)));
+        }
+        reports.values().stream()
+                .filter(report -> report.steppedAside)
+                .forEach(report -> findings.add(Finding.warn(
+                        CHECK,
+                        "broker " + report.brokerId + " has stepped aside, so that the others can go on",
+                        "it returns by itself when its links have worked for a while")));
+        if (!blocked.isEmpty()) {
+            findings.add(
+                    Finding.fail(
+                            "writes",
+                            "partitions that cannot commit, so that writes with acks=all fail: " + blockedNames(),
+                            "bring back the brokers or the links that their replicas need; mini-kafka topics describe shows the replicas"));
+        }
+        return findings;
+    }
+
+    /** A node that is down or held up has findings of its own. */
+    private Stream<BrokenLink> brokenFrom(int id) {
+        return reports.get(id).unreachable.stream()
+                .filter(link -> runs(link.brokerId) && !reports.get(link.brokerId).busy && !reports.get(id).busy);
+    }
+
+    private String blockedNames() {
+        int more = blocked.size() - NAMED_PARTITIONS;
+        return blocked.stream()
+                        .sorted(Comparator.comparing(id -> id.topic().startsWith("__")))
+                        .limit(NAMED_PARTITIONS)
+                        .map(TopicPartition::toString)
+                        .collect(Collectors.joining(", "))
+                + (more > 0 ? ", and " + more + " more" : "");
+    }
+}
