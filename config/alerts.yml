@@ -108,7 +108,7 @@ groups:
         # A broker that is down has no series of its own, and is no fault of the network.
         expr: |
           minikafka_cluster_link_broken > 0
-            and on (job, peer) label_replace(minikafka_cluster_link_broken, "peer", "$1", "broker", "(.*)")
+            and on (job, peer) label_replace(max by (job, broker) (minikafka_cluster_link_broken), "peer", "$1", "broker", "(.*)")
         for: 1m
         labels: { severity: critical }
         annotations:
