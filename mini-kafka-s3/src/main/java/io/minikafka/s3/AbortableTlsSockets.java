@@ -1,5 +1,6 @@
 package io.minikafka.s3;
 
+import io.minikafka.common.rpc.TcpKeepAlive;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
@@ -7,7 +8,7 @@ import javax.net.ssl.HttpsURLConnection;
 import javax.net.ssl.SSLSocketFactory;
 
 /**
- * Java's default TLS sockets, with a linger time of 0. Without that, {@code close} waits for a blocked write in order to send its
+ * Java's default TLS sockets, with TCP keepalive and a linger time of 0. Without the latter, {@code close} waits for a blocked write in order to send its
  * alert, so it could not end an upload that has stalled.
  */
 final class AbortableTlsSockets extends SSLSocketFactory {
@@ -19,6 +20,7 @@ final class AbortableTlsSockets extends SSLSocketFactory {
 
     private static Socket abortable(Socket socket) throws IOException {
         socket.setSoLinger(true, 0);
+        TcpKeepAlive.OUTGOING.enable(socket);
         return socket;
     }
 

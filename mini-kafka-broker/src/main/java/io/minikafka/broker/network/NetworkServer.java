@@ -222,6 +222,7 @@ public final class NetworkServer implements AutoCloseable {
 
     private void serve(Channel channel, ListenerService service) {
         Peer peer = open.add(channel.remoteAddress(), service.policy());
+        Transport.keepAlive(channel);
         SendBuffers.limit(channel, peer, open::count);
         ConnectionMemory memory = new ConnectionMemory(channel, peer, open.memory());
         ProtocolDetector connection =

@@ -1,10 +1,13 @@
 package io.minikafka.broker.network;
 
+import io.minikafka.common.rpc.TcpKeepAlive;
+import io.netty.channel.Channel;
 import io.netty.channel.DefaultSelectStrategyFactory;
 import io.netty.channel.IoHandlerFactory;
 import io.netty.channel.epoll.Epoll;
 import io.netty.channel.epoll.EpollIoHandler;
 import io.netty.channel.epoll.EpollServerSocketChannel;
+import io.netty.channel.epoll.EpollSocketChannel;
 import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.ServerSocketChannel;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
@@ -23,4 +26,18 @@ record Transport(IoHandlerFactory handlers, Class<? extends ServerSocketChannel>
                     EpollIoHandler.newFactory(MAX_EVENTS, DefaultSelectStrategyFactory.INSTANCE),
                     EpollServerSocketChannel.class)
             : new Transport(NioIoHandler.newFactory(), NioServerSocketChannel.class);
+
+    /** Has the operating system end an accepted connection whose client has vanished, which frees what it holds. */
+    static void keepAlive(Channel accepted) {
+        TcpKeepAlive times = TcpKeepAlive.ACCEPTED;
+        if (accepted instanceof EpollSocketChannel socket && socket.isOpen()) {
+            socket.config()
+                    .setKeepAlive(true)
+                    .setTcpKeepIdle(times.idleSeconds)
+                    .setTcpKeepIntvl(times.intervalSeconds)
+                    .setTcpKeepCnt(times.probes);
+        } else {
+            times.enable(accepted);
+        }
+    }
 }

@@ -174,6 +174,11 @@ public final class RequestFlow<F> extends ChannelInboundHandlerAdapter implement
         finished(); // last: it serves the next requests, whose answers must not overtake this one
     }
 
+    /** Whether a request has not ended yet. */
+    public boolean hasRequests() {
+        return inFlight > 0 || !inbox.isEmpty();
+    }
+
     /** Answers of so many bytes are ready, and wait for an earlier one. */
     public void responsesQueued(long bytes) {
         memory.responsesQueued(bytes);

@@ -12,6 +12,7 @@ import io.minikafka.broker.request.WhenServed;
 import io.minikafka.common.api.ApiMessage;
 import io.minikafka.common.api.ApiMethod;
 import io.minikafka.common.api.ApiRequest;
+import io.minikafka.common.api.ApiVersions;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import io.minikafka.common.rpc.Json;
@@ -65,6 +66,9 @@ public final class JsonRpc {
         default void replyToMalformed(Json.Writer envelope, ErrorCode code) {
             reply(envelope, List.of());
         }
+
+        /** The request asks for {@link KeepAlives}, which only a connection of its own can carry. Does not end the request. */
+        default void keepAlive() {}
 
         /** There is no answer: the request was a notification, or its client has gone. */
         void none();
@@ -140,7 +144,12 @@ public final class JsonRpc {
                             dispatcher.forward(client, method, elsewhere.get(), incoming.takeAttachment(), responder);
                 }
             }
-            return () -> dispatcher.dispatch(client, method, params, incoming.takeAttachment(), responder);
+            return () -> {
+                if (params instanceof ApiVersions.Request introduction && introduction.keepAlive) {
+                    outgoing.keepAlive();
+                }
+                dispatcher.dispatch(client, method, params, incoming.takeAttachment(), responder);
+            };
         } catch (MalformedRequestException e) {
             dispatcher.requests().unreadable().refused(e.code());
             return () -> outgoing.replyToMalformed(outgoing.ofError(e.id(), RpcError.of(e)), e.code());

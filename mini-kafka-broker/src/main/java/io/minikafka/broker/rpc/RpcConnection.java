@@ -21,6 +21,7 @@ final class RpcConnection implements FrameService<Frame>, JsonRpc.Outgoing {
     private final Client client;
     private final JsonRpc rpc;
     private final RequestFlow<Frame> flow;
+    private KeepAlives keepAlives; // null unless the client has asked for them
 
     RpcConnection(Client client, JsonRpc rpc, RequestFlow<Frame> flow) {
         this.client = client;
@@ -94,8 +95,19 @@ final class RpcConnection implements FrameService<Frame>, JsonRpc.Outgoing {
                             long bytes = AnswerWriter.write(
                                     channel, regions, (allocator, size) -> AnswerWriter.Frame.before(frame.get()));
                             client.written(bytes);
+                            if (keepAlives != null) {
+                                keepAlives.answered();
+                            }
                             return bytes;
                         }));
+    }
+
+    @Override
+    public void keepAlive() {
+        if (keepAlives == null && client.isOpen()) {
+            keepAlives = new KeepAlives(client.channel(), flow::hasRequests);
+            keepAlives.start();
+        }
     }
 
     @Override

@@ -10,7 +10,6 @@ import io.minikafka.common.rpc.JsonObject;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.EventLoop;
 import java.net.InetSocketAddress;
-import java.security.cert.CertificateException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -95,12 +94,7 @@ final class Connections {
         if (known != null && isUsable(known)) {
             return known;
         }
-        CompletableFuture<Connection> opened = open(address).handle((connection, failure) -> {
-            if (failure != null) {
-                throw finalIfUntrusted(BrokerException.of(failure));
-            }
-            return connection;
-        });
+        CompletableFuture<Connection> opened = open(address);
         opened.whenComplete((connection, failure) -> {
             if (failure == null) {
                 warnings.connected(address);
@@ -130,20 +124,6 @@ final class Connections {
                 ? CompletableFuture.supplyAsync(open, ((ClientLoop) loop)::onOwnThread)
                         .thenCompose(opened -> opened)
                 : open.get();
-    }
-
-    /** A certificate that the client does not trust is no failure of the network: it will not be trusted later either. */
-    private static BrokerException finalIfUntrusted(BrokerException failure) {
-        for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
-            if (cause instanceof CertificateException) {
-                return new BrokerException(
-                        ErrorCode.SASL_AUTHENTICATION_FAILED,
-                        failure.getMessage() + "; the broker's certificate must be valid now, name its host, and be in"
-                                + " ssl.truststore.location or signed by one there",
-                        failure);
-            }
-        }
-        return failure;
     }
 
     /** Sends name and version of the client, which the broker shows to its operators. */
@@ -178,7 +158,7 @@ final class Connections {
     /** The broker reads {@code client.id} from this name, so its form is a part of the protocol. */
     private static ApiVersions.Request introduction(ClientConfig config) {
         String name = config.clientId.isEmpty() ? NAME : NAME + " (" + config.clientId + ")";
-        return new ApiVersions.Request(Optional.of(name), Optional.of(SoftwareVersion.CURRENT));
+        return new ApiVersions.Request(Optional.of(name), Optional.of(SoftwareVersion.CURRENT), /* keepAlive= */ true);
     }
 
     private static boolean isUsable(CompletableFuture<Connection> future) {

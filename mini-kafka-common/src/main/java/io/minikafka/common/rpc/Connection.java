@@ -29,6 +29,8 @@ import javax.net.ssl.SSLException;
 /**
  * A client's connection to a broker. Any number of calls may be in flight; an id connects each with its answer.
  *
+ * <p>A dead connection closes itself within seconds: see {@link TcpKeepAlive} and {@link Liveness}.
+ *
  * <p>Threads: the channel's event loop owns everything. Any thread may use {@link #call}; futures complete on the event
  * loop. Calls made on the event loop are sent in their order.
  */
@@ -40,24 +42,47 @@ public final class Connection implements AutoCloseable {
      */
     public static final int FLUSH_AFTER_BYTES = 32 << 10;
 
+    /** The notification with which a broker says that it still holds a request. */
+    public static final String KEEP_ALIVE = "keepAlive";
+
+    /** The period of {@link #KEEP_ALIVE}. */
+    public static final long KEEP_ALIVE_MS = 1000;
+
     private static final AttributeKey<ReadBuffers> BUFFERS = AttributeKey.valueOf(Connection.class, "buffers");
 
     private final Channel channel;
     private final int maxFrameBytes;
     private final Transfer transfer;
     private final PendingCalls calls;
+    private final Liveness liveness;
     private final BiConsumer<String, JsonObject> onNotification;
+    private final InetSocketAddress address;
+    private final Optional<ClientTls> tls;
+    private BrokerException refusal; // null unless TLS has ended the connection for good
     private boolean open = true;
     private volatile boolean closedByClient; // written by the callers of close
     private boolean flushDue; // a task that flushes is queued on the event loop
     private int bytesSinceFlush;
 
-    private Connection(Channel channel, int maxFrameBytes, BiConsumer<String, JsonObject> onNotification) {
+    private Connection(
+            Channel channel,
+            InetSocketAddress address,
+            Optional<ClientTls> tls,
+            int maxFrameBytes,
+            BiConsumer<String, JsonObject> onNotification) {
         this.channel = channel;
         var unused = channel.remoteAddress(); // Netty keeps it from now on; a closed socket has none
+        this.address = address;
+        this.tls = tls;
         this.maxFrameBytes = maxFrameBytes;
         this.transfer = new Transfer(channel, channel.attr(BUFFERS).get());
         this.calls = new PendingCalls(channel, transfer);
+        this.liveness = new Liveness(
+                channel.eventLoop(),
+                transfer::bytesRead,
+                calls::hasCalls,
+                () -> Probe.start(channel.eventLoop(), address, tls),
+                this::dead);
         this.onNotification = onNotification;
     }
 
@@ -85,6 +110,17 @@ public final class Connection implements AutoCloseable {
             int maxFrameBytes,
             Optional<ClientTls> tls,
             BiConsumer<String, JsonObject> onNotification) {
+        return open(loop, address, timeout, timeout, maxFrameBytes, tls, onNotification);
+    }
+
+    static CompletableFuture<Connection> open(
+            EventLoop loop,
+            InetSocketAddress address,
+            Duration timeout,
+            Duration handshakeTimeout,
+            int maxFrameBytes,
+            Optional<ClientTls> tls,
+            BiConsumer<String, JsonObject> onNotification) {
         CompletableFuture<Connection> result = new CompletableFuture<>();
         Bootstrap bootstrap = new Bootstrap()
                 .group(loop)
@@ -98,21 +134,25 @@ public final class Connection implements AutoCloseable {
                         channel.attr(BUFFERS).set(buffers);
                         if (tls.isPresent()) {
                             buffers.copyFrames();
-                            channel.pipeline().addLast(tls.get().handler(channel, address, timeout));
+                            channel.pipeline().addLast(tls.get().handler(channel, address, handshakeTimeout));
                         }
                         channel.pipeline().addLast(new FrameDecoder(maxFrameBytes, maxFrameBytes).readingWith(buffers));
                     }
                 });
         Consumer<ChannelFuture> onDone = connected -> {
+            if (!connected.isSuccess()) {
+                result.completeExceptionally(unreachable(address, connected.cause()));
+                return;
+            }
             Channel channel = connected.channel();
-            Future<?> usable = connected.isSuccess() && tls.isPresent()
-                    ? channel.pipeline().get(SslHandler.class).handshakeFuture()
-                    : connected;
-            Connection connection = new Connection(channel, maxFrameBytes, onNotification);
+            Future<?> usable =
+                    tls.isPresent() ? channel.pipeline().get(SslHandler.class).handshakeFuture() : connected;
+            Connection connection = new Connection(channel, address, tls, maxFrameBytes, onNotification);
             channel.pipeline().addLast(connection.new Inbound());
             usable.addListener(done -> {
                 if (!done.isSuccess()) {
-                    result.completeExceptionally(unreachable(address, done.cause()));
+                    result.completeExceptionally(
+                            connection.refusalOf(done.cause()).orElseGet(() -> unreachable(address, done.cause())));
                 } else if (!result.complete(connection)) {
                     channel.close();
                 }
@@ -205,7 +245,7 @@ public final class Connection implements AutoCloseable {
         assert channel.eventLoop().inEventLoop();
         if (!open) {
             attachment.release();
-            call.fail(lost("closed"));
+            call.fail(refusal != null ? refusal : lost("closed"));
             return;
         }
         long id = calls.nextId();
@@ -223,6 +263,7 @@ public final class Connection implements AutoCloseable {
         }
         bytesSinceFlush += attachment.readableBytes();
         calls.add(id, call);
+        liveness.watch();
         if (head.isWritable(attachment.readableBytes())) { // one buffer costs less than two
             head.writeBytes(attachment, attachment.readerIndex(), attachment.readableBytes());
             attachment.release();
@@ -253,9 +294,19 @@ public final class Connection implements AutoCloseable {
         transfer.checkUnsent();
     }
 
+    private Optional<BrokerException> refusalOf(Throwable failure) {
+        return tls.flatMap(used -> used.refusal(address, failure));
+    }
+
+    private void dead() {
+        failAll(lost("nothing arrives on it any more; a firewall or the network may have dropped it"));
+        PendingCalls.closeNow(channel);
+    }
+
     private void failAll(BrokerException cause) {
         assert channel.eventLoop().inEventLoop();
         open = false;
+        liveness.stop();
         calls.failAll(cause);
     }
 
@@ -278,7 +329,11 @@ public final class Connection implements AutoCloseable {
             try (frame) {
                 RpcReply reply = RpcReply.read(frame);
                 if (reply.isNotification()) {
-                    onNotification.accept(reply.method(), reply.params());
+                    if (reply.method().equals(KEEP_ALIVE)) {
+                        liveness.enable();
+                    } else {
+                        onNotification.accept(reply.method(), reply.params());
+                    }
                     return;
                 }
                 if (reply.id().isPresent()) {
@@ -302,7 +357,12 @@ public final class Connection implements AutoCloseable {
 
         @Override
         public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) {
-            failAll(new BrokerException(ErrorCode.NETWORK_EXCEPTION, ended(String.valueOf(cause.getMessage())), cause));
+            refusalOf(cause).ifPresent(found -> refusal = found); // TLS 1.3 refuses a certificate after the handshake
+            failAll(
+                    refusal != null
+                            ? refusal
+                            : new BrokerException(
+                                    ErrorCode.NETWORK_EXCEPTION, ended(String.valueOf(cause.getMessage())), cause));
             ctx.close();
         }
     }

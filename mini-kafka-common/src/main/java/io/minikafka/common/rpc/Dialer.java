@@ -25,17 +25,21 @@ final class Dialer {
 
     /** The first attempt creates its channel on the calling thread, before the name is looked up. */
     void connect(InetSocketAddress host) {
-        ChannelFuture first = bootstrap
-                .option(ChannelOption.TCP_NODELAY, true)
-                .option(ChannelOption.SO_KEEPALIVE, true)
-                .connect(host);
+        ChannelFuture first = bootstrap.option(ChannelOption.TCP_NODELAY, true).connect(host);
         first.addListener(done -> {
             if (done.cause() instanceof SocketException && host.isUnresolved()) {
                 tryOthers(host, first);
             } else {
-                onDone.accept(first);
+                finish(first);
             }
         });
+    }
+
+    private void finish(ChannelFuture attempt) {
+        if (attempt.isSuccess()) {
+            TcpKeepAlive.OUTGOING.enable(attempt.channel());
+        }
+        onDone.accept(attempt);
     }
 
     private void tryOthers(InetSocketAddress host, ChannelFuture first) {
@@ -63,7 +67,7 @@ final class Dialer {
         ChannelFuture attempt = bootstrap.connect(addresses.next());
         attempt.addListener(done -> {
             if (done.isSuccess()) {
-                onDone.accept(attempt);
+                finish(attempt);
             } else {
                 tryNext(addresses, first);
             }

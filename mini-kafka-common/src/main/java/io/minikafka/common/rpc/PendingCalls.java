@@ -37,6 +37,10 @@ final class PendingCalls {
         onSilence = listener;
     }
 
+    boolean hasCalls() {
+        return !byId.isEmpty();
+    }
+
     long nextId() {
         return ++lastId;
     }
@@ -114,8 +118,13 @@ final class PendingCalls {
                     ErrorCode.REQUEST_TIMED_OUT,
                     call.request.methodName() + " was not answered by " + channel.remoteAddress() + " within "
                             + TimeUnit.NANOSECONDS.toMillis(waitedNanos) + " ms"));
-            channel.close();
+            closeNow(channel);
         }
+    }
+
+    /** Bypasses TLS, which would keep a dead connection open while it waits for its last message to leave. */
+    static void closeNow(Channel channel) {
+        channel.unsafe().close(channel.voidPromise());
     }
 
     /**

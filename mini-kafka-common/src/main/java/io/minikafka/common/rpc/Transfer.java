@@ -21,6 +21,10 @@ final class Transfer {
         this.buffers = buffers;
     }
 
+    long bytesRead() {
+        return buffers.bytesRead();
+    }
+
     void frameArrived() {
         frameArrived = true;
     }
