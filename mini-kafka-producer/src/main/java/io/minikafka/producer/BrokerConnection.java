@@ -14,6 +14,9 @@ import java.util.function.LongSupplier;
  * <p>Threads: the event loop.
  */
 final class BrokerConnection {
+    /** If requests take this long, the number in flight limits the throughput, and the CPU does not. */
+    private static final long SLOW_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
+
     private final int brokerId;
     private final ClusterClient cluster;
     private final RetryState retry;
@@ -29,7 +32,7 @@ final class BrokerConnection {
      * Whether to wait until half of the requests are answered. This begins when the limit is reached with a small request.
      * If each answer made room for one request, client and broker would read and write each request by itself. Together
      * with fewer flushes and wake-ups this reduced the CPU time of a record with batch.size=0 from 27 to 17 µs, broker and
-     * client together. Large requests do not need it.
+     * client together. Large requests do not need it, and it would delay slow ones.
      */
     private boolean saturated;
 
@@ -83,9 +86,9 @@ final class BrokerConnection {
         saturated = inFlight >= maxInFlight && bytes < Connection.FLUSH_AFTER_BYTES;
     }
 
-    void requestCompleted() {
+    void requestCompleted(long latencyNanos) {
         inFlight--;
-        saturated &= inFlight > maxInFlight / 2;
+        saturated &= inFlight > maxInFlight / 2 && latencyNanos < SLOW_NANOS;
     }
 
     private void connected(Connection made, Throwable failure) {

@@ -220,8 +220,9 @@ final class Sender {
         long sentNanos = accumulator.nowNanos();
         broker.requestSent(call.bytes());
         call.send(config.acks, config.client.requestTimeout, completed -> {
-            broker.requestCompleted();
-            metrics.completed(completed, accumulator.nowNanos() - sentNanos);
+            long latencyNanos = accumulator.nowNanos() - sentNanos;
+            broker.requestCompleted(latencyNanos);
+            metrics.completed(completed, latencyNanos);
             handleResponse(completed);
             accumulator.wakeSender();
         });

@@ -10,6 +10,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class BrokerConnectionTest {
     private static final int SMALL = 100;
     private static final int LARGE = 100_000;
+    private static final long NEAR_NANOS = 100_000;
+    private static final long DISTANT_NANOS = 80_000_000;
 
     private static BrokerConnection connectionWith(int maxInFlight) {
         return new BrokerConnection(
@@ -27,7 +29,7 @@ final class BrokerConnectionTest {
 
         for (int inFlight = maxInFlight; inFlight > refilledAt; inFlight--) {
             assertThat(connection.canSendMore()).as("with " + inFlight).isFalse();
-            connection.requestCompleted();
+            connection.requestCompleted(NEAR_NANOS);
         }
 
         assertThat(connection.canSendMore()).isTrue();
@@ -43,9 +45,25 @@ final class BrokerConnectionTest {
         }
         assertThat(connection.canSendMore()).isFalse();
 
-        connection.requestCompleted();
+        connection.requestCompleted(NEAR_NANOS);
 
         assertThat(connection.canSendMore()).isTrue();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2, 5, 100})
+    void overALongRoundTripEachAnswerMakesRoomForASmallOne(int maxInFlight) {
+        BrokerConnection connection = connectionWith(maxInFlight);
+        for (int i = 0; i < maxInFlight; i++) {
+            connection.requestSent(SMALL);
+        }
+
+        for (int i = 0; i < 3 * maxInFlight; i++) {
+            assertThat(connection.canSendMore()).isFalse();
+            connection.requestCompleted(DISTANT_NANOS);
+            assertThat(connection.canSendMore()).isTrue();
+            connection.requestSent(SMALL);
+        }
     }
 
     @Test
@@ -57,7 +75,7 @@ final class BrokerConnectionTest {
                 connection.requestSent(SMALL);
             }
             for (int over = 0; over < 4; over++) {
-                connection.requestCompleted();
+                connection.requestCompleted(NEAR_NANOS);
                 assertThat(connection.canSendMore()).isTrue();
             }
         }
