@@ -63,6 +63,7 @@ public final class CommonOptions {
     private CommandSpec command;
 
     private Contexts.Context context; // null until a client needs it
+    private String preferred; // of the bootstrap addresses; null until one was reached
     private ConfigFile config; // null until a client needs it
     private Map<String, String> login; // null until a client needs it
 
@@ -104,6 +105,19 @@ public final class CommonOptions {
         return context().bootstrap();
     }
 
+    /** The same addresses, beginning with the one that was reached last, so that a silent one delays the command only once. */
+    String bootstrapByPreference() {
+        List<String> addresses = new ArrayList<>(Reach.addresses(bootstrap()));
+        if (addresses.remove(preferred)) {
+            addresses.add(0, preferred);
+        }
+        return String.join(",", addresses);
+    }
+
+    void prefer(String address) {
+        preferred = address;
+    }
+
     /** The options that chose the cluster and the login, for a suggested command. Each begins with a blank. */
     public String connectionArguments() {
         return argument("--bootstrap-server", address)
@@ -129,7 +143,7 @@ public final class CommonOptions {
         settings.put("client.id", "mini-kafka-cli");
         settings.put("metric.reporters", ""); // starting JMX would delay every command
         settings.putAll(configFile == null ? login() : config().settings());
-        settings.put("bootstrap.servers", bootstrap());
+        settings.put("bootstrap.servers", bootstrapByPreference());
         return settings;
     }
 

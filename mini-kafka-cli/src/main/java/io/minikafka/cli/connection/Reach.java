@@ -5,11 +5,8 @@ import io.minikafka.cli.failure.ExitCode;
 import io.minikafka.common.client.ClientConfig;
 import java.io.IOException;
 import java.net.ConnectException;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.Socket;
 import java.net.SocketTimeoutException;
-import java.net.UnknownHostException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -20,23 +17,49 @@ import java.util.regex.Pattern;
  */
 public final class Reach {
     private static final int MAX_PORT = 65_535;
+    private static final long SHORT_TIMEOUT_MS = 2000;
     private static final Pattern COMMA = Pattern.compile(",");
 
     private Reach() {}
 
     /**
-     * Returns the first address that accepts a connection.
+     * Returns the first address at which a broker answers, or else one that accepts a connection.
      *
      * @throws CliException if there is none, with the reason for each address
      */
     public static InetSocketAddress require(CommonOptions options) {
+        return require(options, options.timeoutMs(), false).address();
+    }
+
+    /**
+     * For one of the brokers of a cluster, which a command can do without.
+     *
+     * @throws CliException if it does not answer within 2 s
+     */
+    public static void requireAnswer(CommonOptions options) {
+        if (require(options, Math.min(options.timeoutMs(), SHORT_TIMEOUT_MS), true)
+                        .result()
+                != FirstAnswer.Result.ANSWERED) {
+            throw new CliException(
+                    ExitCode.UNREACHABLE, "no broker at " + options.bootstrap() + ": it does not answer", "");
+        }
+    }
+
+    private static FirstAnswer.Attempt require(CommonOptions options, long timeoutMs, boolean asksAlways) {
+        List<String> addresses = addresses(options.bootstrapByPreference());
+        List<InetSocketAddress> hosts =
+                addresses.stream().map(Reach::unresolved).toList();
+        List<FirstAnswer.Attempt> attempts =
+                new FirstAnswer((int) Math.min(timeoutMs, Integer.MAX_VALUE), asksAlways).among(hosts);
+        FirstAnswer.Attempt best = FirstAnswer.best(attempts);
+        if (best.result() != FirstAnswer.Result.FAILED) {
+            options.prefer(addresses.get(hosts.indexOf(best.host())));
+            return best;
+        }
         List<String> failures = new ArrayList<>();
-        for (String address : addresses(options.bootstrap())) {
-            try {
-                return connect(address, (int) Math.min(options.timeoutMs(), Integer.MAX_VALUE));
-            } catch (IOException e) {
-                failures.add("no broker at " + address + ": " + reason(e));
-            }
+        for (int i = 0; i < attempts.size(); i++) {
+            failures.add("no broker at " + addresses.get(i) + ": "
+                    + reason(attempts.get(i).failure()));
         }
         throw new CliException(
                 ExitCode.UNREACHABLE,
@@ -72,24 +95,6 @@ public final class Reach {
                     "--bootstrap-server is '" + text + "', which is not HOST:PORT", "for example 127.0.0.1:9092");
         }
         return InetSocketAddress.createUnresolved(host, Integer.parseInt(port));
-    }
-
-    private static InetSocketAddress connect(String text, int timeoutMs) throws IOException {
-        InetSocketAddress address = address(text);
-        if (address.isUnresolved()) {
-            throw new UnknownHostException("unknown host " + address.getHostString());
-        }
-        List<IOException> failures = new ArrayList<>();
-        for (InetAddress each : InetAddress.getAllByName(address.getHostString())) {
-            InetSocketAddress tried = new InetSocketAddress(each, address.getPort());
-            try (Socket socket = new Socket()) {
-                socket.connect(tried, timeoutMs);
-                return tried;
-            } catch (IOException e) {
-                failures.add(e);
-            }
-        }
-        throw failures.get(0);
     }
 
     private static String reason(IOException failure) {

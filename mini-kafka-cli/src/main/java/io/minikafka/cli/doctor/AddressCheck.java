@@ -1,6 +1,7 @@
 package io.minikafka.cli.doctor;
 
 import io.minikafka.cli.connection.CommonOptions;
+import io.minikafka.cli.connection.Reach;
 import io.minikafka.cli.connection.Session;
 import io.minikafka.cli.failure.CliException;
 import io.minikafka.common.api.ApiVersions;
@@ -26,15 +27,15 @@ final class AddressCheck {
 
     List<Finding> findings(String clusterId) {
         List<Metadata.Broker> brokers = session.call(new Metadata.Request(Optional.of(List.of()), false)).brokers;
-        String todo = brokers.size() == 1 ? ADVICE : "start it if it does not run; else " + ADVICE;
         return brokers.stream()
-                .map(broker -> finding(address(broker), clusterId, todo))
+                .map(broker -> finding(address(broker), clusterId, brokers.size() > 1))
                 .toList();
     }
 
-    private Finding finding(String address, String clusterId, String todo) {
+    private Finding finding(String address, String clusterId, boolean hasOthers) {
+        String todo = hasOthers ? "start it if it does not run; else " + ADVICE : ADVICE;
         String told = "the broker tells clients to connect to " + address;
-        try (Session named = new Session(common.at(address))) {
+        try (Session named = open(common.at(address), hasOthers)) {
             String found = named.call(new ApiVersions.Request(Optional.empty(), Optional.empty())).clusterId;
             return found.equals(clusterId)
                     ? Finding.ok("address", told + ", where they reach it")
@@ -42,6 +43,14 @@ final class AddressCheck {
         } catch (CliException e) {
             return Finding.fail("address", told + ", where they do not reach it: " + e.getMessage(), todo);
         }
+    }
+
+    /** A silent broker of a cluster must not hold up the checks of the others. */
+    private static Session open(CommonOptions broker, boolean hasOthers) {
+        if (hasOthers) {
+            Reach.requireAnswer(broker);
+        }
+        return new Session(broker);
     }
 
     private static String address(Metadata.Broker broker) {

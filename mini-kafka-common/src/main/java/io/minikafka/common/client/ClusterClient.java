@@ -23,8 +23,11 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.function.ToLongFunction;
 
 /**
  * Connects a client with the cluster: bootstrap, metadata, a connection to each broker, and the coordinators of groups and transactions.
@@ -39,6 +42,9 @@ public final class ClusterClient implements AutoCloseable {
     /** As {@link #CONNECTION_PATIENCE_MS}, for an answer. */
     private static final long ANSWER_PATIENCE_MS = 1000;
 
+    /** When a broker is silent for so long, the others take turns in being asked about it: one of them may be cut off. */
+    private static final long STALE_NANOS = TimeUnit.SECONDS.toNanos(2);
+
     private static final Set<ErrorCode> COORDINATOR_MOVED = Set.of(
             ErrorCode.NETWORK_EXCEPTION,
             ErrorCode.REQUEST_TIMED_OUT,
@@ -48,6 +54,7 @@ public final class ClusterClient implements AutoCloseable {
     private final ClientConfig config;
     private final EventLoop loop;
     private final Connections connections;
+    private final Informant informant;
     private final Map<CoordinatorKey, InetSocketAddress> coordinators = new HashMap<>();
     private final ClusterListeners listeners = new ClusterListeners();
     private final ReplacedBrokers replaced = new ReplacedBrokers();
@@ -60,6 +67,7 @@ public final class ClusterClient implements AutoCloseable {
         this.config = config;
         this.loop = loop;
         this.connections = new Connections(config, loop, onNotification, this::silent);
+        this.informant = new Informant(connections::doubt);
     }
 
     /** Registers those plugins that are a {@link io.minikafka.common.ClusterResourceListener}. Call it before the first refresh. */
@@ -75,13 +83,13 @@ public final class ClusterClient implements AutoCloseable {
     /** Requests the metadata of some topics. Their errors are in the result; other topics do not change. */
     public CompletableFuture<Cluster> refresh(Collection<String> topics, boolean autoCreate) {
         Metadata.Request request = new Metadata.Request(Optional.of(List.copyOf(topics)), autoCreate, true);
-        return onLoop(() -> ask(request).thenApply(result -> learn(cluster.with(result))));
+        return onLoop(() -> ask(request).thenApply(result -> learn(result, cluster.with(result))));
     }
 
     /** Requests the metadata of all topics. Removes deleted ones. */
     public CompletableFuture<Cluster> refreshAll() {
         Metadata.Request request = new Metadata.Request(Optional.empty(), false, true);
-        return onLoop(() -> ask(request).thenApply(result -> learn(cluster.withAll(result))));
+        return onLoop(() -> ask(request).thenApply(result -> learn(result, cluster.withAll(result))));
     }
 
     /**
@@ -94,7 +102,7 @@ public final class ClusterClient implements AutoCloseable {
         Cluster known = cluster;
         failure.currentLeader().ifPresent(leader -> learn(known.with(partition, leader)));
         if (cluster == known) {
-            known.leaderAddress(partition).ifPresent(connections::doubt);
+            known.leaderAddress(partition).ifPresent(this::doubtWithInformant);
         }
         return cluster != known;
     }
@@ -120,18 +128,18 @@ public final class ClusterClient implements AutoCloseable {
                         ErrorCode.LEADER_NOT_AVAILABLE, "broker " + brokerId + " is not in the metadata"))));
     }
 
-    /** A connection to any broker: the first one that can be reached. */
+    /** A connection to any broker: the first one that answers. */
     public CompletableFuture<Connection> any() {
-        return onLoop(() -> cluster.addresses().isEmpty() && config.bootstrapServers.size() > 1
-                ? Race.run(loop, candidates(), this::answering, address -> CONNECTION_PATIENCE_MS)
-                : firstOf(candidates()));
+        return onLoop(() -> firstOf(candidates()));
     }
 
-    /** A broker whose disk hangs closes the connections that it has accepted. Only the metadata of the others would show that. */
+    /** A frozen broker accepts connections, and one whose disk hangs closes those that it has accepted. */
     private CompletableFuture<Connection> answering(InetSocketAddress address) {
         ApiVersions.Request probe = new ApiVersions.Request(Optional.empty(), Optional.empty());
         return toCandidate(address)
-                .thenCompose(connection -> call(connection, probe).thenApply(answer -> connection))
+                .thenCompose(connection -> connection.hasAnswered()
+                        ? CompletableFuture.completedFuture(connection)
+                        : call(connection, probe).thenApply(answer -> connection))
                 .whenComplete((connection, failure) -> {
                     if (failure != null) {
                         connections.doubt(address);
@@ -139,7 +147,7 @@ public final class ClusterClient implements AutoCloseable {
                 });
     }
 
-    /** A connection to the first of the configured addresses that can be reached. */
+    /** A connection to the first of the configured addresses that answers. */
     public CompletableFuture<Connection> bootstrap() {
         return onLoop(() -> firstOf(config.bootstrapServers));
     }
@@ -177,7 +185,7 @@ public final class ClusterClient implements AutoCloseable {
         assert loop.inEventLoop();
         boolean moved = COORDINATOR_MOVED.contains(code);
         if (moved) {
-            coordinators.values().forEach(connections::doubt);
+            coordinators.values().forEach(this::doubtWithInformant);
             coordinators.clear();
         }
         return moved;
@@ -213,7 +221,7 @@ public final class ClusterClient implements AutoCloseable {
     private CompletableFuture<Connection> advertised(InetSocketAddress address) {
         String clusterId = cluster.clusterId();
         CompletableFuture<Connection> connection = toCandidate(address);
-        if ((connection.isDone() && !connection.isCompletedExceptionally()) || isTrusted(address)) {
+        if (connection.isDone() && !connection.isCompletedExceptionally()) {
             return connection;
         }
         CompletableFuture<Connection> result = new CompletableFuture<>();
@@ -224,6 +232,7 @@ public final class ClusterClient implements AutoCloseable {
                 askAgain(clusterId, BrokerException.of(thrown))
                         .whenComplete((none, cause) -> result.completeExceptionally(cause));
             } else {
+                doubtWithInformant(address);
                 result.completeExceptionally(BrokerException.of(thrown));
             }
         });
@@ -267,31 +276,68 @@ public final class ClusterClient implements AutoCloseable {
     }
 
     private CompletableFuture<Connection> firstOf(List<InetSocketAddress> addresses) {
-        return Race.run(loop, addresses, this::toCandidate, address -> CONNECTION_PATIENCE_MS);
+        return addresses.size() == 1
+                ? toCandidate(addresses.get(0))
+                : race(addresses, this::answering, address -> CONNECTION_PATIENCE_MS)
+                        .thenApply(Map.Entry::getValue);
     }
 
     private <R> CompletableFuture<R> ask(RpcCall<R> request, List<InetSocketAddress> addresses) {
+        return race(
+                        addresses,
+                        address -> toCandidate(address).thenCompose(connection -> call(connection, request)),
+                        address -> connections.answers(address) ? ANSWER_PATIENCE_MS : CONNECTION_PATIENCE_MS)
+                .thenApply(winner -> {
+                    informant.answered(winner.getKey());
+                    return winner.getValue();
+                });
+    }
+
+    /** As {@link Race#run}, with the address of the winner. Those that it has overtaken are asked last from now on. */
+    private <T> CompletableFuture<Map.Entry<InetSocketAddress, T>> race(
+            List<InetSocketAddress> addresses,
+            Function<InetSocketAddress, CompletableFuture<T>> attempt,
+            ToLongFunction<InetSocketAddress> patienceMs) {
         return Race.run(
-                loop,
-                addresses,
-                address -> toCandidate(address).thenCompose(connection -> call(connection, request)),
-                address -> connections.isOpen(address) ? ANSWER_PATIENCE_MS : CONNECTION_PATIENCE_MS);
+                        loop,
+                        addresses,
+                        address -> attempt.apply(address).thenApply(value -> Map.entry(address, value)),
+                        patienceMs)
+                .thenApply(winner -> {
+                    addresses.subList(0, addresses.indexOf(winner.getKey())).forEach(connections::doubt);
+                    return winner;
+                });
+    }
+
+    /** A leader or coordinator has failed. It may have a successor of which the informant does not know. */
+    private void doubtWithInformant(InetSocketAddress failed) {
+        informant.doubt();
+        connections.doubt(failed);
+    }
+
+    private Cluster learn(Metadata.Result told, Cluster newer) {
+        informant.told(told);
+        return learn(newer);
     }
 
     private Cluster learn(Cluster newer) {
         replaced.add(newer.replacedSince(cluster));
+        coordinators
+                .values()
+                .removeIf(address -> cluster.addresses().contains(address)
+                        && !newer.addresses().contains(address));
         listeners.update(newer.clusterId());
         cluster = newer;
         return newer;
     }
 
-    /** A broker does not answer a call. It may be frozen, so others are asked whether they have replaced it. */
-    private void silent(InetSocketAddress address, Connection connection, long waitedNanos) {
+    /** A broker does not answer. It may be frozen, so others are asked whether they have replaced it. */
+    private void silent(InetSocketAddress address, Runnable close, long waitedNanos) {
         long sentNanos = System.nanoTime() - waitedNanos;
         connections.doubt(address);
         List<InetSocketAddress> others = candidates();
         others.remove(address);
-        if (replaced.closeIfSince(sentNanos, address, connection)
+        if (replaced.closeIfSince(sentNanos, address, close)
                 || cluster.addresses().size() == 1
                 || others.isEmpty()
                 || !questioned.add(address)) {
@@ -302,7 +348,9 @@ public final class ClusterClient implements AutoCloseable {
             questioned.remove(address);
             if (failure == null) {
                 learn(cluster.with(result));
-                replaced.closeIfSince(sentNanos, address, connection);
+                if (!replaced.closeIfSince(sentNanos, address, close) && waitedNanos >= STALE_NANOS) {
+                    doubtWithInformant(address);
+                }
             }
         });
     }

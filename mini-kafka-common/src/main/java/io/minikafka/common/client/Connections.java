@@ -9,6 +9,7 @@ import io.minikafka.common.rpc.Connection;
 import io.minikafka.common.rpc.JsonObject;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.EventLoop;
+import io.netty.util.concurrent.Future;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -18,6 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 
@@ -27,6 +29,7 @@ import java.util.function.Supplier;
  */
 final class Connections {
     private static final String NAME = "mini-kafka-java";
+    private static final long SILENCE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private final ClientConfig config;
     private final ApiVersions.Request introduction;
@@ -38,9 +41,9 @@ final class Connections {
     private final Map<InetSocketAddress, CompletableFuture<Connection>> byAddress = new HashMap<>();
     private final Set<InetSocketAddress> doubted = new LinkedHashSet<>(); // the last one that failed is at the end
 
-    /** Hears that a call has no answer, as {@link Connection#onSilence}. */
+    /** Hears that a call has no answer, as {@link Connection#onSilence}, or an attempt to connect. {@code close} ends either. */
     interface SilenceListener {
-        void onSilence(InetSocketAddress address, Connection connection, long waitedNanos);
+        void onSilence(InetSocketAddress address, Runnable close, long waitedNanos);
     }
 
     Connections(
@@ -70,9 +73,13 @@ final class Connections {
         return ordered;
     }
 
-    boolean isOpen(InetSocketAddress address) {
+    /** Whether there is a connection on which the broker has answered. */
+    boolean answers(InetSocketAddress address) {
         CompletableFuture<Connection> known = byAddress.get(address);
-        return known != null && known.isDone() && isUsable(known);
+        return known != null
+                && known.isDone()
+                && isUsable(known)
+                && known.join().hasAnswered();
     }
 
     /** Connects to a configured address, whichever cluster is there. */
@@ -94,11 +101,11 @@ final class Connections {
         if (known != null && isUsable(known)) {
             return known;
         }
-        CompletableFuture<Connection> opened = open(address);
+        CompletableFuture<Connection> opened = watched(address);
         opened.whenComplete((connection, failure) -> {
             if (failure == null) {
                 warnings.connected(address);
-                connection.onSilence(waitedNanos -> onSilence.onSilence(address, connection, waitedNanos));
+                connection.onSilence(waitedNanos -> onSilence.onSilence(address, connection::close, waitedNanos));
             } else if (!loop.isShuttingDown()) {
                 BrokerException cause = BrokerException.of(failure);
                 if (cause.retriable()) {
@@ -114,6 +121,30 @@ final class Connections {
                 : loggedIn.thenApply(this::introduced);
         byAddress.put(address, made);
         return made;
+    }
+
+    /** Opens a connection, and tells the listener each second that it is not open yet. */
+    private CompletableFuture<Connection> watched(InetSocketAddress address) {
+        CompletableFuture<Connection> opened = new CompletableFuture<>();
+        Runnable giveUp = () -> opened.completeExceptionally(new BrokerException(
+                ErrorCode.NETWORK_EXCEPTION,
+                "no connection to " + address.getHostString() + ":" + address.getPort()
+                        + ": it does not answer, and the cluster has replaced it"));
+        long startNanos = System.nanoTime();
+        Future<?> timer = loop.scheduleWithFixedDelay(
+                () -> onSilence.onSilence(address, giveUp, System.nanoTime() - startNanos),
+                SILENCE_NANOS,
+                SILENCE_NANOS,
+                TimeUnit.NANOSECONDS);
+        opened.whenComplete((connection, failure) -> timer.cancel(false));
+        open(address).whenComplete((connection, failure) -> {
+            if (failure != null) {
+                opened.completeExceptionally(failure);
+            } else if (!opened.complete(connection)) {
+                connection.close();
+            }
+        });
+        return opened;
     }
 
     /** Creating a socket and a TLS engine takes too long for an application's thread that runs the loop. */

@@ -1,6 +1,7 @@
 package io.minikafka.common.client;
 
 import io.minikafka.common.error.BrokerException;
+import io.minikafka.common.error.ErrorCode;
 import io.netty.channel.EventLoop;
 import io.netty.util.concurrent.Future;
 import java.net.InetSocketAddress;
@@ -16,13 +17,17 @@ import java.util.function.ToLongFunction;
  * Tries several brokers until one succeeds. The next one is tried when one has failed or takes long; the earlier ones go on.
  * On the event loop.
  */
-final class Race<T> {
+public final class Race<T> {
+    /** Once a broker has answered with an error and all are tried, the silent ones have so much time to know better. */
+    private static final long LAST_CHANCE_MS = 700;
+
     private final EventLoop loop;
     private final Queue<InetSocketAddress> untried;
     private final Function<InetSocketAddress, CompletableFuture<T>> attempt;
     private final ToLongFunction<InetSocketAddress> patienceMs;
     private final CompletableFuture<T> result = new CompletableFuture<>();
     private int running;
+    private boolean refused; // whether a broker has answered with an error
     private BrokerException told; // the failure of all, once one has failed
 
     private Race(
@@ -42,7 +47,7 @@ final class Race<T> {
      *
      * @param patienceMs after this time without a result, the next address is tried
      */
-    static <T> CompletableFuture<T> run(
+    public static <T> CompletableFuture<T> run(
             EventLoop loop,
             Collection<InetSocketAddress> addresses,
             Function<InetSocketAddress, CompletableFuture<T>> attempt,
@@ -61,6 +66,9 @@ final class Race<T> {
         Future<?> next = untried.isEmpty()
                 ? null
                 : loop.schedule(this::tryNext, patienceMs.applyAsLong(address), TimeUnit.MILLISECONDS);
+        if (refused && untried.isEmpty()) {
+            giveLastChance();
+        }
         attempt.apply(address).whenComplete((value, thrown) -> {
             running--;
             if (next != null) {
@@ -75,13 +83,26 @@ final class Race<T> {
     }
 
     private void failed(BrokerException failure) {
+        boolean isRefusal =
+                failure.code() != ErrorCode.NETWORK_EXCEPTION && failure.code() != ErrorCode.REQUEST_TIMED_OUT;
         if (told == null || (told.retriable() && !failure.retriable())) {
             told = failure;
         }
+        refused |= isRefusal;
         if (running == 0 && untried.isEmpty()) {
             result.completeExceptionally(told);
-        } else {
+        } else if (!untried.isEmpty()) {
             tryNext();
+        } else if (refused) {
+            giveLastChance();
+        }
+    }
+
+    private void giveLastChance() {
+        if (!result.isDone() && !loop.isShuttingDown()) {
+            Future<?> end =
+                    loop.schedule(() -> result.completeExceptionally(told), LAST_CHANCE_MS, TimeUnit.MILLISECONDS);
+            result.whenComplete((value, failure) -> end.cancel(false));
         }
     }
 }

@@ -1,6 +1,5 @@
 package io.minikafka.common.client;
 
-import io.minikafka.common.rpc.Connection;
 import java.net.InetSocketAddress;
 import java.util.Collection;
 import java.util.HashMap;
@@ -19,11 +18,11 @@ final class ReplacedBrokers {
      * Closes the connection if the broker was replaced after a call was sent. Then its calls fail, and their callers repeat them
      * elsewhere.
      */
-    boolean closeIfSince(long sentNanos, InetSocketAddress broker, Connection connection) {
+    boolean closeIfSince(long sentNanos, InetSocketAddress broker, Runnable close) {
         Long since = sinceNanos.get(broker);
         boolean isReplaced = since != null && since - sentNanos > 0;
         if (isReplaced) {
-            connection.close();
+            close.run();
         }
         return isReplaced;
     }

@@ -221,6 +221,11 @@ public final class Connection implements AutoCloseable {
         }
     }
 
+    /** Whether the broker has answered a call. The system of a frozen broker still accepts connections. On the event loop. */
+    public boolean hasAnswered() {
+        return calls.hasAnswered();
+    }
+
     public boolean isOpen() {
         return channel.isActive();
     }

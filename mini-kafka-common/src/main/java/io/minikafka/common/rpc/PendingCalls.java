@@ -41,6 +41,10 @@ final class PendingCalls {
         return !byId.isEmpty();
     }
 
+    boolean hasAnswered() {
+        return highestAnsweredId > 0;
+    }
+
     long nextId() {
         return ++lastId;
     }

@@ -68,6 +68,24 @@ final class DialerTest {
     }
 
     @Test
+    void doesNotWaitForAnAddressThatDropsPackets() throws Exception {
+        try (ServerSocket full = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+                Socket first = new Socket();
+                Socket second = new Socket();
+                ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            first.connect(full.getLocalSocketAddress());
+            second.connect(full.getLocalSocketAddress()); // Linux drops further ones, because the backlog is full
+
+            Channel channel = dial(full.getLocalSocketAddress(), server.getLocalSocketAddress())
+                    .sync()
+                    .channel();
+
+            assertThat(channel.remoteAddress()).isEqualTo(server.getLocalSocketAddress());
+            channel.close().sync();
+        }
+    }
+
+    @Test
     void failsIfNoAddressAccepts() throws Exception {
         SocketAddress closed = refusing.getLocalSocketAddress();
 
@@ -78,6 +96,7 @@ final class DialerTest {
         Bootstrap bootstrap = new Bootstrap()
                 .group(group)
                 .channel(NioSocketChannel.class)
+                .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, 0)
                 .resolver(resolvingTo(List.of(addresses)))
                 .handler(new LoggingHandler(LogLevel.TRACE));
         CompletableFuture<ChannelFuture> result = new CompletableFuture<>();

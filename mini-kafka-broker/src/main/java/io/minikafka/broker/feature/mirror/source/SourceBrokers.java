@@ -1,5 +1,6 @@
 package io.minikafka.broker.feature.mirror.source;
 
+import io.minikafka.common.client.Race;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import io.minikafka.wire.client.MetadataRequest;
@@ -9,7 +10,6 @@ import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -21,19 +21,26 @@ final class SourceBrokers {
     /** Before Kafka 2.4, the leader epochs in the metadata can be stale during a reassignment. */
     private static final int FIRST_METADATA_WITH_VALID_EPOCHS = 9;
 
+    /** How long to wait for a broker that has not answered lately, before the next one is asked too. */
+    private static final long CONNECTION_PATIENCE_MS = 500;
+
+    /** The same for the broker that has answered last. */
+    private static final long ANSWER_PATIENCE_MS = 1000;
+
+    private record Answer<T>(InetSocketAddress broker, T result) {}
+
     final SourceConfig config;
     private final EventLoop loop;
     private final Map<InetSocketAddress, SourceLink> links = new HashMap<>();
     private final Map<InetSocketAddress, SourceLink> fetchLinks = new HashMap<>();
     private final Map<Integer, InetSocketAddress> addresses = new HashMap<>();
-    private InetSocketAddress answering; // the broker that last answered
+    private InetSocketAddress answering; // the broker that last answered; null before the first
     private boolean hasLeaderEpochs;
     private boolean closed;
 
     SourceBrokers(SourceConfig config, EventLoop loop) {
         this.config = config;
         this.loop = loop;
-        this.answering = config.servers.get(0);
     }
 
     /** Whether the leader epochs of the last metadata can be used in a fetch. */
@@ -88,29 +95,21 @@ final class SourceBrokers {
         return Stream.concat(config.servers.stream(), addresses.values().stream());
     }
 
-    /** Tries one broker after the other, until one answers. Fails as the first one did. */
+    /** Tries one broker after the other, until one answers. See {@link Race}. */
     <T> CompletableFuture<T> any(Function<SourceLink, CompletableFuture<T>> call) {
         List<InetSocketAddress> order = new ArrayList<>(known().distinct().toList());
         if (order.remove(answering)) {
             order.add(0, answering);
         }
-        return first(order.iterator(), call);
-    }
-
-    private <T> CompletableFuture<T> first(
-            Iterator<InetSocketAddress> left, Function<SourceLink, CompletableFuture<T>> call) {
-        InetSocketAddress address = left.next();
-        return call.apply(link(links, address))
-                .thenApply(result -> {
-                    answering = address;
-                    return result;
-                })
-                .exceptionallyCompose(failure ->
-                        left.hasNext() && BrokerException.of(failure).retriable()
-                                ? first(left, call)
-                                        .exceptionallyCompose(later -> CompletableFuture.failedFuture(
-                                                BrokerException.of(later).retriable() ? failure : later))
-                                : CompletableFuture.failedFuture(failure));
+        return Race.run(
+                        loop,
+                        order,
+                        address -> call.apply(link(links, address)).thenApply(result -> new Answer<>(address, result)),
+                        address -> address.equals(answering) ? ANSWER_PATIENCE_MS : CONNECTION_PATIENCE_MS)
+                .thenApply(answer -> {
+                    answering = answer.broker();
+                    return answer.result();
+                });
     }
 
     <T> CompletableFuture<T> of(int broker, Function<SourceLink, CompletableFuture<T>> call) {

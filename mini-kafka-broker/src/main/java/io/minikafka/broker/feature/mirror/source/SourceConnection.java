@@ -1,6 +1,7 @@
 package io.minikafka.broker.feature.mirror.source;
 
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
+import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
@@ -8,6 +9,7 @@ import io.minikafka.common.rpc.FrameBody;
 import io.minikafka.common.rpc.HostLookup;
 import io.minikafka.common.rpc.ReadBuffers;
 import io.minikafka.common.rpc.ReceiveMemory;
+import io.minikafka.common.rpc.TcpKeepAlive;
 import io.minikafka.wire.ApiSpec;
 import io.minikafka.wire.ClientRequest;
 import io.minikafka.wire.MalformedMessageException;
@@ -37,12 +39,18 @@ final class SourceConnection extends ChannelInboundHandlerAdapter {
     /** The limit for the elements in all lists of a response: enough for about 250,000 partitions with three replicas. */
     private static final int MAX_ELEMENTS = 2_000_000;
 
+    private static final long MIN_PATIENCE_MS = 5000;
+
     private final SourceConfig config;
     private final UnaryOperator<Throwable> explain;
     private final FrameBody body = new FrameBody(this::deliver);
     private Channel channel;
     private CompletableFuture<ByteBuf> awaited = new CompletableFuture<>(); // the first one yields null on connect
     private Throwable failure;
+    private Future<?> timer; // of what is awaited
+    private long progressNanos;
+    private long lastCallMs;
+    private boolean timedOut;
     private int correlationId;
     private int maxLength;
     private int length;
@@ -88,7 +96,10 @@ final class SourceConnection extends ChannelInboundHandlerAdapter {
         connecting.addListener(done -> {
             if (!done.isSuccess()) {
                 close(done.cause());
-            } else if (config.tls.isEmpty()) {
+                return;
+            }
+            TcpKeepAlive.OUTGOING.enable(channel);
+            if (config.tls.isEmpty()) {
                 awaited.complete(null);
             } else {
                 beforeHandshake.run();
@@ -145,9 +156,36 @@ final class SourceConnection extends ChannelInboundHandlerAdapter {
     }
 
     private CompletableFuture<ByteBuf> within(EventLoop loop, long timeoutMs) {
-        Future<?> timer = loop.schedule(
-                () -> close(new TimeoutException("no answer in " + timeoutMs + " ms")), timeoutMs, MILLISECONDS);
-        return awaited.whenComplete((frame, failed) -> timer.cancel(false));
+        progressNanos = System.nanoTime();
+        long startNanos = progressNanos;
+        timer = loop.schedule(() -> checkProgress(loop, timeoutMs), timeoutMs, MILLISECONDS);
+        return awaited.whenComplete((frame, failed) -> {
+            timer.cancel(false);
+            lastCallMs = NANOSECONDS.toMillis(System.nanoTime() - startNanos);
+        });
+    }
+
+    /** A response whose bytes keep arriving is not late. */
+    private void checkProgress(EventLoop loop, long timeoutMs) {
+        long leftMs = timeoutMs - NANOSECONDS.toMillis(System.nanoTime() - progressNanos);
+        if (leftMs > 0) {
+            timer = loop.schedule(() -> checkProgress(loop, timeoutMs), leftMs, MILLISECONDS);
+        } else {
+            timedOut = true;
+            close(new TimeoutException("no answer in " + timeoutMs + " ms"));
+        }
+    }
+
+    /**
+     * After this silence a new connection is more likely to help than waiting. Kafka's protocol has no sign of life during a request,
+     * and TCP sends no keepalive probes while it repeats one.
+     */
+    long patienceMs() {
+        return Math.max(MIN_PATIENCE_MS, 2 * lastCallMs);
+    }
+
+    boolean hasTimedOut() {
+        return timedOut;
     }
 
     void close(Throwable cause) {
@@ -163,6 +201,7 @@ final class SourceConnection extends ChannelInboundHandlerAdapter {
     @Override
     public void channelRead(ChannelHandlerContext ctx, Object message) {
         ByteBuf in = (ByteBuf) message;
+        progressNanos = System.nanoTime();
         try {
             if (body.wasReadDirectly(in)) {
                 body.deliverIfWhole();
