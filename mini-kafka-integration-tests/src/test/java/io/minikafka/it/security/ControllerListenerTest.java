@@ -45,6 +45,7 @@ final class ControllerListenerTest {
             "deleteAcls",
             "reassignPartitions",
             "checkStop",
+            "describeLinks",
             "checkRemoval",
             "removeBroker");
     private static final List<String> OF_NODES = List.of(
@@ -54,6 +55,7 @@ final class ControllerListenerTest {
             "followMetadata",
             "describeRetention",
             "describeDisks",
+            "checkLink",
             "electLeaders");
 
     @TempDir

@@ -24,8 +24,8 @@ import java.util.concurrent.ConcurrentHashMap;
  * @param failedAddresses to which a connection could not be opened lately; for any thread
  */
 public record BrokerConnections(Optional<ClientTls> tls, Set<InetSocketAddress> failedAddresses) {
-    private static final ApiVersions.Request NAME =
-            new ApiVersions.Request(Optional.of(ClientName.BROKER), Optional.of(SoftwareVersion.CURRENT));
+    private static final ApiVersions.Request NAME = new ApiVersions.Request(
+            Optional.of(ClientName.BROKER), Optional.of(SoftwareVersion.CURRENT), /* keepAlive= */ true);
 
     public BrokerConnections(Optional<ClientTls> tls) {
         this(tls, ConcurrentHashMap.newKeySet());
