@@ -34,6 +34,7 @@ public final class ClusterLinks {
     private final ClusterContext context;
     private final Membership membership;
     private final QuorumMetadata metadata;
+    private final Supplier<Set<Integer>> voters;
     private final long timeoutMs;
     private final LinkReports reports;
     private final LinkChecks checks;
@@ -50,11 +51,13 @@ public final class ClusterLinks {
             ClusterContext context,
             Membership membership,
             QuorumMetadata metadata,
+            Supplier<Set<Integer>> voters,
             Peers peers,
             Supplier<String> clusterId) {
         this.context = context;
         this.membership = membership;
         this.metadata = metadata;
+        this.voters = voters;
         timeoutMs = Math.max(MIN_TIMEOUT_MS, context.config().sessionTimeout().toMillis() * 2 / 3);
         reports = new LinkReports(
                 context.brokerId(),
@@ -103,7 +106,7 @@ public final class ClusterLinks {
     }
 
     private void report(int controller, boolean isAside) {
-        boolean isBusy = context.disk().delayMs() >= timeoutMs / 2;
+        boolean isBusy = context.disk().hasBlockedLoops(Duration.ofMillis(timeoutMs / 2), Duration.ofMillis(timeoutMs));
         reports.setOwn(new LinkReport(context.brokerId(), 0, controller, isAside, isBusy, checks.broken()));
     }
 
@@ -119,7 +122,8 @@ public final class ClusterLinks {
     }
 
     private void watchLease(LinkComparison comparison) {
-        roundsWithoutLease = membership.hasLease() ? 0 : Math.min(roundsWithoutLease + 1, ROUNDS_WITHOUT_LEASE);
+        boolean mayBeReplaced = !membership.hasLease() && !comparison.isWithoutController(voters.get());
+        roundsWithoutLease = !mayBeReplaced ? 0 : Math.min(roundsWithoutLease + 1, ROUNDS_WITHOUT_LEASE);
         boolean wasCutOff = !cutOffFrom.isEmpty();
         cutOffFrom = roundsWithoutLease < ROUNDS_WITHOUT_LEASE
                 ? Set.of()

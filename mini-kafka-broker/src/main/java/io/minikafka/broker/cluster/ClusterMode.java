@@ -108,7 +108,7 @@ public final class ClusterMode implements AutoCloseable {
 
         followed = link(ownPeers());
         membership = new Membership(new Heartbeats(onFailure, onRemoved), link, context);
-        links = new ClusterLinks(context, membership, metadata, ownPeers(), folder::clusterId);
+        links = new ClusterLinks(context, membership, metadata, voter::voters, ownPeers(), folder::clusterId);
         requests =
                 new ClusterRequests(context, search::self, search::clusterId, voter, metadata, links, controller::ask);
         follower = new MetadataFollower(
@@ -237,11 +237,14 @@ public final class ClusterMode implements AutoCloseable {
     public List<String> problems() {
         if (!hasLease() && !membership.isAside()) {
             OptionalInt controller = link.controller();
+            List<Integer> unreachable = links.unreachable();
             return List.of(
                     controller.isPresent()
                             ? "the controller, broker " + controller.getAsInt() + ", does not answer"
-                            : "the cluster has no controller that this broker can reach, so its metadata cannot change; the brokers "
-                                    + links.unreachable() + " are down, or the network fails");
+                            : "the cluster has no controller that this broker can reach, so its metadata cannot change"
+                                    + (unreachable.isEmpty()
+                                            ? ""
+                                            : "; the brokers " + unreachable + " are down, or the network fails"));
         }
         return stateProblems();
     }

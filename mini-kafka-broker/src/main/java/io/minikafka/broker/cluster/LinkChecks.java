@@ -34,8 +34,8 @@ final class LinkChecks {
     /** A leader that cannot commit has to send this much in time, so that a link which is far too slow counts as broken. */
     private static final int BULK_BYTES = 512 << 10;
 
-    /** A link that has failed a large check gets large ones until it passes one, or for this long. */
-    private static final long BULK_MS = TimeUnit.MINUTES.toMillis(10);
+    /** A link gets large checks until it passes one. They must leave room for copying. */
+    private static final long BULK_INTERVAL_MS = 6_000;
 
     private static final String PADDING = padding(PACKET_BYTES);
 
@@ -50,7 +50,8 @@ final class LinkChecks {
         boolean isChecking;
         boolean needsNewConnection;
         long checkedMs = Long.MIN_VALUE / 2;
-        long bulkUntilMs = Long.MIN_VALUE;
+        boolean needsBulk;
+        boolean wasBulk; // the last check
         Optional<String> problem = Optional.empty();
     }
 
@@ -87,17 +88,20 @@ final class LinkChecks {
             if (node.id() != context.brokerId()) {
                 Link link = links.computeIfAbsent(node.id(), id -> new Link());
                 link.needsNewConnection |= failed.contains(node.address()); // an old connection may still work
-                if (waitingLeaders.contains(node.id())) {
-                    link.bulkUntilMs = nowMs + BULK_MS;
-                }
-                boolean isDue = (isUrgent && !waitingLeaders.contains(node.id()))
-                        || link.needsNewConnection
-                        || nowMs - link.checkedMs >= INTERVAL_MS;
+                link.needsBulk |= waitingLeaders.contains(node.id());
+                boolean isDue = link.needsNewConnection || nowMs - link.checkedMs >= intervalMs(link, isUrgent);
                 if (isDue && !link.isChecking) {
                     check(node.id(), link, nowMs);
                 }
             }
         }
+    }
+
+    private static long intervalMs(Link link, boolean isUrgent) {
+        if (link.wasBulk) {
+            return link.problem.isPresent() ? BULK_INTERVAL_MS : INTERVAL_MS;
+        }
+        return isUrgent ? 0 : INTERVAL_MS;
     }
 
     private void check(int id, Link link, long nowMs) {
@@ -107,7 +111,8 @@ final class LinkChecks {
         link.isChecking = true;
         link.needsNewConnection = false;
         link.checkedMs = nowMs;
-        int answerBytes = nowMs < link.bulkUntilMs ? BULK_BYTES : PACKET_BYTES;
+        link.wasBulk = link.needsBulk;
+        int answerBytes = link.wasBulk ? BULK_BYTES : PACKET_BYTES;
         CheckLink.Request request = new CheckLink.Request(clusterId.get(), reports.toSend(), PADDING, answerBytes);
         Future<?> limit =
                 context.loop().schedule(() -> peers.disconnect(id), timeout.toMillis(), TimeUnit.MILLISECONDS);
@@ -121,8 +126,8 @@ final class LinkChecks {
                     .map(BrokerException::of)
                     .filter(LinkChecks::isOfNetwork)
                     .map(cause -> isLate ? late(answerBytes) : cause.getMessage());
-            if (link.problem.isEmpty() && answerBytes == BULK_BYTES) {
-                link.bulkUntilMs = Long.MIN_VALUE;
+            if (link.problem.isEmpty() && link.wasBulk) {
+                link.needsBulk = false;
             }
         });
     }

@@ -9,6 +9,7 @@ import io.minikafka.common.api.BrokenLink;
 import io.minikafka.common.api.LinkReport;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -35,7 +36,8 @@ final class LinkComparison {
 
     /**
      * The fewest nodes without which all others reach each other: a minimum vertex cover of the broken links. Among equally few, the
-     * controller stays, and then the brokers that lead more. Empty if less than half of the brokers would be left.
+     * controller stays, and then the brokers that lead more. Empty if less than half of the brokers would be left. A node that was held up is
+     * suspected first, and then spared, because that explains its failed checks.
      */
     Set<Integer> misfits(int controller) {
         List<Link> broken = new ArrayList<>();
@@ -54,6 +56,8 @@ final class LinkComparison {
                 .collect(Collectors.groupingBy(PartitionImage::leader, Collectors.counting()));
         return covers(broken, Set.of())
                 .min(Comparator.<Set<Integer>>comparingInt(Set::size)
+                        .thenComparingLong(
+                                cover -> -cover.stream().filter(this::isBusy).count())
                         .thenComparing(cover -> cover.contains(controller))
                         .thenComparingLong(cover -> cover.stream()
                                 .mapToLong(id -> led.getOrDefault(id, 0L))
@@ -65,16 +69,20 @@ final class LinkComparison {
                                         .toArray(),
                                 (one, other) -> Arrays.compare(other, one)))
                 .filter(this::leavesHalf)
-                .orElse(Set.of());
+                .stream()
+                .flatMap(Set::stream)
+                .filter(id -> !isBusy(id))
+                .collect(Collectors.toSet());
     }
 
     /** A node that is only a standby controller needs no link to a broker. */
     private boolean counts(int id, int controller) {
         BrokerImage node = image.brokers().get(id);
-        return node != null
-                && (node.role().hasPartitions() || id == controller)
-                && runs(node)
-                && !(reports.containsKey(id) && reports.get(id).busy);
+        return node != null && (node.role().hasPartitions() || id == controller) && runs(node);
+    }
+
+    private boolean isBusy(int id) {
+        return reports.containsKey(id) && reports.get(id).busy;
     }
 
     private boolean runs(BrokerImage node) {
@@ -180,6 +188,21 @@ final class LinkComparison {
     private boolean isActive(int id) {
         BrokerImage node = image.brokers().get(id);
         return node != null && node.state() == BrokerImage.State.ACTIVE;
+    }
+
+    /**
+     * Whether so many voters are known to have no controller that the others cannot have one either, as during an election.
+     *
+     * @param known empty on a node that is no voter. Then all nodes count that could be one
+     */
+    boolean isWithoutController(Set<Integer> known) {
+        Collection<Integer> voters = known.isEmpty()
+                ? image.brokers().values().stream()
+                        .filter(node -> node.role().mayVote())
+                        .map(BrokerImage::id)
+                        .toList()
+                : known;
+        return 2 * voters.stream().filter(this::mayHaveController).count() <= voters.size();
     }
 
     /** False only for a node that is known to have no controller either. */

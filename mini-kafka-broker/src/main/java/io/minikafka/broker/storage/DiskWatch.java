@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 
 /**
  * Times the file operations of a broker. The disk <em>hangs</em> while an operation has been running for the timeout. It is <em>slow</em>
@@ -45,8 +46,9 @@ public final class DiskWatch {
      *
      * @param diskNanos how long the disk took
      * @param heldUpNanos how long the broker may have been unable to serve others
+     * @param blocks whether it may have blocked an event loop
      */
-    private record Delay(long endNanos, long diskNanos, long heldUpNanos) {}
+    private record Delay(long endNanos, long diskNanos, long heldUpNanos, boolean blocks) {}
 
     private final long timeoutNanos;
     private final long pauseNanos;
@@ -157,6 +159,17 @@ public final class DiskWatch {
         }
     }
 
+    /** Whether a pause or an operation other than a sync has lasted {@code atLeast}, and has ended at most {@code within} ago. */
+    public boolean hasBlockedLoops(Duration atLeast, Duration within) {
+        synchronized (delays) {
+            long now = now();
+            return Stream.concat(delays.stream(), running.stream().map(operation -> delayOf(operation, now)))
+                    .anyMatch(delay -> delay.blocks
+                            && delay.heldUpNanos >= atLeast.toNanos()
+                            && now - delay.endNanos <= within.toNanos());
+        }
+    }
+
     private boolean isSlow(long nanos) {
         return nanos >= timeoutNanos / 2;
     }
@@ -177,7 +190,7 @@ public final class DiskWatch {
                 && lastBlocking != null
                 && operation.startNanos - lastBlocking.endNanos < BACK_TO_BACK_NANOS;
         long sinceFirst = continues ? now - lastBlocking.endNanos + lastBlocking.heldUpNanos : 0;
-        return new Delay(now, nanos, Math.max(nanos, sinceFirst));
+        return new Delay(now, nanos, Math.max(nanos, sinceFirst), operation.kind != Kind.SYNC);
     }
 
     /** Reads the clock, and brings the state up to date. Whoever comes first after a pause notices it. */
@@ -189,7 +202,7 @@ public final class DiskWatch {
                 long start = operation.startNanos;
                 operation.startNanos = start + Math.min(silence, now - start);
             }
-            delays.add(new Delay(now, 0, silence));
+            delays.add(new Delay(now, 0, silence, true));
             tickNanos = now;
         }
         while (!delays.isEmpty() && now - delays.peek().endNanos > timeoutNanos) {

@@ -121,6 +121,28 @@ final class LinkComparisonTest {
     }
 
     @Test
+    void aBystanderThatWasHeldUpStillCountsAgainstTheFaultyBroker() {
+        List<Link> broken = List.of(new Link(1, 2), new Link(3, 2));
+        List<LinkReport> reports = List.of(report(1, true, broken), report(2, false, broken), report(3, false, broken));
+
+        assertThat(new LinkComparison(cluster(3), reports).misfits(1)).containsExactly(2);
+    }
+
+    @Test
+    void nobodyCanHaveAControllerIfMostVotersHaveNone() {
+        List<LinkReport> without = IntStream.of(1, 2)
+                .mapToObj(id -> new LinkReport(id, 0, LinkReports.NO_CONTROLLER, false, false, List.of()))
+                .toList();
+
+        assertThat(new LinkComparison(cluster(3), without).isWithoutController(Set.of(1, 2, 3)))
+                .isTrue();
+        assertThat(new LinkComparison(cluster(3), without.subList(0, 1)).isWithoutController(Set.of(1, 2, 3)))
+                .isFalse();
+        assertThat(new LinkComparison(cluster(5), without).isWithoutController(Set.of()))
+                .isFalse();
+    }
+
+    @Test
     void aPartitionIsBlockedIfAMemberOfItsIsrCannotReachItsLeader() {
         assertThat(compare(3, List.of()).blocked()).isEmpty();
         assertThat(compare(3, List.of(new Link(3, 2))).blocked()).containsExactly(new TopicPartition("orders", 1));

@@ -17,9 +17,11 @@ import io.minikafka.common.error.ErrorCode;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -43,6 +45,7 @@ final class NetworkCheck {
     private final int asked;
     private final Map<Integer, DescribeCluster.Broker> nodes = new TreeMap<>();
     private final Map<Integer, LinkReport> reports = new TreeMap<>();
+    private final Set<Integer> answered = new HashSet<>();
     private final List<TopicPartition> blocked;
 
     NetworkCheck(int asked, List<DescribeCluster.Broker> nodes, List<DescribeLinks.Result> answers) {
@@ -53,6 +56,7 @@ final class NetworkCheck {
                 .filter(report -> this.nodes.containsKey(report.brokerId))
                 .forEach(report ->
                         reports.merge(report.brokerId, report, (one, other) -> one.ageMs <= other.ageMs ? one : other));
+        answers.forEach(answer -> answered.add(answer.reports.get(0).brokerId));
         blocked = answers.stream()
                 .max(Comparator.comparingLong(answer -> answer.version))
                 .map(answer -> answer.blocked)
@@ -69,6 +73,10 @@ final class NetworkCheck {
             List<DescribeLinks.Result> answers = new ArrayList<>(List.of(first));
             if (first.reports.stream().anyMatch(report -> !report.unreachable.isEmpty())) {
                 answers.addAll(askAll(nodes, common));
+                answers.set(
+                        0,
+                        session.call(
+                                new DescribeLinks.Request())); // by now all have noticed a node that has just ended
             }
             return new NetworkCheck(first.reports.get(0).brokerId, nodes, answers);
         } catch (CliException e) {
@@ -100,9 +108,14 @@ final class NetworkCheck {
         }
     }
 
-    /** Whether the node is known to run. */
+    /** Whether the node has answered, or one that has answered reaches it. Its report alone may be from before its end. */
     boolean runs(int id) {
-        return reports.containsKey(id);
+        return reports.containsKey(id)
+                && (answered.contains(id)
+                        || answered.stream()
+                                .map(reports::get)
+                                .anyMatch(report -> report != null
+                                        && report.unreachable.stream().noneMatch(link -> link.brokerId == id)));
     }
 
     /** Whether the node runs, and a broken link explains why it may be out of the cluster. */
@@ -116,7 +129,7 @@ final class NetworkCheck {
 
     /** Whether a controller answers the heartbeats of any node. */
     boolean hasController() {
-        return reports.values().stream().anyMatch(NetworkCheck::hasController);
+        return reports.values().stream().anyMatch(report -> runs(report.brokerId) && hasController(report));
     }
 
     private static boolean hasController(LinkReport report) {
@@ -150,7 +163,7 @@ final class NetworkCheck {
                             REMEDY)));
         }
         reports.values().stream()
-                .filter(report -> report.steppedAside)
+                .filter(report -> report.steppedAside && runs(report.brokerId))
                 .forEach(report -> findings.add(Finding.warn(
                         CHECK,
                         "broker " + report.brokerId + " has stepped aside, so that the others can go on",
@@ -168,7 +181,8 @@ final class NetworkCheck {
     /** A node that is down or held up has findings of its own. */
     private Stream<BrokenLink> brokenFrom(int id) {
         return reports.get(id).unreachable.stream()
-                .filter(link -> runs(link.brokerId) && !reports.get(link.brokerId).busy && !reports.get(id).busy);
+                .filter(link ->
+                        runs(id) && runs(link.brokerId) && !reports.get(link.brokerId).busy && !reports.get(id).busy);
     }
 
     private String blockedNames() {

@@ -50,8 +50,12 @@ final class NetworkCheckTest {
     @Test
     void aRunningBrokerBehindABrokenLinkIsNamedAndNotCalledDead() {
         List<TopicPartition> blocked = List.of(new TopicPartition("orders", 0));
-        NetworkCheck network =
-                new NetworkCheck(1, nodes(3), List.of(answer(5, blocked, report(1, 2, 3), report(2, 2), report(3, 2))));
+        NetworkCheck network = new NetworkCheck(
+                1,
+                nodes(3),
+                List.of(
+                        answer(5, blocked, report(1, 2, 3), report(2, 2), report(3, 2)),
+                        answer(5, blocked, report(3, 2))));
 
         assertThat(network.findings())
                 .extracting(Finding::found)
@@ -62,9 +66,9 @@ final class NetworkCheckTest {
     }
 
     @Test
-    void aBrokerThatIsDownIsNoFaultOfTheNetwork() {
-        NetworkCheck network =
-                new NetworkCheck(1, nodes(3), List.of(answer(5, List.of(), report(1, 1, 3), report(2, 1, 3))));
+    void aBrokerThatHasJustEndedIsNoFaultOfTheNetwork() {
+        NetworkCheck network = new NetworkCheck(
+                1, nodes(3), List.of(answer(5, List.of(), report(1, 1, 3), report(2, 1, 3), report(3, 1))));
 
         assertThat(network.findings()).isEmpty();
         assertThat(ofCluster(1, 3, network))

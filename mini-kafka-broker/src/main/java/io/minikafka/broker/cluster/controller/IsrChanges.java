@@ -5,6 +5,9 @@ import io.minikafka.broker.metadata.PartitionImage;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
 
 /** Decides about proposals of leaders. */
 final class IsrChanges {
@@ -23,14 +26,23 @@ final class IsrChanges {
                     ErrorCode.INVALID_UPDATE_VERSION,
                     request.partition() + " has changed: its partition epoch is " + partition.partitionEpoch());
         }
-        request.proposal().isr().forEach((id, epoch) -> {
-            boolean isMember = partition.isr().contains(id);
-            if (!isMember && (brokers.isOffline(id, request.partition()) || !canJoin(partition, id, epoch, draft))) {
-                throw BrokerException.ofElement(
-                        ErrorCode.INELIGIBLE_REPLICA, "broker " + id + " with epoch " + epoch + " cannot join the ISR");
-            }
-        });
-        List<Integer> isr = List.copyOf(request.proposal().isr().keySet());
+        // The rest of a proposal applies. Otherwise a broker that stands aside, and still copies, would keep all others
+        // out.
+        Map<Integer, Long> ineligible = new TreeMap<>(request.proposal().isr());
+        ineligible
+                .entrySet()
+                .removeIf(member -> partition.isr().contains(member.getKey())
+                        || (!brokers.isOffline(member.getKey(), request.partition())
+                                && canJoin(partition, member.getKey(), member.getValue(), draft)));
+        List<Integer> isr = request.proposal().isr().keySet().stream()
+                .filter(id -> !ineligible.containsKey(id))
+                .toList();
+        if (!ineligible.isEmpty() && Set.copyOf(isr).equals(Set.copyOf(partition.isr()))) {
+            Map.Entry<Integer, Long> first = ineligible.entrySet().iterator().next();
+            throw BrokerException.ofElement(
+                    ErrorCode.INELIGIBLE_REPLICA,
+                    "broker " + first.getKey() + " with epoch " + first.getValue() + " cannot join the ISR");
+        }
         draft.change(request.partition(), change -> change.setIsr(isr));
     }
 

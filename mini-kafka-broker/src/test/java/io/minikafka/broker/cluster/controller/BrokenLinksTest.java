@@ -56,7 +56,7 @@ final class BrokenLinksTest {
         }
     }
 
-    private void shrinkTo(Map<Integer, Long> isr) {
+    private void propose(Map<Integer, Long> isr) {
         decide(new ControllerRequest.AlterPartition(
                 1,
                 1,
@@ -91,8 +91,8 @@ final class BrokenLinksTest {
 
     @Test
     void aLeaderThatHasLostItsFollowersHandsOverOnlyToOneWithAllCommittedRecords() {
-        shrinkTo(Map.of(1, 1L, 3, 1L));
-        shrinkTo(Map.of(1, 1L));
+        propose(Map.of(1, 1L, 3, 1L));
+        propose(Map.of(1, 1L));
 
         heartbeat(1, AsideReason.NETWORK);
 
@@ -102,8 +102,18 @@ final class BrokenLinksTest {
     }
 
     @Test
-    void itKeepsThePartitionIfThatOneIsDown() {
-        shrinkTo(Map.of(1, 1L, 3, 1L));
+    void aBrokerThatStandsAsideKeepsNoOtherOutOfTheIsr() {
+        propose(Map.of(1, 1L));
+        heartbeat(3, AsideReason.NETWORK);
+
+        propose(Map.of(1, 1L, 2, 1L, 3, 1L));
+
+        assertThat(partition().isr()).containsExactly(1, 2);
+    }
+
+    @Test
+    void aLeaderKeepsThePartitionIfTheEligibleReplicaIsDown() {
+        propose(Map.of(1, 1L, 3, 1L));
         decide(new ControllerRequest.BrokerGone(3, 1));
 
         heartbeat(1, AsideReason.NETWORK);

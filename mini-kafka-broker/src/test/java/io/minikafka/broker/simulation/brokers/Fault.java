@@ -16,6 +16,7 @@ enum Fault {
     CUT_LINK(Scope.ANY_BROKER, NetworkTrouble::cutLink),
     FAULTY_LINKS(Scope.BAD_BROKER_ALONE, NetworkTrouble::disturbLinks),
     SLOW_CATCH_UP(Scope.BAD_BROKER_ALONE, NetworkTrouble::catchUpSlowly),
+    LONG_PAUSE(Scope.BAD_BROKER_ALONE, NetworkTrouble::pauseLong),
     PACKET_LOSS(Scope.BAD_BROKER_ALONE, NetworkTrouble::losePackets),
     RESET_CONNECTIONS(Scope.ANY_BROKER, Outages::resetConnections),
     FULL_DISK(Scope.ANY_BROKER, Outages::fillDisk),

@@ -7,6 +7,7 @@ import io.minikafka.broker.metadata.PartitionImage;
 import io.minikafka.broker.simulation.runtime.LinkFault;
 import io.minikafka.broker.simulation.runtime.LinkFault.Kind;
 import io.minikafka.broker.simulation.workload.Probe;
+import io.minikafka.broker.simulation.workload.RpcClient;
 import io.minikafka.common.TopicPartition;
 import java.util.EnumSet;
 import java.util.List;
@@ -21,6 +22,7 @@ final class NetworkTrouble {
     /** Long enough for a broker to return, and to become the preferred leader again. */
     private static final long CALM_MS = 25_000;
 
+    private static final long AFTER_PAUSE_MS = 10_000;
     private static final int SLOW_BYTES_PER_SECOND = 40_000;
     private static final int BACKLOG_BYTES = 8 * SLOW_BYTES_PER_SECOND;
     private static final List<Kind> KINDS = List.copyOf(EnumSet.complementOf(EnumSet.of(Kind.LOSS)));
@@ -71,6 +73,23 @@ final class NetworkTrouble {
                 victim.start();
                 cluster.eventually(cluster::checkHealthy);
             });
+        }
+    }
+
+    /** A pause gets a broker fenced. It must not also make the broker step aside, which would keep it out for longer. */
+    static void pauseLong(Incident incident) {
+        SimulatedCluster cluster = incident.cluster();
+        cluster.scheduler().sleep(TAKEOVER_MS); // for what earlier faults have set off
+        incident.victim().freeze(() -> cluster.scheduler().sleep(TAKEOVER_MS));
+        long endMs = cluster.scheduler().nowMs() + AFTER_PAUSE_MS;
+        while (cluster.scheduler().nowMs() < endMs) {
+            RpcClient.Response links = incident.operator().ask("describeLinks", "{}");
+            check(
+                    !links.result()
+                            .listOrEmpty("reports", report -> report.bool("steppedAside", false))
+                            .contains(true),
+                    "a broker steps aside after the pause of",
+                    incident.victim());
         }
     }
 
