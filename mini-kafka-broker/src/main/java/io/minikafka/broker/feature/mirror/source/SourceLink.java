@@ -74,14 +74,24 @@ final class SourceLink {
      * @param waitMs for how long the request allows the source to wait
      */
     <R> CompletableFuture<Reply<R>> call(ApiSpec api, int highest, int waitMs, IntFunction<ClientRequest<R>> build) {
-        CompletableFuture<Reply<R>> reply = last.handle((done, failure) -> done)
-                .thenCompose(turn -> ready(waitMs))
-                .thenCompose(ready -> {
-                    int version = version(api, highest);
-                    return send(api, version, build.apply(version), waitMs);
-                });
+        CompletableFuture<Reply<R>> reply =
+                last.handle((done, failure) -> done).thenCompose(turn -> attempt(api, highest, waitMs, build));
         last = reply.handle((done, failure) -> null); // keeps no response alive
         return reply;
+    }
+
+    /** A connection that has worked and then stays silent may be dead. The request, which only reads, is then repeated on a new one. */
+    private <R> CompletableFuture<Reply<R>> attempt(
+            ApiSpec api, int highest, int waitMs, IntFunction<ClientRequest<R>> build) {
+        return ready(waitMs).thenCompose(ready -> {
+            int version = version(api, highest);
+            boolean isOld = stage == Stage.USED && connection.patienceMs() < config.requestTimeoutMs;
+            long limitMs = isOld ? connection.patienceMs() : config.requestTimeoutMs;
+            return send(api, version, build.apply(version), waitMs + limitMs)
+                    .exceptionallyCompose(failure -> isOld && connection.hasTimedOut()
+                            ? attempt(api, highest, waitMs, build)
+                            : CompletableFuture.failedFuture(failure));
+        });
     }
 
     /** Whether the broker has this version of an API, or a later one. */
@@ -95,8 +105,8 @@ final class SourceLink {
     }
 
     /** A source that throttles reads nothing for the time that it has named, so the timeout begins after that. */
-    private <R> CompletableFuture<Reply<R>> send(ApiSpec api, int version, ClientRequest<R> request, int waitMs) {
-        long timeoutMs = mutedMs() + waitMs + config.requestTimeoutMs;
+    private <R> CompletableFuture<Reply<R>> send(ApiSpec api, int version, ClientRequest<R> request, long limitMs) {
+        long timeoutMs = mutedMs() + limitMs;
         return connection
                 .call(api, version, request, Source.MAX_RESPONSE_BYTES, timeoutMs)
                 .thenApply(reply -> {
