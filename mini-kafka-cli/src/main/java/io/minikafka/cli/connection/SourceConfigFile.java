@@ -17,9 +17,7 @@ import io.minikafka.common.tls.TrustStore;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
-import java.security.cert.Certificate;
 import java.time.Instant;
-import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -28,7 +26,6 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
-import javax.net.ssl.X509TrustManager;
 
 /** The file of {@code --source-config}. A broker opens no path for a mirror, so what the file refers to is read here. */
 public final class SourceConfigFile {
@@ -81,13 +78,7 @@ public final class SourceConfigFile {
         String type = take(prefix, TRUSTSTORE_TYPE, TrustStore.PEM);
         String password = take(prefix, TRUSTSTORE_PASSWORD, "");
         if (!file.isEmpty()) {
-            X509TrustManager trust = (X509TrustManager) new TrustStore(Path.of(file), type, password)
-                    .trustManagers()
-                    .getTrustManagers()[0];
-            if (trust.getAcceptedIssuers().length == 0) { // an empty setting would trust all that Java trusts
-                throw new IOException(file + " has no certificate");
-            }
-            settings.put(prefix + "ssl.truststore.certificates", pem(trust.getAcceptedIssuers()));
+            settings.put(prefix + "ssl.truststore.certificates", PemText.ofTruststore(Path.of(file), type, password));
         }
     }
 
@@ -101,8 +92,8 @@ public final class SourceConfigFile {
             StringBuilder keyText = new StringBuilder();
             StringBuilder chainText = new StringBuilder();
             for (OwnKey one : keys) {
-                keyText.append(pem("PRIVATE KEY", one.key.getEncoded()));
-                chainText.append(pem(one.chain.toArray(Certificate[]::new)));
+                keyText.append(PemText.of("PRIVATE KEY", one.key.getEncoded()));
+                chainText.append(PemText.of(one.chain));
             }
             settings.put(prefix + "ssl.keystore.key", keyText.toString());
             settings.put(prefix + "ssl.keystore.certificate.chain", chainText.toString());
@@ -112,18 +103,5 @@ public final class SourceConfigFile {
     private String take(String prefix, Key<?> key, String otherwise) {
         return Objects.requireNonNullElse(settings.remove(prefix + key.name()), otherwise)
                 .strip();
-    }
-
-    private static String pem(Certificate[] certificates) throws GeneralSecurityException {
-        StringBuilder text = new StringBuilder();
-        for (Certificate certificate : certificates) {
-            text.append(pem("CERTIFICATE", certificate.getEncoded()));
-        }
-        return text.toString();
-    }
-
-    private static String pem(String label, byte[] der) {
-        String body = Base64.getMimeEncoder(64, new byte[] {'\n'}).encodeToString(der);
-        return "-----BEGIN " + label + "-----\n" + body + "\n-----END " + label + "-----\n";
     }
 }

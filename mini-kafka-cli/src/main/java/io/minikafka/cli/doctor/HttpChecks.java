@@ -6,6 +6,7 @@ import io.minikafka.cli.connection.ReadinessPage;
 import io.minikafka.cli.connection.ServerCertificate;
 import io.minikafka.cli.failure.CliException;
 import io.minikafka.cli.terminal.Amount;
+import io.minikafka.common.tls.Chains;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.security.GeneralSecurityException;
@@ -61,11 +62,25 @@ final class HttpChecks {
     /** For a broker to which the command cannot connect. */
     Optional<Finding> invalidCertificate() {
         try {
-            return Optional.of(chain(ServerCertificate.chainOf(Reach.require(common)), Instant.now()))
-                    .filter(finding -> finding.level() == Finding.Level.FAIL);
+            Certificate[] shown = ServerCertificate.chainOf(Reach.require(common));
+            return Optional.of(chain(shown, Instant.now()))
+                    .filter(finding -> finding.level() == Finding.Level.FAIL)
+                    .or(() -> withoutIssuer(shown));
         } catch (IOException | GeneralSecurityException | CliException e) {
             return Optional.empty(); // the caller has a failure of its own to show
         }
+    }
+
+    /** The broker reports this too, but only to a command that can connect. */
+    private static Optional<Finding> withoutIssuer(Certificate[] shown) {
+        X509Certificate own = (X509Certificate) shown[0];
+        return shown.length > 1 || Chains.isSelfSigned(own)
+                ? Optional.empty()
+                : Optional.of(Finding.warn(
+                        "certificate",
+                        "the broker's certificate comes without that of its issuer \""
+                                + own.getIssuerX500Principal().getName() + "\"",
+                        "if that is an intermediate certificate, add it to the broker's file"));
     }
 
     private static Finding readiness(Optional<String> problems) {

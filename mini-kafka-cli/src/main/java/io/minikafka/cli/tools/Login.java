@@ -3,6 +3,7 @@ package io.minikafka.cli.tools;
 import io.minikafka.admin.MiniKafkaAdmin;
 import io.minikafka.cli.connection.CommonOptions;
 import io.minikafka.cli.connection.LocalBroker;
+import io.minikafka.cli.connection.PemText;
 import io.minikafka.cli.connection.Reach;
 import io.minikafka.cli.connection.SavedLogin;
 import io.minikafka.cli.connection.ServerCertificate;
@@ -13,8 +14,11 @@ import io.minikafka.cli.terminal.Confirmation;
 import io.minikafka.cli.terminal.SafeText;
 import io.minikafka.cli.terminal.Streams;
 import io.minikafka.cli.users.PasswordInput;
+import io.minikafka.common.acl.UserNames;
 import io.minikafka.common.error.ErrorCode;
 import io.minikafka.common.text.UserText;
+import io.minikafka.common.tls.Chains;
+import io.minikafka.common.tls.TrustStore;
 import java.io.Console;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -67,6 +71,13 @@ public final class Login implements Callable<Integer> {
                     + "admin and the broker's certificate are read from there.")
     private Path dataDir;
 
+    @Option(
+            names = "--ca-file",
+            paramLabel = "FILE",
+            description = "The certificate of the authority that signs the broker's certificate. The login then "
+                    + "stays valid when the broker's certificate is renewed.")
+    private Path caFile;
+
     @Option(names = "--forget", description = "Deletes the saved login for the broker.")
     private boolean forget;
 
@@ -76,6 +87,7 @@ public final class Login implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException, GeneralSecurityException {
+        user = UserNames.read(user);
         SavedLogin saved = SavedLogin.of(common.bootstrap());
         if (!forget && !common.context().settings().isEmpty()) {
             throw CliException.usage(
@@ -104,28 +116,49 @@ public final class Login implements Callable<Integer> {
         if (mechanism != null) {
             settings.put("sasl.mechanism", mechanism);
         }
-        Optional<ServerCertificate> unknown = refusal.get() == ErrorCode.ILLEGAL_SASL_STATE
-                ? Optional.empty()
-                : Optional.of(ServerCertificate.of(broker)).filter(certificate -> !certificate.isKnown());
-        if (refusal.get() != ErrorCode.ILLEGAL_SASL_STATE) {
+        Optional<String> trusted = Optional.empty();
+        if (caFile != null) {
+            trusted = Optional.of(authority());
+        } else if (refusal.get() != ErrorCode.ILLEGAL_SASL_STATE) {
+            trusted = shownCertificate(broker, settings);
+        }
+        if (caFile != null || refusal.get() != ErrorCode.ILLEGAL_SASL_STATE) {
             settings.put("security.protocol", "SASL_SSL");
         }
-        if (unknown.isPresent()) {
-            if (firstPassword.isEmpty() || !LocalBroker.hasData(broker, dataDir)) {
-                confirm(unknown.get());
-            }
-            saved.saveCertificate(unknown.get().pem());
-            settings.put("ssl.truststore.location", saved.certificate().toString());
-            if (unknown.get().isOfOneBroker()) { // it is this very certificate, whatever its names
-                settings.put("ssl.endpoint.identification.algorithm", "");
-            }
-        }
         settings.put("password", firstPassword.isPresent() ? firstPassword.get() : password());
-        check(settings);
+        check(settings, trusted);
+        if (trusted.isPresent()) {
+            saved.saveCertificate(trusted.get());
+            settings.put("ssl.truststore.location", saved.certificate().toString());
+        }
         saved.save(settings);
         streams.err()
                 .println("Commands for " + SafeText.of(common.bootstrap()) + " now log in as " + SafeText.of(user));
         return ExitCode.OK;
+    }
+
+    private String authority() throws GeneralSecurityException {
+        try {
+            return PemText.ofTruststore(caFile, TrustStore.PEM, "");
+        } catch (IOException e) {
+            throw CliException.usage("--ca-file: " + e.getMessage(), "name the authority's certificate in PEM or DER");
+        }
+    }
+
+    /** The certificate that the broker shows, once it is confirmed. Empty if Java knows who has signed it. */
+    private Optional<String> shownCertificate(InetSocketAddress broker, Map<String, String> settings)
+            throws IOException, GeneralSecurityException {
+        ServerCertificate shown = ServerCertificate.of(broker);
+        if (shown.isKnown()) {
+            return Optional.empty();
+        }
+        if (dataDir == null || !LocalBroker.hasData(broker, dataDir)) {
+            confirm(shown);
+        }
+        if (shown.isOfOneBroker()) { // it is this very certificate, whatever its names
+            settings.put("ssl.endpoint.identification.algorithm", "");
+        }
+        return Optional.of(shown.pem());
     }
 
     private void confirm(ServerCertificate certificate) throws GeneralSecurityException {
@@ -133,6 +166,13 @@ public final class Login implements Callable<Integer> {
         streams.err()
                 .println("SHA-256 of " + (isOfOneBroker ? "its certificate: " : "the certificate of its cluster: ")
                         + certificate.fingerprint());
+        if (!Chains.isSelfSigned(certificate.certificate())) {
+            String issuer = certificate.certificate().getIssuerX500Principal().getName();
+            streams.err()
+                    .println(
+                            "The login ends when this certificate is replaced. To avoid that, give the certificate of \""
+                                    + SafeText.of(issuer) + "\" with --ca-file FILE");
+        }
         confirmation.ask(streams, "Is that the certificate of your " + (isOfOneBroker ? "broker?" : "cluster?"));
     }
 
@@ -163,8 +203,9 @@ public final class Login implements Callable<Integer> {
         return Optional.of(UserText.read(file).strip());
     }
 
-    private void check(Map<String, String> settings) {
+    private void check(Map<String, String> settings, Optional<String> trusted) {
         Map<String, String> all = new HashMap<>(settings);
+        trusted.ifPresent(pem -> all.put("ssl.truststore.certificates", pem));
         all.put("bootstrap.servers", common.bootstrap());
         all.put("request.timeout.ms", Long.toString(common.timeoutMs()));
         all.put("default.api.timeout.ms", Long.toString(common.timeoutMs()));
@@ -177,6 +218,9 @@ public final class Login implements Callable<Integer> {
             if (dataDir != null) {
                 advice += "; --data-dir gives the first password of admin, which a listener's JAAS line or a later"
                         + " change overrides: leave out --data-dir to type the password";
+            }
+            if (caFile != null && Failures.isAboutTls(refusal)) {
+                advice = "; check that --ca-file has the authority of this broker";
             }
             throw new CliException(refusal.exitCode(), refusal.getMessage(), "nothing was saved" + advice, refusal);
         }

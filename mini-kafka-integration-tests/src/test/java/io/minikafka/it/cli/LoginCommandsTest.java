@@ -7,6 +7,7 @@ import io.minikafka.broker.Broker;
 import io.minikafka.cli.Main;
 import io.minikafka.doubles.Executable;
 import io.minikafka.it.TestBroker;
+import io.minikafka.it.security.TestCertificate;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -155,6 +156,39 @@ password=${file:data/broker-1/admin-password}
                 assertThat(ended.status).as(ended.output).isZero();
             }
         }
+    }
+
+    @Test
+    void aLoginWithTheAuthorityOutlastsARenewal() throws Exception {
+        Path elsewhere = Files.createDirectory(folder.resolve("elsewhere"));
+        TestCertificate root = TestCertificate.root();
+        Files.writeString(elsewhere.resolve("ca.pem"), root.certificate());
+        Files.writeString(elsewhere.resolve("other.pem"), TestCertificate.root().certificate());
+        restartWith(root.server(-1, 30, "127.0.0.1"));
+
+        Ended pinned = run(elsewhere, "secret of admin\n", "login", "--yes");
+        Ended wrong = run(elsewhere, "secret of admin\n", "login", "--ca-file", "other.pem");
+        Ended asBefore = run(elsewhere, "", "topics", "list");
+        Ended saved = run(elsewhere, "secret of admin\n", "login", "--ca-file", "ca.pem");
+        restartWith(root.server(-1, 90, "127.0.0.1"));
+        Ended renewed = run(elsewhere, "", "topics", "list");
+
+        assertThat(pinned.output).contains("\"CN=root\" with --ca-file FILE", "now log in");
+        assertThat(wrong.output).contains("nothing was saved; check that --ca-file");
+        assertThat(List.of(asBefore, saved, renewed)).allMatch(ended -> ended.status == 0);
+    }
+
+    /** On the same port, with a certificate that comes without its issuer. */
+    private void restartWith(TestCertificate own) throws IOException {
+        int port = broker.address().getPort();
+        broker.close();
+        broker = TestBroker.start(
+                folder.resolve("signed"),
+                "port=" + port,
+                "authentication=required",
+                "admin.password=secret of admin",
+                "tls=on",
+                "ssl.keystore.location=" + Files.writeString(folder.resolve("own.pem"), own.certificate() + own.key()));
     }
 
     @Test

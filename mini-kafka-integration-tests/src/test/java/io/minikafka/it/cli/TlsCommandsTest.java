@@ -1,17 +1,23 @@
 package io.minikafka.it.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.minikafka.broker.Broker;
+import io.minikafka.broker.log.CapturedLog;
 import io.minikafka.it.TestBroker;
 import io.minikafka.it.security.TestCertificate;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Commands to a broker that refuses connections without TLS. */
 @Tag("quick")
@@ -65,17 +71,69 @@ final class TlsCommandsTest extends CliTestBase {
         }
     }
 
+    @Test
+    void aMissingIntermediateIsNamedAtStartupAndByTheDoctor() throws Exception {
+        TestCertificate root = TestCertificate.root();
+        TestCertificate issuer = root.intermediate(90);
+        TestCertificate own = issuer.server(-1, 88, "127.0.0.1");
+        Path file = Files.writeString(folder.resolve("alone.pem"), own.certificate() + root.certificate() + own.key());
+        String found = "comes without that of its issuer \"CN=intermediate\"";
+        try (CapturedLog log = new CapturedLog();
+                Broker broker = startWith(file)) {
+            assertThat(log.warnings()).anyMatch(line -> line.contains(found));
+            for (TestCertificate trusted : List.of(root, issuer)) { // only the second one can connect
+                assertThat(doctor(broker, trusted)).contains("WARN  certificate", found);
+            }
+        }
+    }
+
+    @Test
+    @Tag("process") // the broker looks for new files every 10 s
+    void theDoctorNamesARefusedRenewalUntilItIsCorrected() throws Exception {
+        TestCertificate root = TestCertificate.root();
+        Path file = root.server(-1, 88, "127.0.0.1").writeTo(folder.resolve("renewed.pem"));
+        try (Broker broker = startWith(file)) {
+            root.server(-9, -1, "127.0.0.1").writeTo(file);
+            await().atMost(Duration.ofMinutes(1))
+                    .pollInterval(Duration.ofSeconds(1))
+                    .untilAsserted(() -> assertThat(doctor(broker, root))
+                            .contains("FAIL  certificate", "refuses its changed files", "expired at"));
+
+            root.server(-1, 99, "127.0.0.1").writeTo(file);
+            await().atMost(Duration.ofMinutes(1))
+                    .pollInterval(Duration.ofSeconds(1))
+                    .untilAsserted(() -> assertThat(doctor(broker, root)).doesNotContain("FAIL  certificate"));
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"TLS_CHACHA20_POLY1305_SHA256", "TLS_ECDHE_ECDSA_WITH_CHACHA20_POLY1305_SHA256"})
+    void aCommandWithDefaultSettingsReachesABrokerThatAllowsOnlyChaCha20(String suite) throws Exception {
+        TestCertificate root = TestCertificate.root();
+        Path file = root.server(-1, 88, "127.0.0.1").writeTo(folder.resolve("broker.pem"));
+        try (Broker broker = startWith(file, "ssl.cipher.suites=" + suite)) {
+            assertThat(doctor(broker, root)).contains("ok    readiness").doesNotContain("FAIL  broker");
+        }
+    }
+
+    private String doctor(Broker broker, TestCertificate trusted) throws IOException {
+        return run("doctor", "--command-config", trusting(trusted), "--bootstrap-server", TestBroker.addressOf(broker))
+                .out();
+    }
+
     private Broker startWith(TestCertificate certificate) throws IOException {
-        return TestBroker.start(
-                Files.createTempDirectory(folder, "data"),
-                "offsets.topic.num.partitions=1",
-                "tls=on",
-                "ssl.keystore.location=" + certificate.writeTo(folder.resolve("broker.pem")));
+        return startWith(certificate.writeTo(folder.resolve("broker.pem")));
+    }
+
+    private Broker startWith(Path keystore, String... more) throws IOException {
+        List<String> settings = new ArrayList<>(List.of(more));
+        settings.addAll(List.of("offsets.topic.num.partitions=1", "tls=on", "ssl.keystore.location=" + keystore));
+        return TestBroker.start(Files.createTempDirectory(folder, "data"), settings.toArray(String[]::new));
     }
 
     private String trusting(TestCertificate root) throws IOException {
-        String settings =
-                "security.protocol=SSL\nssl.truststore.location=" + escaped(root.writeTo(folder.resolve("root.pem")));
+        Path trusted = Files.writeString(folder.resolve("root.pem"), root.certificate());
+        String settings = "security.protocol=SSL\nssl.truststore.location=" + escaped(trusted);
         return Files.writeString(folder.resolve("trusting.properties"), settings)
                 .toString();
     }

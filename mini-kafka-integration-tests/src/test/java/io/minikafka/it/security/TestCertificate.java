@@ -27,6 +27,8 @@ public final class TestCertificate {
     private static final byte[] ECDSA_WITH_SHA256 = hex("300a06082a8648ce3d040302");
     private static final byte[] IS_AUTHORITY = hex("300f0603551d130101ff040530030101ff");
     private static final byte[] ONLY_FOR_CLIENTS = hex("30130603551d25040c300a06082b06010505070302");
+    private static final byte[] ONLY_FOR_SERVERS = hex("30130603551d25040c300a06082b06010505070301");
+    private static final byte[] ONLY_FOR_ENCRYPTION = hex("300e0603551d0f0101ff040403020520");
     private static final byte[] ALTERNATIVE_NAMES = hex("0603551d11");
     private static final int BIT_STRING = 0x03;
     private static final int OCTET_STRING = 0x04;
@@ -39,6 +41,7 @@ public final class TestCertificate {
 
     private final byte[] subject;
     private final KeyPair keys;
+    private final String own;
     private final String chain;
 
     /** @param issuer null for a certificate that signs itself */
@@ -60,11 +63,12 @@ public final class TestCertificate {
         signature.update(content);
         byte[] signed = Der.encode(
                 Der.SEQUENCE, content, ECDSA_WITH_SHA256, Der.encode(BIT_STRING, new byte[1], signature.sign()));
-        chain = pem("CERTIFICATE", signed) + (issuer == null ? "" : issuer.chain);
+        own = pem("CERTIFICATE", signed);
+        chain = own + (issuer == null ? "" : issuer.chain);
     }
 
     public static TestCertificate root() throws GeneralSecurityException {
-        return new TestCertificate(null, "root", -100, 1000, IS_AUTHORITY);
+        return root("root");
     }
 
     public TestCertificate intermediate(int toDay) throws GeneralSecurityException {
@@ -80,14 +84,41 @@ public final class TestCertificate {
         return new TestCertificate(this, "client", -1, 90, names(host), ONLY_FOR_CLIENTS);
     }
 
+    public TestCertificate client(String name, int fromDay, int toDay) throws GeneralSecurityException {
+        return new TestCertificate(this, name, fromDay, toDay, ONLY_FOR_CLIENTS);
+    }
+
+    /** Its extended key usage lacks clientAuth. */
+    TestCertificate onlyServer(String name) throws GeneralSecurityException {
+        return new TestCertificate(this, name, -1, 90, ONLY_FOR_SERVERS);
+    }
+
+    /** Its key usage lacks digitalSignature. */
+    TestCertificate notForSignatures(String host) throws GeneralSecurityException {
+        return new TestCertificate(this, "broker", -1, 90, names(host), ONLY_FOR_ENCRYPTION);
+    }
+
+    static TestCertificate root(String name) throws GeneralSecurityException {
+        return new TestCertificate(null, name, -100, 1000, IS_AUTHORITY);
+    }
+
+    /** As PEM, without its issuers. */
+    public String certificate() {
+        return own;
+    }
+
+    /** As PEM. */
+    public String key() {
+        return pem("PRIVATE KEY", keys.getPrivate().getEncoded());
+    }
+
     PublicKey publicKey() {
         return keys.getPublic();
     }
 
     /** Writes the chain and the key into one PEM file. */
     public Path writeTo(Path file) throws IOException {
-        return Files.writeString(
-                file, chain + pem("PRIVATE KEY", keys.getPrivate().getEncoded()));
+        return Files.writeString(file, chain + key());
     }
 
     private static byte[] names(String... hosts) {
