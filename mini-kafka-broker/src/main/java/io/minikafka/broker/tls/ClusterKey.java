@@ -78,6 +78,7 @@ public final class ClusterKey {
                     .keyManager(keys)
                     .trustManager(brokers)
                     .protocols(TLS)
+                    .ciphers(TlsOffer.allOfTls13()) // Netty's defaults lack ChaCha20
                     .applicationProtocolConfig(new ApplicationProtocolConfig(
                             ApplicationProtocolConfig.Protocol.ALPN,
                             ApplicationProtocolConfig.SelectorFailureBehavior.NO_ADVERTISE,

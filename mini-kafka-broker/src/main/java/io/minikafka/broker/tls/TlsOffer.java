@@ -72,10 +72,14 @@ public record TlsOffer(List<String> suites, List<String> unsupported) {
         return protocols().contains(TLS_1_3);
     }
 
+    static List<String> allOfTls13() {
+        return only(SUITES, TLS_1_3);
+    }
+
     /** Whether only some suites of TLS 1.3 are offered. BoringSSL offers either all or none, whatever it is told. */
     boolean needsJava() {
         List<String> offered = only(suites, TLS_1_3);
-        return !offered.isEmpty() && !offered.equals(only(SUITES, TLS_1_3));
+        return !offered.isEmpty() && !offered.equals(allOfTls13());
     }
 
     /** The versions with a suite for a key of this algorithm. Each suite of TLS 1.2 is for one kind of key. */

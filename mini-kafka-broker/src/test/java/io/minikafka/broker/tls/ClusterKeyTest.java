@@ -6,8 +6,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.minikafka.common.config.ConfigException;
 import io.minikafka.common.tls.TrustStore;
+import io.netty.channel.embedded.EmbeddedChannel;
+import io.netty.handler.ssl.SslHandler;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -15,6 +18,7 @@ import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -54,6 +58,17 @@ final class ClusterKeyTest {
         try (Stream<Path> files = Files.list(folder)) {
             assertThat(files).containsExactlyInAnyOrder(file, folder.resolve("cluster.pem"));
         }
+    }
+
+    @Test
+    void aBrokerOffersEachSuiteToWhichAnotherOneMayBeRestricted() throws IOException {
+        EmbeddedChannel channel = new EmbeddedChannel();
+        SslHandler tls = new ClusterKey(make("cluster"), Optional.empty())
+                .client()
+                .handler(channel, InetSocketAddress.createUnresolved("broker.invalid", 1), Duration.ZERO);
+
+        assertThat(tls.engine().getEnabledCipherSuites()).containsAll(TlsOffer.allOfTls13());
+        channel.finishAndReleaseAll();
     }
 
     @Test

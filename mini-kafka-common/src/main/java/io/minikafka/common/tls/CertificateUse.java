@@ -12,6 +12,7 @@ public enum CertificateUse {
     CLIENT("clientAuth", "1.3.6.1.5.5.7.3.2");
 
     private static final String ANY_USAGE = "2.5.29.37.0";
+    private static final int DIGITAL_SIGNATURE = 0;
 
     private final String usageName;
     private final String usage;
@@ -26,8 +27,12 @@ public enum CertificateUse {
         return wrongUsage(chain.get(0)).or(() -> wrongTime(chain, now));
     }
 
-    /** Checks the extended key usage (RFC 5280, 4.2.1.12). */
+    /** Checks the key usage and the extended key usage (RFC 5280, 4.2.1.3 and 4.2.1.12). */
     public Optional<String> wrongUsage(X509Certificate certificate) {
+        boolean[] keyUsages = certificate.getKeyUsage();
+        if (keyUsages != null && !keyUsages[DIGITAL_SIGNATURE]) {
+            return Optional.of("the key usage of " + name(certificate) + " lacks digitalSignature");
+        }
         try {
             List<String> usages = certificate.getExtendedKeyUsage();
             return usages == null || usages.contains(usage) || usages.contains(ANY_USAGE)

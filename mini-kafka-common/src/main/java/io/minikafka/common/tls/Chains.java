@@ -35,9 +35,10 @@ public final class Chains {
         X509Certificate last = chain.get(chain.size() - 1);
         int place = all.indexOf(last) + 1;
         X509Certificate following = place < all.size() ? all.get(place) : null;
+        boolean isRoot = hasSigned(last, last); // a certificate may also have just the name of its issuer
         return all.stream()
                 .filter(one -> !chain.contains(one))
-                .filter(one -> !isSelfSigned(last) || (one.equals(following) && !isSelfSigned(one)))
+                .filter(one -> !isRoot || (one.equals(following) && !isSelfSigned(one)))
                 .filter(one -> hasSigned(one, last))
                 .min(Comparator.comparing((X509Certificate one) ->
                                 CertificateUse.wrongTime(List.of(one), now).isPresent())

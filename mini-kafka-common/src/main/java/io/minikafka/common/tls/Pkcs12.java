@@ -36,10 +36,13 @@ final class Pkcs12 {
 
     private Pkcs12() {}
 
-    /** False if the file is damaged, or has the MAC of another password. */
+    /** False if the file is damaged, or has the MAC of another password. Without a MAC, Java is right unless it refuses the characters. */
     static boolean mayHavePassword(byte[] file, String password) {
         try {
-            return macFits(Der.decode(file), password);
+            Der whole = Der.decode(file);
+            return hasMac(whole)
+                    ? macFits(whole, password)
+                    : !StandardCharsets.US_ASCII.newEncoder().canEncode(password);
         } catch (IOException | GeneralSecurityException e) {
             return false;
         }
@@ -52,7 +55,7 @@ final class Pkcs12 {
      */
     static List<TlsFile.Block> entries(byte[] file, String password) throws IOException, GeneralSecurityException {
         Der whole = Der.decode(file);
-        if (!password.isEmpty() && !macFits(whole, password)) {
+        if (!password.isEmpty() && hasMac(whole) && !macFits(whole, password)) {
             throw new UnrecoverableKeyException();
         }
         List<TlsFile.Block> entries = new ArrayList<>();
@@ -109,11 +112,11 @@ final class Pkcs12 {
         return new TlsFile.Block(label, Base64.getEncoder().encodeToString(content));
     }
 
-    /** True if there is none. */
+    private static boolean hasMac(Der whole) throws IOException {
+        return whole.elements().size() > 2;
+    }
+
     private static boolean macFits(Der whole, String password) throws IOException, GeneralSecurityException {
-        if (whole.elements().size() < 3) {
-            return true;
-        }
         Der data = whole.element(2);
         String hashId = data.element(0).element(0).element(0).identifier();
         String hash = HASHES.get(hashId);

@@ -72,7 +72,8 @@ public final class TlsRefusal {
             cause = "it allows none of the client's TLS versions (ssl.enabled.protocols)";
         } else {
             cause = own.flatMap(key -> key.defect)
-                    .orElse("it has no TLS on this port (security.protocol), or allows none of the client's cipher"
+                    .orElse("it has no TLS on this port (then set security.protocol=PLAINTEXT or SASL_PLAINTEXT), or"
+                            + " allows none of the client's cipher"
                             + " suites (ssl.cipher.suites)" + (own.isEmpty() ? ", or " + NO_KEY : ""));
         }
         return "(" + alert + "): " + cause;

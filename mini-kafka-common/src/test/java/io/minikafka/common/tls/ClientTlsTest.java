@@ -4,18 +4,25 @@ import static io.minikafka.common.tls.PemKeyTest.certificate;
 import static io.minikafka.common.tls.PemKeyTest.file;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.minikafka.common.config.ConfigException;
 import io.minikafka.common.config.Settings;
+import io.minikafka.testing.Seeds;
+import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.KeyPairGenerator;
 import java.security.KeyStore;
 import java.security.cert.Certificate;
+import java.util.Arrays;
+import java.util.Base64;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Random;
 import javax.net.ssl.X509TrustManager;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -93,6 +100,8 @@ final class ClientTlsTest {
         }
 
         assertThat(trusted(path, "PKCS12", "secret")).isEmpty();
+        settings.putAll(Map.of("ssl.truststore.location", path.toString(), "ssl.truststore.password", "secret"));
+        assertThatThrownBy(this::open).hasMessageContaining(path + " has no certificate");
     }
 
     @Test
@@ -130,6 +139,46 @@ final class ClientTlsTest {
         settings.put("ssl.key.password", "another");
 
         assertThat(open()).isPresent();
+    }
+
+    /** A broker may not ask for a certificate. */
+    @Test
+    void aKeyOfAnotherCertificateDoesNotStopAClient() throws Exception {
+        byte[] other = KeyPairGenerator.getInstance("EC")
+                .generateKeyPair()
+                .getPrivate()
+                .getEncoded();
+        settings.put("ssl.keystore.certificate.chain", Files.readString(file("ec.pem")));
+        settings.put(
+                "ssl.keystore.key",
+                "-----BEGIN PRIVATE KEY-----" + Base64.getEncoder().encodeToString(other)
+                        + "-----END PRIVATE KEY-----");
+
+        assertThat(open()).isPresent();
+    }
+
+    @Test
+    void aDamagedPkcs12FileIsReadOrNamed() throws Exception {
+        long seed = Seeds.one();
+        Random random = new Random(seed);
+        byte[] whole = Files.readAllBytes(file("ec-plain.p12"));
+        Path damaged = folder.resolve("damaged.p12");
+        assertThat(KeyStoreFile.read(file("ec-plain.p12"), "PKCS12", "", "")).hasSize(1);
+
+        for (int i = 0; i < 300; i++) {
+            byte[] bytes = whole.clone();
+            bytes[random.nextInt(bytes.length)] = (byte) random.nextInt();
+            Files.write(damaged, Arrays.copyOf(bytes, i % 8 == 0 ? random.nextInt(bytes.length) : bytes.length));
+
+            Throwable thrown = catchThrowable(() -> KeyStoreFile.read(damaged, "PKCS12", "", ""));
+
+            if (thrown != null) {
+                assertThat(thrown)
+                        .as("seed " + seed)
+                        .isInstanceOf(IOException.class)
+                        .hasMessageStartingWith(damaged.toString());
+            }
+        }
     }
 
     @Test

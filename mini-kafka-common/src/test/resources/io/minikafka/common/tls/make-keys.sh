@@ -23,3 +23,4 @@ encrypt pkcs12 -v1 PBE-SHA1-3DES
 encrypt scrypt -scrypt
 openssl ec -in ec-sec1.key -aes256 -passout "$password" -out ec-proc-type.key
 openssl x509 -in ec.pem -addtrust serverAuth -out ec-trusted.pem
+openssl pkcs12 -export -in ec.pem -inkey ec-sec1.key -keypbe NONE -certpbe NONE -nomac -passout pass: -out ec-plain.p12

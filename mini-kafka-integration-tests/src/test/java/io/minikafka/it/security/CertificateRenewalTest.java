@@ -15,6 +15,7 @@ import io.minikafka.common.config.Settings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.time.Instant;
@@ -67,6 +68,49 @@ final class CertificateRenewalTest {
 
         assertThat(log.warnings()).singleElement().asString().contains("broker.pem", reason, "still get the old");
         assertThat(takes(root.server(-1, 90, HOST))).isTrue();
+    }
+
+    @Test
+    void aCertificateThatMayNotSignIsRefusedAndReportedUntilItIsReplaced() throws Exception {
+        start(root.server(-1, 30, HOST));
+
+        assertThat(takes(root.notForSignatures(HOST))).isFalse();
+        assertThat(certificates.problems())
+                .singleElement()
+                .matches(problem -> !problem.isWarning && problem.found.endsWith("lacks digitalSignature"));
+
+        assertThat(takes(root.server(-1, 90, HOST))).isTrue();
+        assertThat(certificates.problems()).isEmpty();
+    }
+
+    @Test
+    void aRenewalCountsBehindTheOldCertificateInTheSameFile() throws Exception {
+        TestCertificate old = root.server(-1, 30, HOST);
+        TestCertificate next = root.server(-1, 90, HOST);
+        start(old);
+
+        Files.writeString(folder.resolve("broker.pem"), next.certificate() + next.key(), StandardOpenOption.APPEND);
+        certificates.reload();
+
+        assertThat(certificates.current().getPublicKey()).isEqualTo(next.publicKey());
+    }
+
+    @Test
+    void anIssuerWithTheSameNameStaysInTheChain() throws Exception {
+        Path file = write(TestCertificate.root("broker").server(-1, 30, HOST), "same.pem");
+
+        assertThat(new KeyFiles.Pem(file, file).read().certificates()).hasSize(2);
+    }
+
+    @Test
+    void aDamagedKeyDoesNotHoldBackANewTruststore() throws Exception {
+        start(root.server(-1, 30, HOST));
+        write(TestCertificate.root(), "trusted.pem");
+        Files.writeString(folder.resolve("broker.pem"), "damaged");
+
+        certificates.reload();
+
+        assertThat(log.messages()).containsOnlyOnce("New connections use the new truststore");
     }
 
     @Test
