@@ -98,6 +98,20 @@ windows_jdk() {
     fi
 }
 
+# The identity provider, from Maven's repository.
+keycloak() {
+    local version=26.7.3 cache=${XDG_CACHE_HOME:-$HOME/.cache}/mini-kafka
+    export MINI_KAFKA_TEST_KEYCLOAK=$cache/keycloak-$version
+    if [ ! -d "$MINI_KAFKA_TEST_KEYCLOAK" ]; then
+        have unzip || install unzip
+        rm -rf "$cache/keycloak-download"
+        mvn -B -q -N dependency:copy "-Dartifact=org.keycloak:keycloak-quarkus-dist:$version:zip" "-DoutputDirectory=$cache/keycloak-download"
+        unzip -q "$cache/keycloak-download/keycloak-quarkus-dist-$version.zip" -d "$cache/keycloak-download"
+        mv "$cache/keycloak-download/keycloak-$version" "$MINI_KAFKA_TEST_KEYCLOAK"
+        rm -rf "$cache/keycloak-download"
+    fi
+}
+
 # Installs the large programs that only this suite needs.
 install_tools_of() {
     case $1 in
@@ -111,6 +125,7 @@ install_tools_of() {
             from_conda helm kubernetes-helm=4.2
             from_conda actionlint actionlint=1.7
             ;;
+        keycloak) keycloak ;;
         native)
             have gcc || install gcc libc6-dev
             [ -f "$(gcc -print-file-name=libz.a)" ] || install zlib1g-dev

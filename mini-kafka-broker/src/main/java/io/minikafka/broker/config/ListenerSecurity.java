@@ -186,7 +186,7 @@ final class ListenerSecurity {
                     + " cannot use these versions and cipher suites of TLS, which the broker" + " never offers: "
                     + String.join(", ", tls.offer().unsupported()));
         }
-        return new ListenerConfig(
+        ListenerConfig listener = new ListenerConfig(
                 place.bound().listener,
                 place.bound().host,
                 place.bound().port,
@@ -194,6 +194,8 @@ final class ListenerSecurity {
                 protocol,
                 tls,
                 sasl);
+        ListenerCertificates.checkRules(listener);
+        return listener;
     }
 
     private TlsConfig tls(ListenerAddresses.Place place, Map<String, String> own) {

@@ -33,11 +33,7 @@ public record Encryption(
      * @param userOf the user whose certificate the client at a host has shown; if it throws, the client is refused
      */
     public record Clients(
-            Function<Channel, SslHandler> handlers, BiFunction<SslHandler, String, Optional<String>> userOf) {
-        public Clients(Function<Channel, SslHandler> handlers, Function<SslHandler, Optional<String>> userOf) {
-            this(handlers, (tls, host) -> userOf.apply(tls));
-        }
-    }
+            Function<Channel, SslHandler> handlers, BiFunction<SslHandler, String, Optional<String>> userOf) {}
 
     /**
      * Connections of brokers.

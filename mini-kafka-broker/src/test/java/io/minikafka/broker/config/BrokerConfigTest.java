@@ -324,10 +324,7 @@ final class BrokerConfigTest {
         assertThat(config.network().toString())
                 .isEqualTo("NetworkConfig[host=::1, port=0, threads=5, maxRequestBytes=2048, maxQueuedBytes=4096, "
                         + "maxConnections=9, maxConnectionsPerIp=8, maxIdle=PT0.077S]");
-        assertThat(config.tls()
-                        .toString()
-                        .replace('\\', '/')
-                        .replace("CertificateNames", "PrincipalMapping")) // without the passwords
+        assertThat(config.tls().toString().replace('\\', '/')) // without the passwords
                 .isEqualTo(
                         "TlsConfig[mode=ON, isRequired=false, provider=Optional[JDK], "
                                 + "offer=TlsOffer[suites=[TLS_AES_256_GCM_SHA384], unsupported=[TLSv1]], own=Optional[/keys], clientAuth=REQUIRE, "

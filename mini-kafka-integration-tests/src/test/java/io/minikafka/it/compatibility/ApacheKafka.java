@@ -33,6 +33,7 @@ final class ApacheKafka implements TestedBroker {
     private final Path properties;
     private final Path log;
     private final int port;
+    private final List<String> javaOptions = new ArrayList<>();
     private Process process;
 
     ApacheKafka(Path folder, String... settings) throws IOException {
@@ -70,8 +71,14 @@ final class ApacheKafka implements TestedBroker {
         assertThat(process.onExit().join().exitValue()).as("see " + log).isZero();
     }
 
+    /** For the next start. */
+    void setSystemProperty(String name, String value) {
+        javaOptions.add("-D" + name + "=" + value);
+    }
+
     private void run(String program, String... args) {
         List<String> command = new ArrayList<>(JAVA);
+        command.addAll(javaOptions);
         command.add(program);
         command.addAll(Arrays.asList(args));
         File output = log.toFile();

@@ -17,6 +17,8 @@ import org.jose4j.lang.JoseException;
 
 /** Issues JSON web tokens, and publishes the key by which a broker knows them. */
 public final class IdentityProvider {
+    static final String ISSUER = "https://id.example.com";
+
     private static final String AUDIENCE = "mini-kafka";
     private static final Duration LIFETIME = Duration.ofMinutes(10);
 
@@ -60,6 +62,7 @@ public final class IdentityProvider {
         JwtClaims claims = new JwtClaims();
         claims.setSubject(user);
         claims.setAudience(audience);
+        claims.setIssuer(ISSUER);
         claims.setIssuedAtToNow();
         claims.setExpirationTime(NumericDate.fromMilliseconds(System.currentTimeMillis() + lifetime.toMillis()));
         JsonWebSignature token = new JsonWebSignature();

@@ -1,0 +1,218 @@
+package io.minikafka.it.security;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import io.minikafka.admin.MiniKafkaAdmin;
+import io.minikafka.broker.Broker;
+import io.minikafka.broker.cluster.FreePorts;
+import io.minikafka.doubles.RawHttp;
+import io.minikafka.it.TestBroker;
+import io.minikafka.it.cli.CliTestBase;
+import io.minikafka.it.compatibility.PrivateAuthority;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.common.errors.SaslAuthenticationException;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Kafka's usual settings for OAUTHBEARER, with a real Keycloak. Two listeners trust one realm each, and a third is for operators. */
+@Tag("keycloak")
+@Timeout(300)
+final class KeycloakTest {
+    private static final String KAFKA = "org.apache.kafka.common.security.oauthbearer.";
+    private static final String ALLOWED_URLS = "org.apache.kafka.sasl.oauthbearer.allowed.urls";
+    private static final String SECRET = "secret-of-billing";
+    private static final String BILLING = "service-account-billing";
+
+    /** Only the tokens of the client billing are meant for the broker. */
+    private static final String REALM = """
+            {"realm": "%s", "enabled": true, "clients": [
+              {"clientId": "shop", "secret": "%2$s", "serviceAccountsEnabled": true},
+              {"clientId": "billing", "secret": "%2$s", "serviceAccountsEnabled": true, "protocolMappers": [
+                {"name": "audience", "protocol": "openid-connect", "protocolMapper": "oidc-audience-mapper",
+                 "config": {"included.custom.audience": "mini-kafka", "access.token.claim": "true"}}]}]}
+            """;
+
+    @TempDir
+    static Path shared;
+
+    private static PrivateAuthority authority;
+    private static Keycloak keycloak;
+
+    @TempDir
+    Path folder;
+
+    private final List<Integer> ports = FreePorts.choose(2);
+
+    @BeforeAll
+    @Timeout(600)
+    static void startKeycloak() throws Exception {
+        authority = new PrivateAuthority(shared.resolve("authority"));
+        keycloak = Keycloak.start(shared, authority);
+        for (String realm : List.of("staff", "partners")) {
+            keycloak.create("", REALM.formatted(realm, SECRET));
+        }
+    }
+
+    @AfterAll
+    static void stopKeycloak() {
+        System.clearProperty(ALLOWED_URLS);
+        if (keycloak != null) {
+            keycloak.close();
+        }
+    }
+
+    private static String truststoreOptions() {
+        return " ssl.truststore.type=\"PEM\" ssl.truststore.location=\"" + authority.certificate() + "\"";
+    }
+
+    private Broker start(String... more) throws IOException {
+        List<String> settings = new ArrayList<>(List.of(
+                "listeners=INSIDE://127.0.0.1:0,STAFF://127.0.0.1:%d,PARTNERS://127.0.0.1:%d"
+                        .formatted(ports.get(0), ports.get(1)),
+                "listener.security.protocol.map=INSIDE:PLAINTEXT,STAFF:SASL_PLAINTEXT,PARTNERS:SASL_PLAINTEXT",
+                "inter.broker.listener.name=INSIDE",
+                "sasl.enabled.mechanisms=OAUTHBEARER",
+                "authorization=acl",
+                "super.users=User:ANONYMOUS;User:" + BILLING,
+                "sasl.oauthbearer.sub.claim.name=preferred_username"));
+        for (String realm : List.of("staff", "partners")) {
+            List.of(
+                            "sasl.jaas.config=" + KAFKA + "OAuthBearerLoginModule required"
+                                    + " unsecuredLoginStringClaim_sub=\"unused\"" + truststoreOptions() + ";",
+                            "sasl.server.callback.handler.class=" + KAFKA + "OAuthBearerValidatorCallbackHandler",
+                            "sasl.oauthbearer.jwks.endpoint.url=" + keycloak.endpoint(realm, "certs"),
+                            "sasl.oauthbearer.expected.issuer=" + keycloak.issuer(realm),
+                            "sasl.oauthbearer.expected.audience=mini-kafka")
+                    .forEach(setting -> settings.add("listener.name." + realm + ".oauthbearer." + setting));
+        }
+        settings.addAll(List.of(more));
+        return TestBroker.start(folder.resolve("data"), settings.toArray(String[]::new));
+    }
+
+    private static String token(String realm, String client) throws Exception {
+        return keycloak.token(realm, "grant_type=client_credentials&client_id=" + client + "&client_secret=" + SECRET);
+    }
+
+    private static RawHttp.Response session(int port, String token) throws IOException {
+        try (RawHttp http = new RawHttp(new InetSocketAddress(InetAddress.getLoopbackAddress(), port))) {
+            return http.get("/session", "Authorization: Bearer " + token);
+        }
+    }
+
+    /** It gets its tokens from Keycloak by itself. */
+    private static Admin kafkasClient(int port, String realm) {
+        System.setProperty(ALLOWED_URLS, keycloak.endpoint(realm, "token"));
+        return Admin.create(Map.of(
+                "bootstrap.servers",
+                "127.0.0.1:" + port,
+                "security.protocol",
+                "SASL_PLAINTEXT",
+                "sasl.mechanism",
+                "OAUTHBEARER",
+                "sasl.oauthbearer.token.endpoint.url",
+                keycloak.endpoint(realm, "token"),
+                "sasl.oauthbearer.client.credentials.client.id",
+                "billing",
+                "sasl.oauthbearer.client.credentials.client.secret",
+                SECRET,
+                "sasl.login.callback.handler.class",
+                KAFKA + "OAuthBearerLoginCallbackHandler",
+                "sasl.jaas.config",
+                KAFKA + "OAuthBearerLoginModule required" + truststoreOptions() + ";"));
+    }
+
+    private static String doctor(Broker broker) {
+        return CliTestBase.run("doctor", "--bootstrap-server", TestBroker.addressOf(broker))
+                .out();
+    }
+
+    @Test
+    void aTokenLogsInWithEachProtocol() throws Exception {
+        Path file = Files.writeString(folder.resolve("token"), token("staff", "billing"));
+        try (Broker broker = start();
+                Admin kafkas = kafkasClient(ports.get(0), "staff");
+                MiniKafkaAdmin ours = new MiniKafkaAdmin(Map.of(
+                        "bootstrap.servers",
+                        "127.0.0.1:" + ports.get(0),
+                        "sasl.mechanism",
+                        "OAUTHBEARER",
+                        "sasl.oauthbearer.token.endpoint.url",
+                        file.toUri().toString()))) {
+            kafkas.createTopics(List.of(new NewTopic("orders", 1, (short) 1)))
+                    .all()
+                    .get();
+
+            assertThat(ours.listTopics().join()).anyMatch(topic -> topic.name().equals("orders"));
+            assertThat(session(ports.get(1), token("partners", "billing")).body())
+                    .contains("User:" + BILLING);
+            assertThat(doctor(broker)).contains("ok    readiness").doesNotContain("provider");
+        }
+    }
+
+    @Test
+    void eachListenerTrustsOnlyItsRealmAndItsAudience() throws Exception {
+        try (Broker broker = start(
+                        "listener.name.partners.oauthbearer.sasl.oauthbearer.expected.audience=",
+                        "listener.name.partners.oauthbearer.sasl.oauthbearer.allow.unverified.audience=true");
+                Admin partner = kafkasClient(ports.get(0), "partners")) {
+            assertThatThrownBy(() -> partner.describeCluster().nodes().get())
+                    .hasCauseInstanceOf(SaslAuthenticationException.class)
+                    .hasMessageContaining("no key of the identity provider has signed it");
+            assertThat(session(ports.get(0), token("staff", "shop")).message()).contains("another audience");
+            assertThat(session(ports.get(1), token("partners", "shop")).body()).contains("service-account-shop");
+            assertThat(doctor(broker)).doesNotContain("provider");
+        }
+    }
+
+    @Test
+    void aRotatedKeyIsFoundWithoutARestart() throws Exception {
+        try (Broker broker = start()) {
+            String old = token("staff", "billing");
+            await().atMost(Duration.ofMinutes(1)).until(() -> !doctor(broker).contains("provider"));
+
+            keycloak.create("/staff/components", """
+                    {"name": "next", "providerId": "rsa-generated", "providerType": "org.keycloak.keys.KeyProvider",
+                     "config": {"priority": ["1000"]}}""");
+            String rotated = token("staff", "billing");
+
+            assertThat(rotated.split("\\.", -1)[0]).isNotEqualTo(old.split("\\.", -1)[0]);
+            assertThat(session(ports.get(0), rotated).status()).isEqualTo(200);
+            assertThat(session(ports.get(0), old).status()).isEqualTo(200);
+        }
+    }
+
+    @Test
+    void doctorNamesTheUnknownAuthorityAndTheUrlInTheDiscoveryDocument() throws Exception {
+        try (Broker broker = start(
+                        "listener.name.staff.oauthbearer.sasl.jaas.config=" + KAFKA
+                                + "OAuthBearerLoginModule required;",
+                        "listener.name.partners.oauthbearer.sasl.oauthbearer.jwks.endpoint.url="
+                                + keycloak.issuer("partners") + "/.well-known/openid-configuration");
+                Admin client = kafkasClient(ports.get(0), "staff")) {
+            await().atMost(Duration.ofMinutes(1))
+                    .untilAsserted(() -> assertThat(doctor(broker))
+                            .contains("does not trust its certificate", "discovery document")
+                            .contains("to \"" + keycloak.endpoint("partners", "certs")));
+
+            assertThatThrownBy(() -> client.describeCluster().nodes().get())
+                    .hasCauseInstanceOf(SaslAuthenticationException.class)
+                    .hasMessageContaining("does not trust its certificate");
+        }
+    }
+}
