@@ -59,12 +59,25 @@ final class OutdatedPasswordTest {
                 new StringSerializer());
     }
 
+    private String doctor(Broker broker, String user, String timeout) throws IOException {
+        Path login = Files.writeString(folder.resolve("login.properties"), "user=" + user + "\npassword=" + PASSWORD);
+        String address = TestBroker.addressOf(broker);
+        return CliTestBase.run(
+                        "doctor",
+                        "--bootstrap-server",
+                        address,
+                        "--command-config",
+                        login.toString(),
+                        "--timeout",
+                        timeout)
+                .out();
+    }
+
     @Test
     void eightProducersLockOutNeitherTheAdministratorNorTokens() throws IOException {
         IdentityProvider provider = new IdentityProvider(folder);
         List<String> settings = new ArrayList<>(provider.brokerSettings());
         settings.addAll(List.of("authentication=required", "admin.password=" + PASSWORD));
-        Path login = Files.writeString(folder.resolve("admin.properties"), "user=admin\npassword=" + PASSWORD);
         List<KafkaProducer<String, String>> producers = new ArrayList<>();
         try (Broker broker = TestBroker.start(folder.resolve("data"), settings.toArray(String[]::new))) {
             for (int i = 0; i < 8; i++) {
@@ -81,14 +94,8 @@ final class OutdatedPasswordTest {
             }
             assertThat(status(broker, basic("admin", "mistyped"))).isEqualTo(401);
             assertThat(status(broker, basic("admin", PASSWORD))).isEqualTo(200);
-            assertThat(CliTestBase.run(
-                                    "doctor",
-                                    "--bootstrap-server",
-                                    TestBroker.addressOf(broker),
-                                    "--command-config",
-                                    login.toString())
-                            .out())
-                    .contains("ok    broker", "ok    address");
+            assertThat(doctor(broker, "admin", "1m")).contains("ok    broker", "ok    address");
+            assertThat(doctor(broker, "billing", "2s")).contains("FAIL").doesNotContain("which program uses the port");
         } finally {
             producers.forEach(producer -> producer.close(Duration.ZERO));
         }

@@ -8,9 +8,11 @@ import io.minikafka.admin.MiniKafkaAdmin;
 import io.minikafka.broker.Broker;
 import io.minikafka.broker.cluster.FreePorts;
 import io.minikafka.broker.log.CapturedLog;
+import io.minikafka.broker.tls.ClusterKey;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import io.minikafka.doubles.RawHttp;
+import io.minikafka.it.RatisCluster;
 import io.minikafka.it.TestBroker;
 import io.minikafka.it.cli.CliTestBase;
 import io.minikafka.it.cli.Ran;
@@ -147,6 +149,37 @@ final class ProviderProblemsTest {
 
             await().atMost(Duration.ofMinutes(1)).until(() -> withToken(broker).status() == 200);
             assertThat(doctor(broker).out()).contains("ok    readiness").doesNotContain("provider");
+        }
+    }
+
+    @Tag("process")
+    @Test
+    void doctorAsksEachBrokerOfACluster() throws IOException {
+        ClusterKey.make(folder.resolve("cluster.p12"), folder.resolve("cluster.pem"));
+        Path login = Files.writeString(
+                folder.resolve("admin.properties"),
+                "security.protocol=SSL\nuser=admin\npassword=" + PASSWORD + "\nssl.truststore.location="
+                        + folder.resolve("cluster.pem"));
+        try (RatisCluster cluster = new RatisCluster(
+                folder,
+                FreePorts.choose(3),
+                "tls=auto",
+                "cluster.keystore.location=" + folder.resolve("cluster.p12"),
+                "authentication=required",
+                "admin.password=" + PASSWORD,
+                "sasl.oauthbearer.jwks.endpoint.url=" + keys.url("keys.json"),
+                "sasl.oauthbearer.expected.audience=mini-kafka")) {
+            cluster.start(1, 2, 3);
+
+            await().atMost(Duration.ofMinutes(1))
+                    .untilAsserted(() -> assertThat(CliTestBase.run(
+                                            "doctor",
+                                            "--bootstrap-server",
+                                            cluster.address(1),
+                                            "--command-config",
+                                            login.toString())
+                                    .out())
+                            .contains("broker 1: the keys", "broker 2: the keys", "broker 3: the keys"));
         }
     }
 
