@@ -4,10 +4,13 @@ import io.minikafka.broker.clock.BrokerClock;
 import io.minikafka.broker.health.PeriodicTasks;
 import io.minikafka.broker.log.sync.FlushThreads;
 import io.minikafka.broker.overload.ThreadCounts;
+import io.minikafka.broker.storage.DiskThreads;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.netty.util.concurrent.EventExecutor;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -61,6 +64,16 @@ final class BrokerThreads {
     EventExecutor watch(String name, EventExecutor thread) {
         periodic.schedule(name, () -> {}, thread, WATCHDOG_INTERVAL, WATCHDOG_INTERVAL);
         return thread;
+    }
+
+    /** Threads that wait for the disk. They start with their first tasks. */
+    DiskThreads diskThreads(String name) {
+        ExecutorService threads = Executors.newFixedThreadPool(DiskThreads.COUNT, new DefaultThreadFactory(name));
+        teardown.onClose(name, () -> {
+            threads.shutdown();
+            threads.awaitTermination(10, TimeUnit.SECONDS);
+        });
+        return new DiskThreads(threads);
     }
 
     /** Threads that start with their first task, and end after a minute without one. */

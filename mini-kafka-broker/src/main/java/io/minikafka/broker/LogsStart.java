@@ -59,7 +59,10 @@ final class LogsStart {
                         storage,
                         context.config.producerIdExpiration(),
                         context.threads.flushThreads(context.config.flushThreads()))
-                .withAgeClock(context.ageClock);
+                .withAgeClock(context.ageClock)
+                .withDiskThreads(
+                        context.threads.diskThreads("mini-kafka-reader"),
+                        context.threads.diskThreads("mini-kafka-appender"));
         this.logs = LogManager.open(
                 folder,
                 log,

@@ -15,6 +15,7 @@ import io.minikafka.broker.network.ListenerService;
 import io.minikafka.broker.network.NetworkServer;
 import io.minikafka.broker.network.Protocols;
 import io.minikafka.broker.network.SecurityProtocol;
+import io.minikafka.broker.network.UnblockedLoops;
 import io.minikafka.broker.rpc.JsonRpc;
 import io.minikafka.broker.rpc.RpcService;
 import io.minikafka.broker.security.LoginPolicy;
@@ -97,11 +98,14 @@ final class PortStart {
         EventLoopGroup loops =
                 NetworkServer.newLoops(context.config.network(), loop -> context.threads.watch("network thread", loop));
         context.metrics.with(new NetworkMetrics(connections, loops));
+        EventLoopGroup unblocked = new UnblockedLoops(
+                loops, folder.files(), () -> NetworkServer.newLoops(context.config.network(), loop -> {}));
         server = new NetworkServer(
-                context.config.network(), folder.files().openFiles(), loops, FirstRead::new, connections);
+                context.config.network(), folder.files().openFiles(), unblocked, FirstRead::new, connections);
         context.teardown.onClose("network", server);
-        RpcService rpc = new RpcService(
-                new JsonRpc(context.dispatcher), context.config.network().maxRequestBytes());
+        ProtocolService rpc = UnblockedLoops.notOnSpareLoop(new RpcService(
+                new JsonRpc(context.dispatcher), context.config.network().maxRequestBytes()));
+        Optional<ProtocolService> voters = raft.map(UnblockedLoops::notOnSpareLoop);
         boolean hasKey = context.clusterKey().isPresent();
         Optional<TlsStart> tls = hasKey || listeners.tls().mode() != TlsConfig.Mode.OFF
                 ? Optional.of(new TlsStart(context, listeners, folder.path()))
@@ -110,10 +114,10 @@ final class PortStart {
         for (ListenerConfig listener : listeners.all()) {
             boolean takesVoters =
                     !hasKey && isForBrokers(listener) && scope(listener).includes(ListenerScope.NODES);
-            Protocols protocols =
-                    context.gate.guard(new Protocols(rpc, kafka, http, takesVoters ? raft : Optional.empty()));
+            Protocols protocols = context.gate.guard(new Protocols(
+                    rpc, UnblockedLoops.notOnSpareLoop(kafka), http, takesVoters ? voters : Optional.empty()));
             Optional<Encryption> encryption =
-                    tls.isPresent() ? tls.get().encryption(listener, protocols, raft) : Optional.empty();
+                    tls.isPresent() ? tls.get().encryption(listener, protocols, voters) : Optional.empty();
             addresses.put(
                     listener.name(), listen(listener, new ListenerService(policy(listener), protocols, encryption)));
         }

@@ -43,8 +43,12 @@ final class ThreadsDocTest {
             named.add(row.group(1));
         }
 
+        try (Broker earlier = TestBroker.start(folder)) {
+            useOldTopic(earlier);
+        }
         try (Broker broker = TestBroker.start(folder, "log.flush.policy=commit", "compression.type=gzip")) {
             broker.watch();
+            useOldTopic(broker);
             Map<String, String> settings = Map.of("bootstrap.servers", TestBroker.addressOf(broker));
             Map<String, String> transactional =
                     Map.of("bootstrap.servers", TestBroker.addressOf(broker), "transactional.id", "copier");
@@ -88,6 +92,16 @@ final class ThreadsDocTest {
                     .filteredOn(name -> name.startsWith("mini-kafka-"))
                     .noneMatch(name -> name.startsWith("mini-kafka-io-"))
                     .hasSizeLessThanOrEqualTo(7);
+        }
+    }
+
+    /** After a restart, both requests may wait for the disk. */
+    private static void useOldTopic(Broker broker) throws IOException {
+        try (RawClient client = new RawClient(broker.address())) {
+            client.call("produce", "{partitions:[{topic:'old',records:[{value:'v'}]}]}")
+                    .result();
+            client.call("fetch", "{partitions:[{topic:'old',partition:0,offset:0}]}")
+                    .result();
         }
     }
 

@@ -2,6 +2,7 @@ package io.minikafka.broker.kafka;
 
 import io.minikafka.broker.log.LogRegion;
 import io.minikafka.broker.metadata.TopicNames;
+import io.minikafka.broker.records.DiskWait;
 import io.minikafka.broker.records.PartitionReader;
 import io.minikafka.broker.records.ReaderEpochs;
 import io.minikafka.broker.security.Access;
@@ -153,6 +154,11 @@ public final class FetchedPartitions implements AutoCloseable {
     private void add(SessionPartition partition, PartitionData data) {
         data.partitionIndex = partition.key().partition();
         news.add(new News(partition, data));
+    }
+
+    /** See {@link DiskWait#yieldIfLoading}. */
+    public void yieldIfLoading(DiskWait disk) {
+        disk.yieldIfLoading(reader);
     }
 
     public boolean isEnough(int minBytes) {

@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The first offset of each leader epoch. Two replicas compare these to find out up to which offset their logs are
@@ -19,7 +20,7 @@ import java.util.Optional;
  * point; recovery finds later epochs in the batches. It is also written before batches are deleted, because their epochs identify
  * the remote segments of a tiered partition.
  *
- * <p>Threads: the holder of the log's append lock, or the one thread that opens the log.
+ * <p>Threads: the holder of the log's append lock, or the one thread that opens the log. Any thread may look up an epoch.
  */
 final class LeaderEpochs {
     static final String FILE = "leader-epoch-checkpoint";
@@ -27,22 +28,24 @@ final class LeaderEpochs {
     /** An epoch and the offset of its first record. */
     record Entry(int epoch, long startOffset) {}
 
-    private final List<Entry> entries = new ArrayList<>();
+    private volatile List<Entry> entries = List.of(); // replaced by each change
     private int used; // the entries after these have no batch yet, and are not written: recovery would remove them
     private boolean dirty;
 
     static LeaderEpochs load(FileSystem files, FolderListing listing) throws IOException {
-        LeaderEpochs epochs = new LeaderEpochs();
+        List<Entry> stored = new ArrayList<>();
         if (listing.has(FILE)) {
             for (String line : EpochsFile.read(files, listing)) {
                 String[] fields = line.split(" ", -1);
                 if (fields.length != 2) {
                     throw new IOException("two numbers expected, not \"" + line + "\"");
                 }
-                epochs.entries.add(new Entry(Integer.parseInt(fields[0]), Long.parseLong(fields[1])));
+                stored.add(new Entry(Integer.parseInt(fields[0]), Long.parseLong(fields[1])));
             }
         }
-        epochs.used = epochs.entries.size();
+        LeaderEpochs epochs = new LeaderEpochs();
+        epochs.entries = List.copyOf(stored);
+        epochs.used = stored.size();
         return epochs;
     }
 
@@ -94,7 +97,8 @@ final class LeaderEpochs {
     /** Adds the epoch of a new leader. The file stays as it is, so that an election costs no fsync. */
     void begin(int epoch, long endOffset) {
         if (entries.isEmpty() || epoch > latest()) {
-            entries.add(new Entry(epoch, endOffset));
+            entries = Stream.concat(entries.stream(), Stream.of(new Entry(epoch, endOffset)))
+                    .toList();
         }
     }
 
@@ -109,7 +113,8 @@ final class LeaderEpochs {
 
     /** The epoch of the last batch, -1 if there is none. */
     int latest() {
-        return entries.isEmpty() ? -1 : entries.get(entries.size() - 1).epoch();
+        List<Entry> now = entries;
+        return now.isEmpty() ? -1 : now.get(now.size() - 1).epoch();
     }
 
     /** The epoch of the record at {@code offset}, -1 if it is not known. */
@@ -135,14 +140,18 @@ final class LeaderEpochs {
 
     /** Removes the epochs that begin at {@code endOffset} or later. Returns whether there were any. */
     boolean truncate(long endOffset) {
-        boolean removed = entries.removeIf(entry -> entry.startOffset() >= endOffset);
+        List<Entry> kept = entries.stream()
+                .filter(entry -> entry.startOffset() < endOffset)
+                .toList();
+        boolean removed = kept.size() < entries.size();
+        entries = kept;
         dirty |= entries.size() < used;
         used = Math.min(used, entries.size());
         return removed;
     }
 
     List<Entry> entries() {
-        return List.copyOf(entries);
+        return entries;
     }
 
     /** The content for the file, if it has changed. Call {@link #notWritten} if it could not be written. */

@@ -7,6 +7,7 @@ import io.minikafka.broker.log.sync.SharedSyncs;
 import io.minikafka.broker.log.sync.SyncContext;
 import io.minikafka.broker.overload.Budget;
 import io.minikafka.broker.stats.DiskStats;
+import io.minikafka.broker.storage.DiskThreads;
 import io.minikafka.broker.storage.FileSystem;
 import io.minikafka.common.TopicPartition;
 import java.io.IOException;
@@ -30,6 +31,8 @@ import org.slf4j.LoggerFactory;
  * @param stats counts the fsyncs of all logs
  * @param gaps remembers where the offsets of replicas have gaps
  * @param producerBudget limits the producers that all logs remember
+ * @param readers load what may not be in the page cache
+ * @param appenders make the appends that may have to wait for the disk
  */
 public record LogContext(
         FileSystem files,
@@ -43,7 +46,10 @@ public record LogContext(
         ReplicaGaps gaps,
         Budget producerBudget,
         ReadCheckBudget readChecks,
-        SharedSyncs sharedSyncs) {
+        SharedSyncs sharedSyncs,
+        DiskThreads readers,
+        DiskThreads appenders,
+        WritePacing pacing) {
     private static final Logger LOG = LoggerFactory.getLogger(LogContext.class);
 
     /** Remembers on the disk that offsets of a log may be missing before {@code offset}. */
@@ -77,7 +83,10 @@ public record LogContext(
                 (partition, offset) -> {},
                 ProducerStates.newBudget(),
                 new ReadCheckBudget(),
-                SharedSyncs.none());
+                SharedSyncs.none(),
+                new DiskThreads(Runnable::run),
+                new DiskThreads(Runnable::run),
+                new WritePacing());
     }
 
     SyncContext forSyncs() {
@@ -117,7 +126,30 @@ public record LogContext(
                 gaps,
                 producerBudget,
                 readChecks,
-                sharedSyncs);
+                sharedSyncs,
+                readers,
+                appenders,
+                pacing);
+    }
+
+    /** Without them, the calling thread waits for the disk. */
+    public LogContext withDiskThreads(DiskThreads newReaders, DiskThreads newAppenders) {
+        return new LogContext(
+                files,
+                clock,
+                ageClock,
+                storage,
+                producerIdExpiration,
+                flush,
+                afterRollFlush,
+                stats,
+                gaps,
+                producerBudget,
+                readChecks,
+                sharedSyncs,
+                newReaders,
+                newAppenders,
+                pacing);
     }
 
     LogContext with(Runnable newAfterRollFlush, ReplicaGaps newGaps, SharedSyncs newSharedSyncs) {
@@ -133,6 +165,9 @@ public record LogContext(
                 newGaps,
                 producerBudget,
                 readChecks,
-                newSharedSyncs);
+                newSharedSyncs,
+                readers,
+                appenders,
+                pacing);
     }
 }

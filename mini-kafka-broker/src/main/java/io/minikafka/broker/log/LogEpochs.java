@@ -6,23 +6,25 @@ import java.util.TreeMap;
 /**
  * The leader epochs of the records in a log.
  *
- * <p>Threads: any.
+ * <p>Threads: any. Lookups take no lock, because an append may hold that while it waits for the disk.
  */
 public final class LogEpochs {
     private final LogWriter writer;
+    private final LeaderEpochs unlocked;
 
-    LogEpochs(LogWriter writer) {
+    LogEpochs(LogWriter writer, LeaderEpochs epochs) {
         this.writer = writer;
+        this.unlocked = epochs;
     }
 
     /** The leader epoch of the last batch, -1 for an empty log. */
     public int latest() {
-        return writer.inEpochs(LeaderEpochs::latest);
+        return unlocked.latest();
     }
 
     /** The leader epoch of the record at {@code offset}, -1 if it is not known. */
     public int at(long offset) {
-        return writer.inEpochs(epochs -> epochs.epochAt(offset));
+        return unlocked.epochAt(offset);
     }
 
     /**
@@ -30,7 +32,8 @@ public final class LogEpochs {
      * log's end. If there is none, {@code epoch} itself and where the first one begins. A follower truncates its log there.
      */
     public EpochEnd endOf(int epoch) {
-        return writer.inEpochs(epochs -> epochs.endOf(epoch, writer.view().logEndOffset()));
+        return unlocked.endOf(
+                epoch, writer.view().logEndOffset()); // an epoch is added before its records are published
     }
 
     /** A copy, for many lookups. */

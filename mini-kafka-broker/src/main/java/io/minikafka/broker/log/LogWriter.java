@@ -55,10 +55,11 @@ final class LogWriter {
     private final LogContext context;
     private final LogDurability durability;
     private final Runnable onRoll;
+    final RecentAppends recent;
     private final ReentrantLock appendLock = new ReentrantLock(); // guards all fields below
     private final LogProducers producers;
     private final LeaderEpochs epochs;
-    private SegmentAppender appender;
+    private volatile SegmentAppender appender;
     private volatile LogConfig config;
     private volatile LogView view;
     private volatile boolean closed;
@@ -85,6 +86,7 @@ final class LogWriter {
         this.appender = opened.appender();
         this.durability = durability;
         this.onRoll = onRoll;
+        this.recent = new RecentAppends(context.pacing(), appender.nextOffset() == 0, System.nanoTime());
         this.view = new LogView(
                 opened.segments().toArray(new Segment[0]),
                 opened.startOffset(),
@@ -113,6 +115,18 @@ final class LogWriter {
         } finally {
             appendLock.unlock();
         }
+    }
+
+    /** See {@link LogAppends#mayWait}. It takes no lock, so another append may change the answer. */
+    boolean mayWait(ByteBuffer batches) {
+        long timestamp = batches.getLong(batches.position() + RecordBatch.MAX_TIMESTAMP_AT);
+        return appendLock.isLocked()
+                || recent.mayWait(System.nanoTime())
+                || appender.mustRollBefore(
+                        batches.remaining(),
+                        view.logEndOffset(),
+                        timestamp,
+                        context.ageClock().millis());
     }
 
     /** See {@link PartitionLog#append}. Does not tell the flush policy. */
@@ -197,6 +211,7 @@ final class LogWriter {
     /** Writes batches that have their offsets and leader epochs. */
     private void appendAssigned(ByteBuffer batches, long nextOffset, long maxTimestamp, long nowMs) {
         assert appendLock.isHeldByCurrentThread();
+        long startNanos = System.nanoTime();
         try {
             context.files().requireRoom(useOf(batches), batches.remaining());
             appender.truncateTail();
@@ -213,6 +228,7 @@ final class LogWriter {
                             + " in " + folder,
                     e);
         }
+        recent.added(view.logEndOffset(), batches.remaining(), startNanos, System.nanoTime());
         publish(batches, nextOffset, nowMs);
     }
 

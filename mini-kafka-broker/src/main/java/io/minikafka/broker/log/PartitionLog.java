@@ -51,6 +51,8 @@ public final class PartitionLog implements AutoCloseable {
     private final LogDurability durability;
     private final LogWriter writer;
     private final LogReader reader;
+    public final LogCache cache;
+    public final LogAppends appends;
     final LogFlusher flusher;
     final LogTrim trim;
     private final LogTransactions transactions;
@@ -86,10 +88,12 @@ public final class PartitionLog implements AutoCloseable {
                 writer::view,
                 new IndexRebuild(partition, context, writer)::schedule,
                 damage::readFailed);
+        this.cache = new LogCache(partition, context, writer);
+        this.appends = new LogAppends(writer, durability, context.appenders().of(partition));
         this.flusher = new LogFlusher(partition, files, context, writer, opened, durability);
         this.trim = new LogTrim(this, flusher, context);
         this.transactions = new LogTransactions(partition, writer, durability, context.ageClock());
-        this.epochs = new LogEpochs(writer);
+        this.epochs = new LogEpochs(writer, opened.epochs());
         this.recoveredBytes = opened.recoveredBytes();
         this.unannouncedLosses = opened.losses();
         this.storedRecoveryPoint = opened.recoveryPoint();

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Builds the response of {@code /metrics} from the metrics of each feature. The first scrape loads the metrics library, so a
@@ -15,6 +16,8 @@ import java.util.concurrent.RejectedExecutionException;
  * after the first scrape.
  */
 public final class BrokerMetrics implements MetricsSource, AutoCloseable {
+    private static final int MAX_WAIT_SECONDS = 3;
+
     private final EventExecutor view;
     private final List<MetricSet> features = new CopyOnWriteArrayList<>();
     private int declared; // how many of the features are in meters; owned by view
@@ -45,8 +48,10 @@ public final class BrokerMetrics implements MetricsSource, AutoCloseable {
                 .thenApplyAsync(ready -> text(), view);
     }
 
+    /** A coordinator may be waiting for a hanging disk. Its metrics then keep their last values. */
     private CompletableFuture<Void> ready() {
-        return CompletableFuture.allOf(features.stream().map(MetricSet::ready).toArray(CompletableFuture<?>[]::new));
+        return CompletableFuture.allOf(features.stream().map(MetricSet::ready).toArray(CompletableFuture<?>[]::new))
+                .completeOnTimeout(null, MAX_WAIT_SECONDS, TimeUnit.SECONDS);
     }
 
     private String text() {

@@ -24,10 +24,13 @@ final class AcceptedSockets {
     private final Set<Channel> channels = new LinkedHashSet<>();
     private boolean refuses;
 
-    /** Returns false if the caller has to close the connection. */
+    /** While connections are refused, it is for the {@linkplain UnblockedLoops spare loop}. Returns whether it is new. */
     boolean add(Channel channel) {
         synchronized (channels) {
-            return !refuses && channels.add(channel);
+            if (refuses) {
+                channel.attr(UnblockedLoops.SPARE).set(true);
+            }
+            return channels.add(channel);
         }
     }
 

@@ -38,6 +38,7 @@
  *   <li>The queue thread: {@code QueueThread} ({@code QueueThreadTest})
  *   <li>The schema formats thread: {@code FormatsThread} ({@code FormatsThreadTest})
  *   <li>The offload threads: {@code OffloadQueue} ({@code OffloadQueueTest})
+ *   <li>The reader and appender threads: {@code DiskThreads} ({@code DiskWaitsTest})
  *   <li>The TLS handshake thread: {@code Handshakes} ({@code TwoLevelExecutorTest})
  *   <li>The authentication thread: {@code LoginAttempts} ({@code TwoLevelExecutorTest})
  * </ul>
@@ -99,6 +100,8 @@
  *   <li>A search with {@code fetch}: {@code FetchSearch} ({@code SearchTest})
  *   <li>Reading the keys and delays of queue records: {@code ReadAhead} ({@code QueuesOfOneBrokerTest})
  *   <li>Copying dead letters: {@code DeadLetters}, {@code DeadLetterCopy} ({@code QueuesOfOneBrokerTest})
+ *   <li>Waiting for the disk: {@code LogCache}, {@code PartitionWrites} ({@code DiskWaitsTest})
+ *   <li>A flood of writes on a slow disk: {@code WritePacing} ({@code RecentAppendsTest})
  *   <li>Writing batches: {@code WriteOrder}, {@code WorkBudget} ({@code SlowWritesTest})
  *   <li>Writing to a topic with {@code schema.validation.content}: {@code SchemaCheck} ({@code SchemaValidationTest})
  *   <li>Tasks of an expensive client: {@code CostEstimate} ({@code OffloadQueueTest})

@@ -4,7 +4,7 @@ import io.minikafka.broker.clock.BrokerClock;
 import io.minikafka.broker.filter.RecordCheck;
 import io.minikafka.broker.filter.RecordSchemas;
 import io.minikafka.broker.log.producer.AppendResult;
-import io.minikafka.broker.request.Client;
+import io.minikafka.broker.log.producer.TransactionGuard;
 import io.minikafka.broker.request.SlowWriteException;
 import io.minikafka.broker.security.Access;
 import io.minikafka.broker.storage.DiskUse;
@@ -78,37 +78,54 @@ public final class BatchWriter {
                 RecordBatch.DEFAULT_MAX_INFLATED_BYTES, maxRequestBytes, "one request (socket.request.max.bytes)");
     }
 
+    /** Batches that have passed all checks, as they are to be stored. The next recompression on this thread may overwrite them. */
+    record Checked(Partition partition, ByteBuffer stored, int count, List<TransactionGuard> guards) {
+        /** Appends all batches, or none. {@code waker} wakes the waiting fetches. */
+        Written append(Executor waker) {
+            AppendResult appended = partition.append(stored, waker, guards);
+            if (!appended.duplicate()) {
+                partition.traffic().in(count, stored.remaining());
+            }
+            return new Written(count, appended);
+        }
+
+        /** For another thread. It copies the batches unless they are still those of the request. */
+        @SuppressWarnings("ReferenceEquality") // the buffer itself, whatever it contains
+        Checked detached(ByteBuffer ofRequest) {
+            return stored == ofRequest
+                    ? this
+                    : new Checked(
+                            partition,
+                            ByteBuffer.allocate(stored.remaining())
+                                    .put(stored.duplicate())
+                                    .flip(),
+                            count,
+                            guards);
+        }
+    }
+
     /**
-     * Appends all batches, or none. Waiting fetches get them when all requests are served that were read together with
-     * this one.
+     * Validates the batches, and gives them the codec of their topic.
      *
      * @param transaction has got the answer of the coordinator, or is NONE
      * @param schemas from {@link #schemaCheck}; the same one when the write is repeated
      * @throws BrokerException that names what is wrong with the batches or with the partition
-     * @throws SlowWriteException if that takes too long for this budget, or waits for the schema registry; nothing is written
+     * @throws SlowWriteException if that takes too long for this budget, or waits for the schema registry
      */
-    Written write(
-            Client client,
+    Checked check(
             Partition partition,
             ByteBuffer batches,
             WorkBudget work,
             TransactionalWrites transaction,
             RecordCheck schemas)
             throws SlowWriteException {
-        if (!work.isOnLoop()) {
-            return store(
-                    client::onLoop,
-                    partition,
-                    batches,
-                    validate(partition, batches, work.budget(), transaction, schemas),
-                    transaction);
-        }
-        if ((schemas != null && schemas.readsContent()) || recompression.isSlow(partition, batches)) {
+        if (work.isOnLoop()
+                && ((schemas != null && schemas.readsContent()) || recompression.isSlow(partition, batches))) {
             throw new SlowWriteException();
         }
         try {
-            int count = validate(partition, batches, work.budget(), transaction, schemas);
-            return store(client.inFlight()::afterRead, partition, batches, count, transaction);
+            return checked(
+                    partition, batches, validate(partition, batches, work.budget(), transaction, schemas), transaction);
         } catch (BrokerException e) {
             if (work.isLoopBudgetSpent()) {
                 throw new SlowWriteException();
@@ -155,7 +172,8 @@ public final class BatchWriter {
         while (true) {
             try {
                 int count = validate(partition, batches, newBudget(), TransactionalWrites.NONE, schemas);
-                return store(Runnable::run, partition, batches, count, TransactionalWrites.NONE);
+                return checked(partition, batches, count, TransactionalWrites.NONE)
+                        .append(Runnable::run);
             } catch (SlowWriteException e) {
                 e.awaited().orElseThrow().handle((done, failure) -> done).join();
             }
@@ -168,14 +186,8 @@ public final class BatchWriter {
         return wanted.isEmpty() ? null : registry.get().check(access, partition, wanted.get());
     }
 
-    private Written store(
-            Executor waking, Partition partition, ByteBuffer batches, int count, TransactionalWrites transaction) {
-        ByteBuffer stored = recompression.apply(partition, batches);
-        AppendResult appended = partition.append(stored, waking, transaction.guards(partition));
-        if (!appended.duplicate()) {
-            partition.traffic().in(count, stored.remaining());
-        }
-        return new Written(count, appended);
+    private Checked checked(Partition partition, ByteBuffer batches, int count, TransactionalWrites transaction) {
+        return new Checked(partition, recompression.apply(partition, batches), count, transaction.guards(partition));
     }
 
     private int validate(

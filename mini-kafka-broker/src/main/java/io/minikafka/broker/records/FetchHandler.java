@@ -10,6 +10,7 @@ import io.minikafka.broker.request.Handler;
 import io.minikafka.broker.request.Offload;
 import io.minikafka.broker.request.WaitingFetch;
 import io.minikafka.broker.security.Access;
+import io.minikafka.broker.topic.NotCachedException;
 import io.minikafka.broker.topic.NotLocalException;
 import io.minikafka.broker.topic.Partition;
 import io.minikafka.broker.topic.TopicRegistry;
@@ -72,7 +73,7 @@ final class FetchHandler implements Handler<Fetch.Request, Fetch.Result> {
         Fetch.Request request = withTopicIds(asIs);
         long endNanos = nanos.getAsLong() + TimeUnit.MILLISECONDS.toNanos(request.maxWaitMs);
         FetchedRecords fetched = read(exchange.client().access(), request);
-        if (fetched.isEnough(request.minBytes) || request.maxWaitMs == 0) {
+        if ((fetched.isEnough(request.minBytes) || request.maxWaitMs == 0) && !fetched.isLoading()) {
             reply(request, fetched, exchange, endNanos);
             return;
         }
@@ -87,16 +88,16 @@ final class FetchHandler implements Handler<Fetch.Request, Fetch.Result> {
         Access access = exchange.client().access();
         long nowNanos = nanos.getAsLong();
         List<Partition> partitions = new ArrayList<>();
-        try {
-            for (Fetch.Partition asked : request.partitions) {
+        int longestWaitMs = waitMs;
+        for (Fetch.Partition asked : request.partitions) {
+            try {
                 partitions.add(partition(access, request, asked));
+            } catch (BrokerException e) { // its element says so
+                longestWaitMs = 0;
             }
-        } catch (BrokerException e) { // the topic was deleted meanwhile: its element says so
-            reply(request, read(access, request), exchange, nowNanos);
-            return;
         }
-        long endNanos = nowNanos + TimeUnit.MILLISECONDS.toNanos(waitMs);
-        WaitingFetch.start(exchange.client(), new Attempt(request, exchange, partitions, endNanos), waitMs);
+        long endNanos = nowNanos + TimeUnit.MILLISECONDS.toNanos(longestWaitMs);
+        WaitingFetch.start(exchange.client(), new Attempt(request, exchange, partitions, endNanos), longestWaitMs);
     }
 
     /**
@@ -159,7 +160,7 @@ final class FetchHandler implements Handler<Fetch.Request, Fetch.Result> {
             try {
                 reading.read(partition, asked, fetched);
             } catch (NotLocalException e) {
-                if (nanos.getAsLong() - deadlineNanos > 0) {
+                if (nanos.getAsLong() - deadlineNanos > 0 && !(e instanceof NotCachedException)) {
                     throw e;
                 }
                 fetched.addNotLocal(partition, e);
@@ -185,6 +186,7 @@ final class FetchHandler implements Handler<Fetch.Request, Fetch.Result> {
         private final Exchange<Fetch.Result> exchange;
         private final List<Partition> partitions;
         private final long endNanos;
+        private final DiskWait disk = new DiskWait();
         private long availableOffsets;
 
         Attempt(Fetch.Request request, Exchange<Fetch.Result> exchange, List<Partition> partitions, long endNanos) {
@@ -207,7 +209,7 @@ final class FetchHandler implements Handler<Fetch.Request, Fetch.Result> {
         @Override
         public boolean answerIfEnough() {
             long startNanos = nanos.getAsLong();
-            FetchedRecords fetched = read(exchange.client().access(), request);
+            FetchedRecords fetched = read(exchange.client().access(), request).orYield(disk);
             if (!fetched.isEnough(request.minBytes)) {
                 availableOffsets = fetched.availableOffsets();
                 fetched.close();
@@ -226,8 +228,9 @@ final class FetchHandler implements Handler<Fetch.Request, Fetch.Result> {
         @Override
         public void answer() {
             long nowNanos = nanos.getAsLong();
+            FetchedRecords fetched = read(exchange.client().access(), request).orYield(disk);
             exchange.waitedUntil(nowNanos);
-            reply(request, read(exchange.client().access(), request), exchange, nowNanos);
+            reply(request, fetched, exchange, nowNanos);
         }
 
         @Override
@@ -333,7 +336,8 @@ final class FetchHandler implements Handler<Fetch.Request, Fetch.Result> {
         int bytes = 0;
         boolean more = left > 0 || fetched.bytes() == 0;
         while (more) {
-            try (LogRegion region = partition.readWithTransactions(offset, Math.min(asked.maxBytes, left), isolation)) {
+            int cached = partition.records().cachedBytes(offset, Math.min(asked.maxBytes, left), isolation);
+            try (LogRegion region = partition.readWithTransactions(offset, cached, isolation)) {
                 more = !region.isEmpty() && (region.sizeInBytes() <= left || fetched.bytes() == 0);
                 if (more) {
                     budget.read(region.sizeInBytes());

@@ -71,7 +71,8 @@ final class FetchSearch {
         untestable = -1;
         while (records.isEmpty() && untestable < 0 && !isOver()) {
             long from = offset;
-            try (LogRegion region = partition.readWithTransactions(from, JsonRecords.MAX_RECORD_BYTES, isolation)) {
+            try (LogRegion region = partition.readWithTransactions(
+                    from, partition.records().cachedBytes(from, JsonRecords.MAX_RECORD_BYTES, isolation), isolation)) {
                 if (region.isEmpty() || isLong(region.sizeInBytes() > Cost.MAX_SHORT_STORED_BYTES)) {
                     break;
                 }

@@ -2,6 +2,7 @@ package io.minikafka.broker.records;
 
 import io.minikafka.broker.log.LogRegion;
 import io.minikafka.broker.request.Exchange;
+import io.minikafka.broker.request.YieldException;
 import io.minikafka.broker.topic.NotLocalException;
 import io.minikafka.broker.topic.Partition;
 import io.minikafka.common.IsolationLevel;
@@ -74,6 +75,22 @@ final class FetchedRecords implements AutoCloseable {
 
     long bytes() {
         return jsonBytes + batches.bytes();
+    }
+
+    /** Whether it lacks batches because they are not in the page cache. */
+    boolean isLoading() {
+        return batches.loading().isPresent();
+    }
+
+    /** See {@link DiskWait#yieldIfLoading}. If it yields, this object is closed. */
+    FetchedRecords orYield(DiskWait disk) {
+        try {
+            disk.yieldIfLoading(batches);
+            return this;
+        } catch (YieldException e) {
+            close();
+            throw e;
+        }
     }
 
     boolean isEnough(long minBytes) {

@@ -6,6 +6,7 @@ import io.minikafka.broker.log.EpochEnd;
 import io.minikafka.broker.log.LogRegion;
 import io.minikafka.broker.log.PartitionLog;
 import io.minikafka.broker.security.Access;
+import io.minikafka.broker.topic.NotCachedException;
 import io.minikafka.broker.topic.Partition;
 import io.minikafka.broker.topic.TopicRegistry;
 import io.minikafka.common.TopicPartition;
@@ -237,11 +238,12 @@ final class FollowerSession {
             if (entry.leader.holdsBack(replica.brokerId)) {
                 return 0; // it stays due, and the follower's wait ends ten times a second
             }
-            LogRegion region = read(log, entry.asked, maxBytes);
+            LogRegion region = read(partition, log, entry.asked, maxBytes);
             if (region.isEmpty() && !entry.watched) {
                 entry.watched = true;
                 entry.leader.addFollower(entry);
-                region = read(log, entry.asked, maxBytes); // something may have been appended before it listened
+                region = read(
+                        partition, log, entry.asked, maxBytes); // something may have been appended before it listened
             }
             due.remove(entry);
             if (region.isEmpty()) {
@@ -255,14 +257,19 @@ final class FollowerSession {
                 tell(entry, partition, region.sizeInBytes(), mayLackTombstones, news);
             }
             return region.sizeInBytes();
+        } catch (NotCachedException e) { // the other partitions do not wait for this one
+            due.remove(entry);
+            e.retry().thenRun(entry);
+            return 0;
         } catch (RuntimeException e) { // the follower goes on with the other partitions
             fail(id, e, news);
             return 0;
         }
     }
 
-    private static LogRegion read(PartitionLog log, Fetch.Partition asked, int maxBytes) {
-        return log.read(asked.offset, Math.min(maxBytes, asked.maxBytes), Long.MAX_VALUE);
+    private static LogRegion read(Partition partition, PartitionLog log, Fetch.Partition asked, int maxBytes) {
+        int cached = partition.records().cachedBytes(asked.offset, Math.min(maxBytes, asked.maxBytes), Long.MAX_VALUE);
+        return log.read(asked.offset, cached, Long.MAX_VALUE);
     }
 
     private void fail(TopicPartition id, RuntimeException e, News news) {

@@ -14,6 +14,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -34,10 +35,11 @@ public final class OffsetSearch {
     private final LongSupplier nanoTime;
     private final InflateBudget budget;
     private final Map<Sought, Supplier<Optional<TimestampOffset>>> found = new HashMap<>(); // or why it was not
+    private final Map<Sought, CompletableFuture<Void>> loads = new HashMap<>();
     private long leftBytes = MAX_INFLATED_BYTES;
     private long usedNanos; // in this time slice
     private boolean mayTakeLong;
-    private YieldException deferred; // null unless a search of this slice waits for a download
+    private YieldException deferred; // null unless a search of this slice waits for a download or the disk
     private OptionalLong waitingSinceNanos = OptionalLong.empty();
 
     record Sought(Partition partition, Optional<Long> timestampMs) {}
@@ -83,16 +85,25 @@ public final class OffsetSearch {
 
     /** The first record at or after a time. The isolation level is always the same. */
     public Optional<TimestampOffset> firstAt(Partition partition, long timestampMs, IsolationLevel isolation) {
+        Sought sought = new Sought(partition, Optional.of(timestampMs));
+        requireLoaded(sought, () -> partition.records().loadOffsetForTimestamp(timestampMs));
         return find(
-                new Sought(partition, Optional.of(timestampMs)),
+                sought,
                 () -> partition.records().offsetForTimestamp(timestampMs, partition.readableOffset(isolation), budget));
     }
 
     /** The first record with the greatest timestamp. */
     public Optional<TimestampOffset> latest(Partition partition) {
-        return find(
-                new Sought(partition, Optional.empty()),
-                () -> partition.records().latestRecord(budget));
+        Sought sought = new Sought(partition, Optional.empty());
+        requireLoaded(sought, partition.records()::loadLatestRecord);
+        return find(sought, () -> partition.records().latestRecord(budget));
+    }
+
+    private void requireLoaded(Sought sought, Supplier<CompletableFuture<Void>> load) {
+        CompletableFuture<Void> loaded = loads.computeIfAbsent(sought, first -> load.get());
+        if (!loaded.isDone()) {
+            throw YieldException.until(loaded);
+        }
     }
 
     Optional<TimestampOffset> find(Sought sought, Supplier<Optional<TimestampOffset>> search) {

@@ -1,11 +1,14 @@
 package io.minikafka.broker.records;
 
 import io.minikafka.broker.log.LogRegion;
+import io.minikafka.broker.topic.NotCachedException;
 import io.minikafka.broker.topic.NotLocalException;
 import io.minikafka.broker.topic.Partition;
 import io.minikafka.common.IsolationLevel;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 
 /**
  * Reads records of several partitions for one answer, within its limits. The first records are returned even if they
@@ -21,6 +24,8 @@ public final class PartitionReader implements AutoCloseable {
     private final int maxBytes;
     private final List<Part> parts = new ArrayList<>();
     private long bytes;
+    private List<CompletableFuture<Void>> loads = List.of(); // of the partitions that are not cached
+    private long loadingBytes; // an estimate of what they will add
     private long unreadBytes; // an estimate
     private long availableOffsets;
     private int abortedTransactions;
@@ -44,17 +49,23 @@ public final class PartitionReader implements AutoCloseable {
 
     /** The same, as if the answer had room for at most {@code room} more bytes. */
     public LogRegion read(Partition partition, long offset, int maxPartitionBytes, IsolationLevel isolation, int room) {
-        int left = (int) Math.max(0, Math.min(room, maxBytes - bytes));
+        int left = (int) Math.max(0, Math.min(room, maxBytes - bytes - loadingBytes));
         long available =
                 available(partition, offset, isolation); // first, so that it has no append that the read has missed
         availableOffsets += available;
-        if ((left == 0 && bytes > 0) || isFull()) {
+        if ((left == 0 && bytes + loadingBytes > 0) || isFull()) {
             unreadBytes += available > 0 ? maxPartitionBytes : 0;
             return LogRegion.empty();
         }
         LogRegion region;
         try {
-            region = partition.read(offset, Math.min(maxPartitionBytes, left), isolation);
+            int cached = partition.records().cachedBytes(offset, Math.min(maxPartitionBytes, left), isolation);
+            region = partition.read(offset, cached, isolation);
+        } catch (NotCachedException e) {
+            loads = loads.isEmpty() ? new ArrayList<>() : loads;
+            loads.add(e.retry());
+            loadingBytes += e.estimatedBytes();
+            return LogRegion.empty();
         } catch (NotLocalException e) { // the download wakes the fetch, which serves its other partitions meanwhile
             return LogRegion.empty();
         }
@@ -90,6 +101,13 @@ public final class PartitionReader implements AutoCloseable {
         return bytes + unreadBytes >= minBytes || isFull();
     }
 
+    /** Completes when the records are in the page cache that were left out because they were not. Empty if there are none. */
+    Optional<CompletableFuture<Void>> loading() {
+        return loads.isEmpty()
+                ? Optional.empty()
+                : Optional.of(CompletableFuture.allOf(loads.toArray(CompletableFuture<?>[]::new)));
+    }
+
     /** How many offsets the partitions have for this fetch, whether they were read or not. */
     public long availableOffsets() {
         return availableOffsets;
@@ -97,7 +115,9 @@ public final class PartitionReader implements AutoCloseable {
 
     /** Whether there are records of as many partitions, aborted transactions or open files as one answer may have. */
     private boolean isFull() {
-        return parts.size() == MAX_PARTITIONS || abortedTransactions >= LogRegion.MANY_ABORTED || filesAreScarce;
+        return parts.size() + loads.size() == MAX_PARTITIONS
+                || abortedTransactions >= LogRegion.MANY_ABORTED
+                || filesAreScarce;
     }
 
     /** What was read so far. */

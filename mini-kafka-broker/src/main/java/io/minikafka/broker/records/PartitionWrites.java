@@ -3,6 +3,7 @@ package io.minikafka.broker.records;
 import io.minikafka.broker.filter.RecordCheck;
 import io.minikafka.broker.log.PartitionLog;
 import io.minikafka.broker.log.producer.AppendResult;
+import io.minikafka.broker.network.UnblockedLoops;
 import io.minikafka.broker.request.Client;
 import io.minikafka.broker.request.SlowWriteException;
 import io.minikafka.broker.topic.Partition;
@@ -13,7 +14,10 @@ import io.netty.util.concurrent.Future;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -32,9 +36,22 @@ public final class PartitionWrites {
     private PartitionLog gathering; // null unless syncs wait for the end of the request
     private List<Write> pending = List.of(); // most requests of a single broker have none, and make no list
     private boolean replicated;
+    private int pausedIndex = -1;
     private RecordCheck interrupted; // of the write that is to be repeated; null if there is none
 
+    private HandedOff handedOff; // the last write on an appender thread; null if there was none
+
     private record Write(int index, CompletableFuture<Void> safe) {}
+
+    private record HandedOff(int index, CompletableFuture<BatchWriter.Written> written) {
+        BatchWriter.Written result() {
+            try {
+                return written.join(); // it is done
+            } catch (CompletionException e) {
+                throw e.getCause() instanceof RuntimeException cause ? cause : e;
+            }
+        }
+    }
 
     /** What a protocol demands of batches, before they are validated. */
     @FunctionalInterface
@@ -69,13 +86,24 @@ public final class PartitionWrites {
     }
 
     /**
-     * Appends all batches, or none, as {@link BatchWriter} does.
+     * Appends all batches, or none. Waiting fetches get them when all requests are served that were read together with this one. An
+     * append that may have to wait for the disk runs on an appender thread, so that only this client waits.
      *
      * @param index of the partition in the response
      * @throws BrokerException that names what is wrong with the batches or with the partition
+     * @throws SlowWriteException if the call has to be repeated
      */
     public BatchWriter.Written append(int index, Partition partition, ByteBuffer batches, WorkBudget budget)
             throws SlowWriteException {
+        if (handedOff != null && handedOff.index == index) {
+            return handedOff.result();
+        }
+        PartitionLog log = partition.log();
+        Optional<CompletableFuture<?>> pause = log.appends.pause();
+        if (pause.isPresent() && pausedIndex != index) { // once, or other producers could always come first
+            pausedIndex = index;
+            throw new SlowWriteException(pause.get());
+        }
         PartitionRole role = partition.role();
         role.requireWritable(acksAll);
         format.check(partition, batches);
@@ -83,18 +111,31 @@ public final class PartitionWrites {
                 ? interrupted
                 : writer.schemaCheck(client.access(), partition);
         interrupted = null;
-        PartitionLog log = partition.log();
         if (log.durability().gatherSyncs(partitions)) {
             gathering = log;
         }
+        BatchWriter.Checked checked;
         try {
-            BatchWriter.Written written = writer.write(client, partition, batches, budget, transaction, schemas);
-            addIfPending(index, partition, role, written.appended());
-            return written;
+            checked = writer.check(partition, batches, budget, transaction, schemas);
         } catch (SlowWriteException e) {
             interrupted = schemas;
             throw e;
         }
+        if (!log.appends.mayWait(checked.stored()) && !UnblockedLoops.isOnSpareLoop(client.channel())) {
+            return append(index, checked, role, budget.isOnLoop() ? client.inFlight()::afterRead : client::onLoop);
+        }
+        BatchWriter.Checked detached = checked.detached(batches);
+        handedOff = new HandedOff(
+                index,
+                CompletableFuture.supplyAsync(
+                        () -> append(index, detached, role, Runnable::run), log.appends.appenders()));
+        throw new SlowWriteException(handedOff.written);
+    }
+
+    private BatchWriter.Written append(int index, BatchWriter.Checked checked, PartitionRole role, Executor waker) {
+        BatchWriter.Written written = checked.append(waker);
+        addIfPending(index, checked.partition(), role, written.appended());
+        return written;
     }
 
     /** @param role of the partition before the write */

@@ -9,7 +9,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * A fetch of any protocol that waits for more records, for an error or for its timeout. It is answered as soon as it has enough,
- * whatever has woken it before. Only the pause of the {@link ReadPacer} can delay that.
+ * whatever has woken it before. Only the pause of the {@link ReadPacer} can delay that, and the disk: an attempt that throws a {@link
+ * YieldException} is repeated when its records are cached, even after the timeout.
  *
  * <p>Threads: the client's event loop; {@link #run} is for the threads that append.
  */
@@ -35,6 +36,9 @@ public final class WaitingFetch implements Runnable {
         /** Answers with whatever is there. */
         void answer();
 
+        /** A later request needs the place of this one, so {@link #answer} should not wait for the disk. */
+        default void hurry() {}
+
         /** The request, for its end without records. */
         Exchange<?> exchange();
     }
@@ -45,6 +49,7 @@ public final class WaitingFetch implements Runnable {
     private volatile boolean paused; // written on the event loop
     private Future<?> timer; // null before the start
     private long availableOffsets = Long.MAX_VALUE; // at the last read; the first one starts no pause
+    private boolean isDue; // it waits only for the disk
     private boolean done;
 
     private WaitingFetch(Client client, Attempt attempt) {
@@ -56,11 +61,11 @@ public final class WaitingFetch implements Runnable {
     public static void start(Client client, Attempt attempt, int maxWaitMs) {
         WaitingFetch fetch = new WaitingFetch(client, attempt);
         client.inFlight().add(fetch);
-        fetch.timer = client.later(fetch::answerNow, TimeUnit.MILLISECONDS.toNanos(maxWaitMs));
+        fetch.timer = client.later(fetch::answer, TimeUnit.MILLISECONDS.toNanos(maxWaitMs));
         if (!client.isOpen()) { // it has gone while another thread read the request: nobody else would end it
             fetch.abandon();
-        } else if (client.inFlight().isDraining()) {
-            fetch.answerNow();
+        } else if (client.inFlight().isDraining() || maxWaitMs <= 0) {
+            fetch.answer();
         } else {
             fetch.lookAgain();
         }
@@ -101,7 +106,7 @@ public final class WaitingFetch implements Runnable {
 
     /** Waits while the client does not read its answers: further ones would fill the memory. */
     private void lookAgain() {
-        if (done || paused) { // the end of the pause looks again
+        if (done || paused || isDue) { // the end of the pause looks again
             return;
         }
         if (!client.inFlight().isWritable()) {
@@ -118,6 +123,12 @@ public final class WaitingFetch implements Runnable {
             } else {
                 pauseIfAppended(startNanos);
             }
+        } catch (YieldException e) {
+            paused = true;
+            e.resume(() -> client.later(() -> {
+                paused = false;
+                lookAgain();
+            }));
         } catch (Throwable t) { // the dispatcher has returned, and would not catch it
             fail(t);
         }
@@ -125,16 +136,26 @@ public final class WaitingFetch implements Runnable {
 
     /** Answers with whatever is there. */
     void answerNow() {
+        attempt.hurry();
+        answer();
+    }
+
+    private void answer() {
         if (done) {
             return;
         }
         if (!client.inFlight().isWritable()) {
-            client.inFlight().whenWritable(() -> client.loopShare().run(this::answerNow));
+            client.inFlight().whenWritable(() -> client.loopShare().run(this::answer));
             return;
         }
         end();
         try {
             attempt.answer();
+        } catch (YieldException e) {
+            done = false;
+            isDue = true;
+            client.inFlight().add(this);
+            e.resume(() -> client.later(this::answer));
         } catch (Throwable t) {
             fail(t);
         }

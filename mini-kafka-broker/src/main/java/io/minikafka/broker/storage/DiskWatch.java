@@ -10,12 +10,13 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
  * Times the file operations of a broker. The disk <em>hangs</em> while an operation has been running for the timeout. It is <em>slow</em>
  * if one has taken half as long, and for the timeout after that. Time in which the process did not run, as when the machine sleeps, counts
- * for neither.
+ * for neither. Nor does the time that a busy disk needs for the bytes of an fsync.
  *
  * <p>Threads: any. {@code delays} guards itself and the fields below it. A quick operation takes no lock.
  */
@@ -25,6 +26,9 @@ public final class DiskWatch {
 
     /** A thread that begins a slow operation so soon after the last one has hardly served anybody in between. */
     private static final long BACK_TO_BACK_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+
+    /** A disk that is only busy still writes 20 MB/s of one file. */
+    private static final long NANOS_PER_SYNCED_BYTE = 50;
 
     /** What an operation does. */
     enum Kind {
@@ -44,7 +48,7 @@ public final class DiskWatch {
     /**
      * Something slow that has ended.
      *
-     * @param diskNanos how long the disk took
+     * @param diskNanos how long the disk took beyond what the bytes need
      * @param heldUpNanos how long the broker may have been unable to serve others
      * @param blocks whether it may have blocked an event loop
      */
@@ -70,11 +74,19 @@ public final class DiskWatch {
     public final class Operation implements AutoCloseable {
         private final Kind kind;
         private final Path path;
+        private final Thread thread = Thread.currentThread();
+        private final long allowedNanos;
         private volatile long startNanos = nanoTime.getAsLong(); // a pause moves it, under the lock
 
-        private Operation(Kind kind, Path path) {
+        private Operation(Kind kind, Path path, long allowedNanos) {
             this.kind = kind;
             this.path = path;
+            this.allowedNanos = allowedNanos;
+        }
+
+        /** For how long it has been running beyond what its bytes need. */
+        private long lateNanos(long now) {
+            return now - startNanos - allowedNanos;
         }
 
         @Override
@@ -96,7 +108,15 @@ public final class DiskWatch {
     }
 
     Operation begin(Kind kind, Path path) {
-        Operation operation = new Operation(kind, path);
+        return begin(new Operation(kind, path, 0));
+    }
+
+    /** @param bytes written to the file since its last fsync */
+    Operation beginSync(Path path, long bytes) {
+        return begin(new Operation(Kind.SYNC, path, bytes * NANOS_PER_SYNCED_BYTE));
+    }
+
+    private Operation begin(Operation operation) {
         running.add(operation);
         return operation;
     }
@@ -114,7 +134,7 @@ public final class DiskWatch {
         synchronized (delays) {
             long now = now();
             return running.stream()
-                    .filter(operation -> now - operation.startNanos >= timeoutNanos)
+                    .filter(operation -> operation.lateNanos(now) >= timeoutNanos)
                     .min(Comparator.<Operation>comparingLong(operation -> operation.startNanos - now)
                             .thenComparing(Operation::name))
                     .map(oldest -> oldest.name() + " has been running for "
@@ -125,7 +145,7 @@ public final class DiskWatch {
     public boolean isSlow() {
         synchronized (delays) {
             long now = now();
-            return running.stream().anyMatch(operation -> isSlow(now - operation.startNanos))
+            return running.stream().anyMatch(operation -> isSlow(operation.lateNanos(now)))
                     || delays.stream().anyMatch(delay -> isSlow(delay.diskNanos));
         }
     }
@@ -137,6 +157,17 @@ public final class DiskWatch {
             return running.stream()
                     .anyMatch(operation -> operation.kind != Kind.SYNC && isSlow(now - operation.startNanos));
         }
+    }
+
+    /** Whether one of these threads is in a slow operation. It takes no lock. */
+    boolean blocks(Predicate<Thread> threads) {
+        long now = nanoTime.getAsLong();
+        for (Operation operation : running) {
+            if (isSlow(operation.lateNanos(now)) && threads.test(operation.thread)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /**
@@ -190,7 +221,7 @@ public final class DiskWatch {
                 && lastBlocking != null
                 && operation.startNanos - lastBlocking.endNanos < BACK_TO_BACK_NANOS;
         long sinceFirst = continues ? now - lastBlocking.endNanos + lastBlocking.heldUpNanos : 0;
-        return new Delay(now, nanos, Math.max(nanos, sinceFirst), operation.kind != Kind.SYNC);
+        return new Delay(now, operation.lateNanos(now), Math.max(nanos, sinceFirst), operation.kind != Kind.SYNC);
     }
 
     /** Reads the clock, and brings the state up to date. Whoever comes first after a pause notices it. */

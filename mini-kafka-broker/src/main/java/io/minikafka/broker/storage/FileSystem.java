@@ -17,6 +17,7 @@ import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /**
  * The file operations of the broker, as an interface so that tests can fill the disk or let an fsync fail.
@@ -101,6 +102,19 @@ public interface FileSystem {
      * @throws SyncFailedException if the fsync itself failed; another {@link IOException} if it could not begin
      */
     void syncFolder(Path folder) throws IOException;
+
+    /** Waits until the page cache has so many bytes of an open file. The file may be shorter. */
+    default void cache(FileChannel file, long position, int bytes) throws IOException {
+        ByteBuffer discarded = ByteBuffer.allocate(Math.min(bytes, 64 << 10));
+        for (int done = 0, read = 1; done < bytes && read > 0; done += read) {
+            read = file.read(discarded.clear().limit(Math.min(discarded.capacity(), bytes - done)), position + done);
+        }
+    }
+
+    /** Whether one of these threads has been waiting for an operation for seconds; see {@link DiskWatch}. */
+    default boolean blocks(Predicate<Thread> threads) {
+        return false;
+    }
 
     /** Creates, writes, renames or deletes files. */
     interface Change {

@@ -56,6 +56,20 @@ public final class LocalFileSystem implements FileSystem {
         return asked.contains(Option.UNCACHED) ? UncachedChannel.open(file) : FileChannel.open(file, asked, FILE);
     }
 
+    /** Linux transfers a file to {@code /dev/null} without copying it. Other systems might not even read it. */
+    @Override
+    public void cache(FileChannel file, long position, int bytes) throws IOException {
+        if (!System.getProperty("os.name").equals("Linux")) {
+            FileSystem.super.cache(file, position, bytes);
+            return;
+        }
+        try (FileChannel discarded = FileChannel.open(Path.of("/dev/null"), StandardOpenOption.WRITE)) {
+            for (long done = 0, read = 1; done < bytes && read > 0; done += read) {
+                read = file.transferTo(position + done, bytes - done, discarded);
+            }
+        }
+    }
+
     @Override
     public OpenFiles openFiles() {
         return openFiles;

@@ -5,6 +5,7 @@ import java.nio.channels.FileChannel;
 import java.nio.file.OpenOption;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.Predicate;
 
 /** A file system on which changes that free room also work when the disk is full; see {@link DiskReserve} and {@link FreeSpace}. */
 final class ReservingFileSystem implements FileSystem {
@@ -48,6 +49,16 @@ final class ReservingFileSystem implements FileSystem {
     @Override
     public FileChannel open(Path file, OpenOption... options) throws IOException {
         return below.open(file, options);
+    }
+
+    @Override
+    public void cache(FileChannel file, long position, int bytes) throws IOException {
+        below.cache(file, position, bytes);
+    }
+
+    @Override
+    public boolean blocks(Predicate<Thread> threads) {
+        return below.blocks(threads);
     }
 
     @Override

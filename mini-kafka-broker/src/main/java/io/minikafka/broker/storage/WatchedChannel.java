@@ -11,6 +11,7 @@ import java.nio.channels.FileLock;
 import java.nio.channels.ReadableByteChannel;
 import java.nio.channels.WritableByteChannel;
 import java.nio.file.Path;
+import java.util.concurrent.atomic.AtomicLong;
 
 /** An open file whose operations a {@link DiskWatch} times. */
 @SuppressWarnings("try") // an operation only has to be closed
@@ -18,6 +19,7 @@ public final class WatchedChannel extends FileChannel {
     private final FileChannel below;
     private final Path path;
     private final DiskWatch watch;
+    private final AtomicLong unsyncedBytes = new AtomicLong();
 
     WatchedChannel(FileChannel below, Path path, DiskWatch watch) {
         this.below = below;
@@ -74,7 +76,7 @@ public final class WatchedChannel extends FileChannel {
     @Override
     public int write(ByteBuffer source) throws IOException {
         try (Operation timed = watch.begin(Kind.WRITE, path)) {
-            return below.write(source);
+            return (int) counted(below.write(source));
         } catch (ClosedChannelException e) {
             throw closed(e);
         }
@@ -83,7 +85,7 @@ public final class WatchedChannel extends FileChannel {
     @Override
     public int write(ByteBuffer source, long position) throws IOException {
         try (Operation timed = watch.begin(Kind.WRITE, path)) {
-            return below.write(source, position);
+            return (int) counted(below.write(source, position));
         } catch (ClosedChannelException e) {
             throw closed(e);
         }
@@ -92,7 +94,7 @@ public final class WatchedChannel extends FileChannel {
     @Override
     public long write(ByteBuffer[] sources, int offset, int length) throws IOException {
         try (Operation timed = watch.begin(Kind.WRITE, path)) {
-            return below.write(sources, offset, length);
+            return counted(below.write(sources, offset, length));
         } catch (ClosedChannelException e) {
             throw closed(e);
         }
@@ -101,7 +103,8 @@ public final class WatchedChannel extends FileChannel {
     @Override
     public long transferFrom(ReadableByteChannel source, long position, long count) throws IOException {
         try (Operation timed = watch.begin(Kind.WRITE, path)) {
-            return below.transferFrom(source instanceof FileChannel file ? unwatched(file) : source, position, count);
+            return counted(
+                    below.transferFrom(source instanceof FileChannel file ? unwatched(file) : source, position, count));
         } catch (ClosedChannelException e) {
             throw closed(e);
         }
@@ -119,8 +122,10 @@ public final class WatchedChannel extends FileChannel {
 
     @Override
     public void force(boolean metaData) throws IOException {
-        try (Operation timed = watch.begin(Kind.SYNC, path)) {
+        long bytes = unsyncedBytes.get(); // another fsync of the file may still be writing them
+        try (Operation timed = watch.beginSync(path, bytes)) {
             below.force(metaData);
+            unsyncedBytes.updateAndGet(now -> Math.max(0, now - bytes));
         } catch (ClosedChannelException e) {
             throw closed(e);
         }
@@ -166,6 +171,11 @@ public final class WatchedChannel extends FileChannel {
         try (Operation timed = watch.begin(Kind.ACCESS, path)) {
             below.close();
         }
+    }
+
+    private long counted(long writtenBytes) {
+        unsyncedBytes.addAndGet(writtenBytes);
+        return writtenBytes;
     }
 
     /** Java closes a file if a thread is interrupted while it uses it. The owner opens it again if it sees that. */

@@ -7,6 +7,7 @@ import java.nio.channels.FileChannel;
 import java.nio.file.OpenOption;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.Predicate;
 
 /** A file system whose operations a {@link DiskWatch} times. */
 @SuppressWarnings("try") // an operation only has to be closed
@@ -24,6 +25,16 @@ final class WatchedFileSystem implements FileSystem {
         try (Operation timed = watch.begin(Kind.ACCESS, file)) {
             return new WatchedChannel(below.open(file, options), file, watch);
         }
+    }
+
+    @Override
+    public void cache(FileChannel file, long position, int bytes) throws IOException {
+        below.cache(file, position, bytes); // the channel times its own reads
+    }
+
+    @Override
+    public boolean blocks(Predicate<Thread> threads) {
+        return watch.blocks(threads);
     }
 
     @Override

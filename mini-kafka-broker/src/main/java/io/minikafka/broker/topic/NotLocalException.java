@@ -5,10 +5,10 @@ import io.minikafka.common.error.ErrorCode;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * The wanted records are in the bucket, and have not arrived yet. Readers treat it as "nothing yet", never as a gap, and try again when
+ * The wanted records are in the bucket, or {@linkplain NotCachedException on the disk}, and have not arrived yet. Readers treat it as "nothing yet", never as a gap, and try again when
  * the partition wakes its waiters or when {@link #retry} completes. If it reaches a client, it is a retriable error.
  */
-public final class NotLocalException extends BrokerException {
+public sealed class NotLocalException extends BrokerException permits NotCachedException {
     private static final long serialVersionUID = 1L;
 
     private final transient CompletableFuture<Void> retry;
@@ -18,7 +18,7 @@ public final class NotLocalException extends BrokerException {
         this.retry = retry;
     }
 
-    /** Completes within about a second, and earlier if something has arrived. It never fails. */
+    /** Completes when something has arrived; for the bucket, after about a second at the latest. It never fails. */
     public CompletableFuture<Void> retry() {
         return retry;
     }

@@ -1,6 +1,7 @@
 package io.minikafka.broker.topic;
 
 import io.minikafka.broker.log.BackedUpLog;
+import io.minikafka.broker.log.LogCache;
 import io.minikafka.broker.log.LogRegion;
 import io.minikafka.broker.log.PartitionLog;
 import io.minikafka.broker.log.segment.RetentionConfig;
@@ -107,6 +108,51 @@ public final class PartitionRecords {
             }
             throw e;
         }
+    }
+
+    /**
+     * How many of {@code maxBytes} a read from {@code offset} on can get without waiting for the disk. A thread that serves several clients
+     * asks before each read.
+     *
+     * @throws NotCachedException if it has to wait. The partition then wakes its waiters
+     */
+    public int cachedBytes(long offset, int maxBytes, IsolationLevel isolation) {
+        long end = partition.highWatermark();
+        return cachedBytes(
+                offset,
+                maxBytes,
+                isolation == IsolationLevel.READ_COMMITTED
+                        ? partition.transactions().lastStableOffset(end)
+                        : end);
+    }
+
+    /** The same for a read that ends before {@code upToOffset}. */
+    public int cachedBytes(long offset, int maxBytes, long upToOffset) {
+        LogCache cache = partition.log().cache;
+        int cached = cache.cachedBytes(offset, maxBytes, upToOffset);
+        if (cached != LogCache.NOT_CACHED) {
+            return cached;
+        }
+        CompletableFuture<Void> loaded = cache.load(offset, maxBytes, upToOffset);
+        cached = loaded.isDone() ? cache.cachedBytes(offset, maxBytes, upToOffset) : cached;
+        if (cached != LogCache.NOT_CACHED) {
+            return cached;
+        }
+        loaded.thenRun(partition::wakeWaiters);
+        throw new NotCachedException(
+                partition.id() + " is being read from the disk", loaded, cache.estimatedBytes(offset, maxBytes));
+    }
+
+    /** Completes when {@link #offsetForTimestamp} need not wait for the disk. It never fails. */
+    public CompletableFuture<Void> loadOffsetForTimestamp(long timestamp) {
+        PartitionLog log = partition.log();
+        return log.cache.loadSearch(budget -> log.offsetForTimestamp(timestamp, Long.MAX_VALUE, budget));
+    }
+
+    /** The same for {@link #latestRecord}. */
+    public CompletableFuture<Void> loadLatestRecord() {
+        PartitionLog log = partition.log();
+        return log.cache.loadSearch(budget -> log.latestRecord(partition.highWatermark(), budget));
     }
 
     /** Reads again if local retention has just taken the offset. */

@@ -15,6 +15,7 @@ import io.minikafka.broker.log.segment.SegmentFiles;
 import io.minikafka.broker.log.sync.SharedSyncs;
 import io.minikafka.broker.overload.Budget;
 import io.minikafka.broker.storage.DataFolder;
+import io.minikafka.broker.storage.DiskThreads;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.record.RecordBatch;
@@ -95,7 +96,10 @@ final class LogManagerTest {
                         usual.gaps(),
                         new Budget(100),
                         new ReadCheckBudget(),
-                        SharedSyncs.none()));
+                        SharedSyncs.none(),
+                        new DiskThreads(Runnable::run),
+                        new DiskThreads(Runnable::run),
+                        new WritePacing()));
         PartitionLog oldest = logs.openLog(ORDERS, SPEC);
         PartitionLog older = logs.openLog(EVENTS, SPEC);
         write(oldest, 50);

@@ -19,6 +19,7 @@ import io.minikafka.broker.log.segment.TimestampOffset;
 import io.minikafka.broker.log.sync.SharedSyncs;
 import io.minikafka.broker.overload.Budget;
 import io.minikafka.broker.stats.DiskStats;
+import io.minikafka.broker.storage.DiskThreads;
 import io.minikafka.broker.storage.OpenFiles;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
@@ -131,7 +132,10 @@ final class PartitionLogTest {
                     (partition, offset) -> {},
                     room,
                     new ReadCheckBudget(),
-                    SharedSyncs.none());
+                    SharedSyncs.none(),
+                    new DiskThreads(Runnable::run),
+                    new DiskThreads(Runnable::run),
+                    new WritePacing());
             int failures = 0;
             for (int changes = 0; changes < 10; changes++) {
                 test.disk.stopAfter(changes);

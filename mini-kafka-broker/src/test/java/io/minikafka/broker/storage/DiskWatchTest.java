@@ -3,6 +3,7 @@ package io.minikafka.broker.storage;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.minikafka.broker.disk.FaultyDisk;
 import io.minikafka.broker.storage.DiskWatch.Kind;
 import io.minikafka.broker.storage.DiskWatch.Operation;
 import java.io.IOException;
@@ -12,6 +13,8 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -33,6 +36,29 @@ final class DiskWatchTest {
         Operation operation = watch.begin(kind, FILE);
         run(seconds);
         operation.close();
+    }
+
+    @Test
+    void anFsyncHangsOnlyAfterTheTimeThatABusyDiskNeedsForItsBytes(@TempDir Path folder) throws IOException {
+        FaultyDisk disk = new FaultyDisk();
+        List<Boolean> hangs = new ArrayList<>();
+        disk.onForce(file -> {
+            run(11);
+            hangs.add(watch.hang().isPresent());
+            run(1);
+            hangs.add(watch.hang().isPresent());
+        });
+
+        try (FileChannel file =
+                watch.watch(disk).open(folder.resolve(FILE), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
+            for (int megabytes = 0; megabytes < 30; megabytes++) {
+                file.write(ByteBuffer.allocate(1_000_000), 0);
+            }
+            file.force(false);
+            file.force(false);
+        }
+
+        assertThat(hangs).containsExactly(false, true, true, true);
     }
 
     @Test

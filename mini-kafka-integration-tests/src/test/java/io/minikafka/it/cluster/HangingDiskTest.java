@@ -18,8 +18,12 @@ import io.minikafka.common.api.BrokerHeartbeat;
 import io.minikafka.common.api.DescribeDisks;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
+import io.minikafka.doubles.RawClient;
+import io.minikafka.doubles.RawHttp;
+import io.minikafka.it.BrokerTestBase;
 import io.minikafka.it.TestBroker;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -67,6 +71,7 @@ final class HangingDiskTest {
     private TestCluster cluster;
     private KafkaProducer<String, String> producer;
     private int rounds;
+    private boolean hasOneLoop; // which also accepts the connections
 
     @AfterEach
     void stop() {
@@ -84,6 +89,7 @@ final class HangingDiskTest {
         for (int i = 0; i < settings.length; i += 2) {
             all.put(settings[i], settings[i + 1]);
         }
+        hasOneLoop = "1".equals(all.get("num.network.threads"));
         cluster = new TestCluster(folder, 3, all);
         disks.forEach(cluster::withDisk);
     }
@@ -191,8 +197,11 @@ final class HangingDiskTest {
                     .contains("the disk of broker " + stalled + " hangs");
         }
 
-        disks.get(stalled).recover();
+        if (!hasOneLoop) {
+            assertMonitored(cluster.broker(stalled), stalled);
+        }
 
+        disks.get(stalled).recover();
         awaitAllInSync();
         awaitAcknowledged(sendToEachPartition());
         assertEachRecordIsReadOnce();
@@ -300,6 +309,41 @@ final class HangingDiskTest {
                 disk.recover();
             }
             await().atMost(LIMIT).until(() -> !metrics(broker).contains(hanging(config.brokerId())));
+        }
+    }
+
+    @Test
+    void probesAndMetricsAnswerWhileAllEventLoopsWaitForTheDisk() throws IOException {
+        HangingDisk disk = disks.get(1);
+        String produce = "{partitions:[{topic:'orders',partition:%d,records:[{value:'a'}]}]}";
+        try (Broker broker = TestBroker.start(
+                        disk, BrokerClock.system(), folder, "disk.timeout.ms=1000", "num.network.threads=2");
+                RawClient first = new RawClient(broker.address());
+                RawClient second = new RawClient(broker.address())) {
+            BrokerTestBase.createTopic(first, "orders", 2);
+            second.call("metadata", "{}").result();
+            disk.hang(WRITE, SYNC);
+            try {
+                first.send("produce", produce.formatted(0));
+                second.send("produce", produce.formatted(1));
+                await().atMost(LIMIT)
+                        .during(Duration.ofMillis(200))
+                        .until(() -> metrics(broker).contains(hanging(1)));
+
+                assertMonitored(broker, 1);
+            } finally {
+                disk.recover();
+            }
+        }
+    }
+
+    private static void assertMonitored(Broker broker, int id) {
+        try (RawHttp http = new RawHttp(broker.address())) {
+            assertThat(http.get("/health/live").status()).isEqualTo(200);
+            assertThat(http.get("/health/ready").status()).isIn(200, 503);
+            assertThat(http.get("/metrics").body()).contains(hanging(id));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 

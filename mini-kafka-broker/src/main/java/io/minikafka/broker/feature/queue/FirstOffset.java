@@ -30,9 +30,13 @@ final class FirstOffset {
     Function<Position, CompletableFuture<Long>> finder() {
         long end = noteEnd();
         long timestamp = startTimestamp();
-        return stored -> CompletableFuture.supplyAsync(
-                () -> stored.hasBegun() ? -1 : log.offsetAt(timestamp, end),
-                stored.hasBegun() || timestamp < 0 ? Runnable::run : group.context.worker());
+        return stored -> stored.hasBegun() || timestamp < 0
+                ? CompletableFuture.supplyAsync(
+                        () -> stored.hasBegun() ? -1 : log.offsetAt(timestamp, end), Runnable::run)
+                : log.partition()
+                        .records()
+                        .loadOffsetForTimestamp(timestamp)
+                        .thenApplyAsync(loaded -> log.offsetAt(timestamp, end), group.context.worker());
     }
 
     /** A group that the topic names in {@code retention.consumed.by} begins at the earliest record. */

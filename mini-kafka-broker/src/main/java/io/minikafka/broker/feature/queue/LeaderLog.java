@@ -49,10 +49,11 @@ record LeaderLog(Partition partition, int leaderEpoch, IsolationLevel isolation)
      * @param end what {@link #readableOffset} was before this call
      * @throws BrokerException NOT_LEADER_OR_FOLLOWER if the log may have been truncated meanwhile, so that an empty region would
      *     not prove a gap
-     * @throws NotLocalException while the records are being downloaded
+     * @throws NotLocalException while the records are being downloaded, or read from the disk
      */
     LogRegion read(long offset, long end, int maxBytes) {
-        LogRegion region = partition.read(offset, maxBytes, isolation);
+        LogRegion region =
+                partition.read(offset, partition.records().cachedBytes(offset, maxBytes, isolation), isolation);
         if (partition.leaderEpoch() != leaderEpoch || (region.isEmpty() && readableOffset() < end)) {
             region.close();
             throw deposed();

@@ -56,11 +56,13 @@ public final class QueueFeature implements Feature, Supplier<Queues> {
     private volatile Forwarder cluster; // null on a single broker; set before the first request
     private FeatureContext broker; // set by start, before any other thread calls
     private EventExecutor owner; // the same
+    private EventExecutor scans; // the same
 
     @Override
     public void start(FeatureContext context) {
         broker = context;
         owner = broker.thread("mini-kafka-queues");
+        scans = broker.thread("mini-kafka-queue-scans");
         broker.beforeDrain("queues", () -> leader.ifBuilt().ifPresent(built -> built.queues.stop()));
         broker.beforeServing(this::serveWorkers);
         EventExecutor changes = broker.thread("mini-kafka-queue-changes");
@@ -229,7 +231,7 @@ public final class QueueFeature implements Feature, Supplier<Queues> {
                 broker.newPeers(),
                 new GroupSettings(broker.metadata(), broker.config().settings()),
                 new BacklogScans(broker.registry()),
-                broker.workerThread());
+                scans);
     }
 
     /** Lets all calls of {@link #topicsOf} share their connections. */

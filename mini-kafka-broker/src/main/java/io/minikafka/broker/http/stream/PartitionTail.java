@@ -44,7 +44,7 @@ final class PartitionTail implements Runnable {
         PAUSE,
         /** The next records were deleted. {@link #nextOffset} is after them. */
         GAP,
-        /** The end of the partition is reached, or the next records are being downloaded. The partition wakes the stream. */
+        /** The end of the partition is reached, or the next records are being loaded. The partition wakes the stream. */
         IDLE,
         /** The end of the range is reached. */
         DONE
@@ -216,7 +216,8 @@ final class PartitionTail implements Runnable {
         if (nextOffset >= end) {
             return Step.IDLE;
         }
-        try (LogRegion region = now.readWithTransactions(nextOffset, READ_BYTES, isolation)) {
+        try (LogRegion region = now.readWithTransactions(
+                nextOffset, now.records().cachedBytes(nextOffset, READ_BYTES, isolation), isolation)) {
             if (region.isEmpty()) { // compaction has removed all records up to there
                 nextOffset = end;
                 return Step.PAUSE;

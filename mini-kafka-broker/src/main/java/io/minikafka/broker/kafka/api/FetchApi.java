@@ -7,9 +7,11 @@ import io.minikafka.broker.kafka.FetchedPartitions;
 import io.minikafka.broker.kafka.KafkaApi;
 import io.minikafka.broker.kafka.KafkaCall;
 import io.minikafka.broker.kafka.KafkaHandlers;
+import io.minikafka.broker.records.DiskWait;
 import io.minikafka.broker.records.PartitionReader;
 import io.minikafka.broker.request.Exchange;
 import io.minikafka.broker.request.WaitingFetch;
+import io.minikafka.broker.request.YieldException;
 import io.minikafka.broker.topic.TopicRegistry;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
@@ -44,9 +46,13 @@ public final class FetchApi {
         }
         call.fetchSession().update(request, call.version(), this::newSessionId);
         Attempt attempt = new Attempt(request, call);
-        if (request.maxWaitMs <= 0) {
-            attempt.answer();
-        } else if (!attempt.answerIfEnough()) {
+        try {
+            if (request.maxWaitMs <= 0) {
+                attempt.answer();
+            } else if (!attempt.answerIfEnough()) {
+                WaitingFetch.start(call.client(), attempt, request.maxWaitMs);
+            }
+        } catch (YieldException e) {
             WaitingFetch.start(call.client(), attempt, request.maxWaitMs);
         }
     }
@@ -101,6 +107,7 @@ public final class FetchApi {
         private final FetchRequest request;
         private final KafkaCall<FetchResponse> call;
         private final FetchSession session;
+        private final DiskWait disk = new DiskWait();
         private long availableOffsets;
 
         Attempt(FetchRequest request, KafkaCall<FetchResponse> call) {
@@ -134,6 +141,12 @@ public final class FetchApi {
             answer(0);
         }
 
+        /** The next request may change the session. */
+        @Override
+        public void hurry() {
+            disk.end();
+        }
+
         private boolean answer(int minBytes) {
             long startNanos = nanos.getAsLong();
             try (FetchedPartitions fetched = FetchedPartitions.of(
@@ -143,6 +156,7 @@ public final class FetchApi {
                     Math.min(request.maxBytes, PartitionReader.MAX_BYTES),
                     call::code,
                     call::leaderIn)) {
+                fetched.yieldIfLoading(disk);
                 if (!fetched.isEnough(minBytes)) {
                     availableOffsets = fetched.availableOffsets();
                     return false;

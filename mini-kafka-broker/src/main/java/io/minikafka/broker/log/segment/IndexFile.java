@@ -193,10 +193,14 @@ public final class IndexFile {
         }
         int low = 0; // entries below have keys up to most
         int high = now.entriesInFile; // entries from here on have greater keys
-        while (high - low > BLOCK_ENTRIES) {
-            int middle = (low + high) >>> 1;
+        // Powers of two, so that a search reads the same pages while the index grows, and finds them in the cache.
+        for (int step = Integer.highestOneBit(high); step >= BLOCK_ENTRIES; step >>>= 1) {
+            int middle = low + step;
+            if (middle >= high) {
+                continue;
+            }
             if (key.of(read(now, middle, 1), 0) <= most) {
-                low = middle + 1;
+                low = middle;
             } else {
                 high = middle;
             }

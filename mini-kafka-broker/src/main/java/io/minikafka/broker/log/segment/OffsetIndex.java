@@ -48,6 +48,15 @@ public final class OffsetIndex {
         return entries.floor(BY_POSITION, position).map(this::entry);
     }
 
+    /** Reads all that a search for a batch between this offset and this position would read. */
+    public void cache(long fromOffset, int upToPosition) throws IOException {
+        int next = Math.max(0, entries.countUpTo(BY_OFFSET, fromOffset - baseOffset) - 1);
+        int end = entries.countUpTo(BY_POSITION, upToPosition);
+        for (int read = 1; next < end && read > 0; next += read) {
+            read = entries.entriesFrom(next).remaining() / ENTRY_BYTES;
+        }
+    }
+
     public Optional<IndexEntry> last() throws IOException {
         return entries.last().map(this::entry);
     }

@@ -1,0 +1,50 @@
+package io.minikafka.broker.log;
+
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Backpressure: holds a flood of writes to the speed of a slow disk while other logs have light traffic. Otherwise the flood would later
+ * fill the queue of the disk for seconds. Each append to any file updates its inode, and so would wait for the file system's journal, which
+ * waits in that queue. One for each broker.
+ *
+ * <p>Threads: any. A race costs one sync more or less.
+ */
+public final class WritePacing {
+    /** A flooded log is synced after so many bytes. A cloud volume takes 16 ms for them. */
+    static final int STEP_BYTES = 2 << 20;
+
+    /** A sync of at least so many bytes shows the throughput of the disk, and not its latency. */
+    private static final int TELLING_BYTES = 8 << 20;
+
+    /** A disk that takes less for a byte writes over 333 MB/s, and its queue empties quickly. */
+    private static final long SLOW_NANOS_PER_BYTE = 3;
+
+    private static final long FAST_FOR_NANOS = TimeUnit.MINUTES.toNanos(1);
+    private static final long LIGHT_FOR_NANOS = TimeUnit.SECONDS.toNanos(5);
+
+    private volatile long lightUntilNanos = System.nanoTime();
+    private volatile long fastUntilNanos = lightUntilNanos;
+
+    /** A log with little traffic has had an append. */
+    void lightAppend(long nowNanos) {
+        if (lightUntilNanos - nowNanos < LIGHT_FOR_NANOS / 2) { // all event loops read the field
+            lightUntilNanos = nowNanos + LIGHT_FOR_NANOS;
+        }
+    }
+
+    /** Whether a background task that has written so many bytes to a file since its last sync should sync them now. */
+    public boolean isSyncDue(long unsyncedBytes) {
+        return unsyncedBytes >= STEP_BYTES && applies(System.nanoTime());
+    }
+
+    /** Whether flooded logs have to be synced in steps now. */
+    boolean applies(long nowNanos) {
+        return nowNanos - lightUntilNanos < 0 && nowNanos - fastUntilNanos >= 0;
+    }
+
+    void synced(long bytes, long startNanos, long endNanos) {
+        if (bytes >= TELLING_BYTES && endNanos - startNanos < bytes * SLOW_NANOS_PER_BYTE) {
+            fastUntilNanos = endNanos + FAST_FOR_NANOS;
+        }
+    }
+}

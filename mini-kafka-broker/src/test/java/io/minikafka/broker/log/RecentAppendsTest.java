@@ -1,0 +1,89 @@
+package io.minikafka.broker.log;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+
+final class RecentAppendsTest {
+    private static final int MEGABYTE = 1 << 20;
+
+    private final WritePacing pacing = new WritePacing();
+    private long nowNanos = System.nanoTime();
+    private final RecentAppends log = new RecentAppends(pacing, true, nowNanos);
+    private final RecentAppends other = new RecentAppends(pacing, true, nowNanos);
+    private long offset;
+
+    @Test
+    void onlyTheLatestRecordsCountAsCached() {
+        flood(40, 0);
+
+        assertThat(log.hasAllFrom(15, nowNanos)).isFalse();
+        assertThat(log.hasAllFrom(16, nowNanos)).isTrue();
+        pass(20_000);
+        assertThat(log.hasAllFrom(39, nowNanos)).isFalse();
+    }
+
+    @Test
+    void appendsMayWaitAfterASlowOneAndAfterAnIdleTime() {
+        assertThat(log.mayWait(nowNanos)).isFalse();
+
+        long startNanos = nowNanos;
+        pass(10);
+        log.added(0, 100, startNanos, nowNanos);
+
+        assertThat(log.mayWait(nowNanos)).isTrue();
+        pass(2_000);
+        assertThat(log.mayWait(nowNanos)).isFalse();
+        pass(20_000);
+        assertThat(log.mayWait(nowNanos)).isTrue();
+    }
+
+    @Test
+    void aFloodIsSyncedInStepsBesideLightTrafficOnASlowDisk() {
+        lightTraffic();
+
+        assertThat(flood(116, 8)).isBetween(40, 50);
+    }
+
+    @Test
+    void aFloodAloneIsNotPaced() {
+        assertThat(flood(116, 8)).isZero();
+    }
+
+    @Test
+    void oneSyncShowsThatADiskIsFast() {
+        lightTraffic();
+
+        assertThat(flood(116, 1)).isOne();
+    }
+
+    private void lightTraffic() {
+        pass(2_000);
+        other.added(0, 100, nowNanos, nowNanos);
+    }
+
+    /** Appends a megabyte each millisecond, and returns how often it had to wait for a sync. */
+    private int flood(int megabytes, int syncMsPerMegabyte) {
+        int pauses = 0;
+        int unsynced = 0;
+        for (int i = 0; i < megabytes; i++) {
+            CompletableFuture<Void> sync = new CompletableFuture<>();
+            if (log.pause(() -> sync, () -> nowNanos).isPresent()) {
+                pauses++;
+                pass(Math.min(unsynced, 17) * syncMsPerMegabyte);
+                unsynced = 0;
+                sync.complete(null);
+            }
+            log.added(offset++, MEGABYTE, nowNanos, nowNanos);
+            unsynced++;
+            pass(1);
+        }
+        return pauses;
+    }
+
+    private void pass(int millis) {
+        nowNanos += TimeUnit.MILLISECONDS.toNanos(millis);
+    }
+}
