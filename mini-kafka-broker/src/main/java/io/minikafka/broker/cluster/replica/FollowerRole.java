@@ -50,6 +50,8 @@ final class FollowerRole implements PartitionRole {
     private CompletableFuture<Void> truncation = CompletableFuture.completedFuture(null); // the last one
     private volatile HighWatermark highWatermark; // written by whoever appends or truncates
     private volatile Optional<ReplicationThrottle> throttle = Optional.empty(); // written by the metadata thread
+    private volatile boolean isInSync; // written by the metadata thread
+    private volatile long leadersHighWatermark = -1; // written by the fetcher's event loop
     private volatile boolean isMoving; // written by the metadata thread
     private volatile boolean lacksCommitted; // the leader's log; written by the thread for slow work
     private volatile boolean needsSuccessor; // written by the thread for slow work
@@ -88,11 +90,23 @@ final class FollowerRole implements PartitionRole {
     void apply(PartitionImage next, Optional<ReplicationThrottle> named) {
         tombstones.apply(next, context.brokerId());
         isMoving = next.isMovingTo(context.brokerId());
-        throttle = next.isr().contains(context.brokerId()) ? Optional.empty() : named;
+        isInSync = next.isr().contains(context.brokerId());
+        throttle = isInSync ? Optional.empty() : named;
     }
 
-    /** Counts records that it has got. */
-    void received(int bytes) {
+    /** Whether it is not in the ISR, and lacks records that the leader had committed at its last response. */
+    boolean isCatchingUp() {
+        return !isInSync && partition.log().logEndOffset() < leadersHighWatermark;
+    }
+
+    /** The same, or the leader has not responded yet. */
+    boolean mayBeBehind() {
+        return isCatchingUp() || (!isInSync && leadersHighWatermark < 0);
+    }
+
+    /** Counts the records of a response. */
+    void received(int bytes, long highWatermarkOfLeader) {
+        leadersHighWatermark = highWatermarkOfLeader;
         Optional<ReplicationThrottle> now = throttle;
         if (now.isPresent()) {
             now.get().record(bytes);
@@ -111,9 +125,14 @@ final class FollowerRole implements PartitionRole {
 
     /** Lets {@code next} copy the partition, and nobody else. On the metadata thread. */
     void copyWith(Optional<ReplicaFetcher> next) {
-        fetcher.ifPresent(before -> before.leave(this));
-        fetcher = next;
+        Optional<ReplicaFetcher> before = fetcher;
+        fetcher = next; // first: the partition may be on its way between the two connections of a fetcher
+        before.ifPresent(ended -> ended.leave(this));
         next.filter(now -> !partition.isOffline()).ifPresent(now -> now.follow(this));
+    }
+
+    boolean isCopiedBy(ReplicaFetcher one) {
+        return fetcher.equals(Optional.of(one)) && !needsSuccessor;
     }
 
     boolean isCopied() {

@@ -27,12 +27,17 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Copies all partitions that this broker follows from one leader broker, on one connection. A request names only partitions whose
  * fetch has changed. While one request waits for records, another one may follow with news, and the leader answers both.
+ *
+ * <p>A partition that {@linkplain FollowerRole#isCatchingUp catches up} passes to a second fetcher, with another connection and thread, so that
+ * its large responses and its writes delay no partition that is in sync. It changes sides only after a response with records, because the
+ * leader then does nothing more for it on that connection.
  *
  * <p>Threads: {@code loop} owns everything. {@code offload} truncates logs, {@code cleaner} deletes their start. {@link
  * #follow}, {@link #leave}, {@link #synced} and {@link #close} are for any thread.
@@ -57,6 +62,8 @@ final class ReplicaFetcher implements AutoCloseable {
     private final EventLoop loop;
     private final Executor offload;
     private final Executor cleaner;
+    private final ReplicaFetcher main; // this one, unless it is that for catching up
+    private final ReplicaFetcher other;
     private final Map<TopicPartition, Copy> copies = new HashMap<>();
     private final Set<Copy> changed = new LinkedHashSet<>(); // to be named in the next request
     private final Set<TopicPartition> forgotten = new LinkedHashSet<>();
@@ -66,6 +73,7 @@ final class ReplicaFetcher implements AutoCloseable {
     private boolean closed;
     private int open; // requests
     private long sent; // requests
+    private boolean hasHandedOver;
     private boolean unreachable; // already logged
 
     /** One partition. */
@@ -75,6 +83,7 @@ final class ReplicaFetcher implements AutoCloseable {
         long start; // of the leader's log
         long namedStart; // of this replica's log, in the last request
         boolean paused; // it is being truncated, or has failed
+        boolean gotRecords; // since it was last named
         boolean failing; // already logged
         int refusals; // in a row
 
@@ -83,14 +92,32 @@ final class ReplicaFetcher implements AutoCloseable {
         }
     }
 
+    /** @param catchUpLoop copies the partitions that catch up */
     ReplicaFetcher(
-            int leader, InetSocketAddress address, ReplicaContext context, EventLoop loop, ReplicaThreads threads) {
+            int leader,
+            InetSocketAddress address,
+            ReplicaContext context,
+            ReplicaThreads threads,
+            EventLoop catchUpLoop) {
         this.leader = leader;
         this.address = address;
         this.context = context;
-        this.loop = loop;
+        this.loop = threads.loops().next();
         this.offload = threads.offload();
         this.cleaner = threads.cleaner();
+        this.main = this;
+        this.other = new ReplicaFetcher(this, catchUpLoop);
+    }
+
+    private ReplicaFetcher(ReplicaFetcher main, EventLoop loop) {
+        this.leader = main.leader;
+        this.address = main.address;
+        this.context = main.context;
+        this.loop = loop;
+        this.offload = main.offload;
+        this.cleaner = main.cleaner;
+        this.main = main;
+        this.other = main;
     }
 
     /** The broker id of the leader. */
@@ -102,25 +129,20 @@ final class ReplicaFetcher implements AutoCloseable {
         return address;
     }
 
-    /** Begins to copy a partition. */
+    /** Begins to copy a partition, unless the role has got another fetcher meanwhile. */
     void follow(FollowerRole role) {
         loop.execute(() -> {
-            Copy copy = new Copy(role);
-            copies.put(role.id(), copy);
-            name(copy);
+            if (role.isCopiedBy(main)) {
+                Copy copy = new Copy(role);
+                copies.put(role.id(), copy);
+                name(copy);
+            }
         });
     }
 
     /** Ends copying a partition. */
     void leave(FollowerRole role) {
-        loop.execute(() -> {
-            Copy copy = copies.get(role.id());
-            if (copy != null && copy.role == role) {
-                copies.remove(role.id());
-                changed.remove(copy);
-                forgotten.add(role.id());
-            }
-        });
+        onBothLoops(fetcher -> fetcher.remove(role));
     }
 
     /** Records of the partition have got to the disk, and the leader waits for that. */
@@ -135,10 +157,45 @@ final class ReplicaFetcher implements AutoCloseable {
 
     @Override
     public void close() {
-        loop.execute(() -> {
-            closed = true;
-            connection.ifPresent(Connection::close);
+        onBothLoops(fetcher -> {
+            fetcher.closed = true;
+            fetcher.connection.ifPresent(Connection::close);
         });
+    }
+
+    /** The loop for catching up is not started for that. If this fetcher hands it a partition, that happens before this task. */
+    private void onBothLoops(Consumer<ReplicaFetcher> task) {
+        loop.execute(() -> {
+            task.accept(this);
+            if (hasHandedOver && !other.loop.isShuttingDown()) {
+                other.loop.execute(() -> task.accept(other));
+            }
+        });
+    }
+
+    private void remove(FollowerRole role) {
+        Copy copy = copies.get(role.id());
+        if (copy != null && copy.role == role) {
+            copies.remove(role.id());
+            changed.remove(copy);
+            forgotten.add(role.id());
+        }
+        if (this != main && copies.isEmpty()) {
+            connection.ifPresent(Connection::close);
+            connection = Optional.empty();
+            open = 0;
+        }
+    }
+
+    /** Returns whether the partition has passed to the other fetcher. */
+    private boolean changesSides(Copy copy) {
+        if (!copy.gotRecords || copy.role.isCatchingUp() == (this != main) || other.loop.isShuttingDown()) {
+            return false;
+        }
+        remove(copy.role);
+        hasHandedOver = true;
+        other.follow(copy.role);
+        return true;
     }
 
     private void name(Copy copy) {
@@ -169,6 +226,7 @@ final class ReplicaFetcher implements AutoCloseable {
         List<Fetch.Partition> asked = new ArrayList<>(changed.size());
         for (Copy copy : changed) {
             copy.namedIn = number;
+            copy.gotRecords = false;
             copy.namedStart = copy.role.log().storedStartOffset();
             asked.add(next(copy.role, copy.namedStart));
             forgotten.remove(copy.role.id());
@@ -182,13 +240,14 @@ final class ReplicaFetcher implements AutoCloseable {
                 .whenComplete((reply, failure) -> answered(on, number, reply, failure));
     }
 
-    private static Fetch.Partition next(FollowerRole role, long start) {
+    /** A single batch shows whether a partition that is not in sync is far behind. */
+    private Fetch.Partition next(FollowerRole role, long start) {
         FollowerFetch fetch = role.nextFetch();
         return new Fetch.Partition(
                 role.id(),
                 Optional.of(role.topicId()),
                 fetch.offset(),
-                MAX_PARTITION_BYTES,
+                this == main && role.mayBeBehind() ? 1 : MAX_PARTITION_BYTES,
                 new Fetch.Epochs(fetch.leaderEpoch(), fetch.lastEpoch()),
                 fetch.storedOffset() < fetch.offset() ? fetch.storedOffset() : -1,
                 start);
@@ -299,17 +358,18 @@ final class ReplicaFetcher implements AutoCloseable {
     }
 
     private void copyRecords(Copy copy, Fetch.Records element, ByteBuf records) {
-        copy.role.received(records.readableBytes());
+        copy.gotRecords = records.isReadable();
+        copy.role.received(records.readableBytes(), element.offsets.highWatermark);
         int pauseMs = copy.role.isMoving() ? pauseMs(records.readableBytes()) : 0;
         if (!copy.role.append(records.nioBuffer(), element)) {
             byte[] batches = ByteBufUtil.getBytes(records);
             slowly(copy, () -> copy.role.appendSlowly(ByteBuffer.wrap(batches), element), pauseMs);
         } else if (records.isReadable()) {
             goesOn(copy);
-            if (pauseMs == 0 && !copy.role.isHeldBack()) {
-                changed.add(copy);
-            } else {
+            if (pauseMs > 0 || copy.role.isHeldBack()) {
                 retryLater(copy, pauseMs);
+            } else if (!changesSides(copy)) {
+                changed.add(copy);
             }
         }
     }
@@ -402,7 +462,7 @@ final class ReplicaFetcher implements AutoCloseable {
         }
         if (copy.role.isHeldBack()) {
             retryLater(copy, MAX_WAIT_MS);
-        } else {
+        } else if (!changesSides(copy)) {
             name(copy);
         }
     }

@@ -18,6 +18,7 @@ import io.minikafka.common.TopicPartition;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.CurrentLeader;
 import io.minikafka.common.error.ErrorCode;
+import io.netty.channel.EventLoopGroup;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.Map;
@@ -27,6 +28,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
@@ -45,6 +47,7 @@ public final class ReplicaManager implements ReplicaRoles, AutoCloseable {
     private final ReplicaContext context;
     private final LogManager logs;
     private final ReplicaThreads threads;
+    private final EventLoopGroup catchUpLoop = ReplicaThreads.newLoops(1);
     private final HighWatermarks checkpoint;
     private final Map<Integer, ReplicaFetcher> fetchers = new HashMap<>();
     private final Map<TopicPartition, LeaderRole> leaders = new ConcurrentHashMap<>(); // the metadata thread writes
@@ -188,8 +191,7 @@ public final class ReplicaManager implements ReplicaRoles, AutoCloseable {
                 .filter(leader -> copies)
                 .map(leader -> fetchers.computeIfAbsent(
                         leader.id(),
-                        id -> new ReplicaFetcher(
-                                id, leader.address(), context, threads.loops().next(), threads))));
+                        id -> new ReplicaFetcher(id, leader.address(), context, threads, catchUpLoop.next()))));
     }
 
     /**
@@ -390,6 +392,7 @@ public final class ReplicaManager implements ReplicaRoles, AutoCloseable {
     @Override
     public void close() {
         endCopying();
+        catchUpLoop.shutdownGracefully(0, 10, TimeUnit.SECONDS).awaitUninterruptibly();
         CompletableFuture.runAsync(() -> {}, threads.offload()).join(); // the last truncation has ended
         checkpoint();
     }
