@@ -32,6 +32,7 @@ have nft || install nftables
 have buildah || install buildah
 [ -x /usr/sbin/debootstrap ] || install debootstrap
 have curl || install curl
+have openssl || install openssl
 have shellcheck || install shellcheck
 have npm || install npm
 NODE_PATH=$(npm root --global)
