@@ -18,7 +18,10 @@ import java.util.function.ToLongFunction;
  * On the event loop.
  */
 public final class Race<T> {
-    /** Once a broker has answered with an error and all are tried, the silent ones have so much time to know better. */
+    /**
+     * If a broker knows no coordinator yet and all are tried, the silent ones have so much time to know better. Then the caller asks again.
+     * Other errors wait for all attempts, because they may be those of one broker, and may be final.
+     */
     private static final long LAST_CHANCE_MS = 700;
 
     private final EventLoop loop;
@@ -27,7 +30,7 @@ public final class Race<T> {
     private final ToLongFunction<InetSocketAddress> patienceMs;
     private final CompletableFuture<T> result = new CompletableFuture<>();
     private int running;
-    private boolean refused; // whether a broker has answered with an error
+    private boolean lacksCoordinator; // whether a broker has said so
     private BrokerException told; // the failure of all, once one has failed
 
     private Race(
@@ -66,7 +69,7 @@ public final class Race<T> {
         Future<?> next = untried.isEmpty()
                 ? null
                 : loop.schedule(this::tryNext, patienceMs.applyAsLong(address), TimeUnit.MILLISECONDS);
-        if (refused && untried.isEmpty()) {
+        if (lacksCoordinator && untried.isEmpty()) {
             giveLastChance();
         }
         attempt.apply(address).whenComplete((value, thrown) -> {
@@ -83,26 +86,29 @@ public final class Race<T> {
     }
 
     private void failed(BrokerException failure) {
-        boolean isRefusal =
-                failure.code() != ErrorCode.NETWORK_EXCEPTION && failure.code() != ErrorCode.REQUEST_TIMED_OUT;
         if (told == null || (told.retriable() && !failure.retriable())) {
             told = failure;
         }
-        refused |= isRefusal;
+        lacksCoordinator |= failure.code() == ErrorCode.COORDINATOR_NOT_AVAILABLE;
         if (running == 0 && untried.isEmpty()) {
             result.completeExceptionally(told);
         } else if (!untried.isEmpty()) {
             tryNext();
-        } else if (refused) {
+        } else if (lacksCoordinator) {
             giveLastChance();
         }
     }
 
     private void giveLastChance() {
         if (!result.isDone() && !loop.isShuttingDown()) {
-            Future<?> end =
-                    loop.schedule(() -> result.completeExceptionally(told), LAST_CHANCE_MS, TimeUnit.MILLISECONDS);
+            Future<?> end = loop.schedule(this::endUnlessFinal, LAST_CHANCE_MS, TimeUnit.MILLISECONDS);
             result.whenComplete((value, failure) -> end.cancel(false));
+        }
+    }
+
+    private void endUnlessFinal() {
+        if (told.retriable()) {
+            result.completeExceptionally(told);
         }
     }
 }

@@ -18,6 +18,7 @@ import io.netty.util.AttributeKey;
 import io.netty.util.concurrent.Future;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
+import java.nio.channels.ClosedChannelException;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -170,6 +171,9 @@ public final class Connection implements AutoCloseable {
     }
 
     private static String reason(Throwable cause) {
+        if (cause instanceof ClosedChannelException) { // which has no message
+            return "it was closed before it was ready, for example during the TLS handshake";
+        }
         if (cause instanceof SSLException) {
             return "TLS: " + cause.getMessage();
         }

@@ -41,6 +41,23 @@ final class RaceTest {
     }
 
     @Test
+    void aSlowBrokerWinsAfterTheFinalRefusalOfAnother() {
+        AtomicInteger broker = new AtomicInteger();
+        Function<InetSocketAddress, CompletableFuture<String>> attempt = address -> switch (broker.incrementAndGet()) {
+            case 1 ->
+                CompletableFuture.failedFuture(new BrokerException(ErrorCode.SASL_AUTHENTICATION_FAILED, "expired"));
+            case 2 -> CompletableFuture.failedFuture(new BrokerException(ErrorCode.COORDINATOR_NOT_AVAILABLE, "none"));
+            default -> CompletableFuture.supplyAsync(() -> "slow", task -> loop.schedule(task, 1, TimeUnit.SECONDS));
+        };
+
+        CompletableFuture<String> race = CompletableFuture.supplyAsync(
+                        () -> Race.run(loop, Collections.nCopies(3, ADDRESS), attempt, address -> 60_000), loop)
+                .thenCompose(result -> result);
+
+        assertThat(race).succeedsWithin(Duration.ofSeconds(30)).isEqualTo("slow");
+    }
+
+    @Test
     void theFirstFailureIsTold() {
         assertTold("broker 1", ErrorCode.NETWORK_EXCEPTION, ErrorCode.REQUEST_TIMED_OUT, ErrorCode.NETWORK_EXCEPTION);
     }

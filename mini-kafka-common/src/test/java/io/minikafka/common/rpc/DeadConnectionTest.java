@@ -10,10 +10,12 @@ import java.net.Socket;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** {@link Liveness} and {@link Probe} on real sockets. */
+@Tag("slow")
 @Timeout(60)
 final class DeadConnectionTest {
     @Test

@@ -12,12 +12,14 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** The timeout of a call measures missing progress. Each slow transfer here takes longer than the timeout. */
+@Tag("slow")
 @Timeout(60)
 final class SlowLinkTest {
     private static final Duration TIMEOUT = Duration.ofMillis(700);

@@ -72,7 +72,7 @@ final class SilentBrokerTest {
 
     @ParameterizedTest
     @EnumSource
-    void theRefusalOfTheOthersDoesNotWaitForASilentBroker(Kind kind) throws Exception {
+    void theLookupOfACoordinatorDoesNotWaitForASilentBroker(Kind kind) throws Exception {
         try (SilentPort silent = new SilentPort(kind)) {
             start(silent.address() + ",");
 
