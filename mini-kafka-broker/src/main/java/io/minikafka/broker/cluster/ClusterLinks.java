@@ -184,7 +184,7 @@ public final class ClusterLinks {
 
     CheckLink.Result answer(CheckLink.Request request) {
         reports.received(request.reports);
-        return new CheckLink.Result(reports.toSend(), LinkChecks.padding(request.answerBytes));
+        return new CheckLink.Result(reports.toSend(request.answerBytes == 0), LinkChecks.padding(request.answerBytes));
     }
 
     private LinkComparison comparison() {

@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
@@ -51,7 +52,7 @@ final class LinkChecks {
         boolean needsNewConnection;
         long checkedMs = Long.MIN_VALUE / 2;
         boolean needsBulk;
-        boolean wasBulk; // the last check
+        long bulkMs = Long.MIN_VALUE / 2; // when the last large check began
         Optional<String> problem = Optional.empty();
     }
 
@@ -89,19 +90,12 @@ final class LinkChecks {
                 Link link = links.computeIfAbsent(node.id(), id -> new Link());
                 link.needsNewConnection |= failed.contains(node.address()); // an old connection may still work
                 link.needsBulk |= waitingLeaders.contains(node.id());
-                boolean isDue = link.needsNewConnection || nowMs - link.checkedMs >= intervalMs(link, isUrgent);
+                boolean isDue = link.needsNewConnection || nowMs - link.checkedMs >= (isUrgent ? 0 : INTERVAL_MS);
                 if (isDue && !link.isChecking) {
                     check(node.id(), link, nowMs);
                 }
             }
         }
-    }
-
-    private static long intervalMs(Link link, boolean isUrgent) {
-        if (link.wasBulk) {
-            return link.problem.isPresent() ? BULK_INTERVAL_MS : INTERVAL_MS;
-        }
-        return isUrgent ? 0 : INTERVAL_MS;
     }
 
     private void check(int id, Link link, long nowMs) {
@@ -111,25 +105,36 @@ final class LinkChecks {
         link.isChecking = true;
         link.needsNewConnection = false;
         link.checkedMs = nowMs;
-        link.wasBulk = link.needsBulk;
-        int answerBytes = link.wasBulk ? BULK_BYTES : PACKET_BYTES;
-        CheckLink.Request request = new CheckLink.Request(clusterId.get(), reports.toSend(), PADDING, answerBytes);
         Future<?> limit =
                 context.loop().schedule(() -> peers.disconnect(id), timeout.toMillis(), TimeUnit.MILLISECONDS);
-        peers.ask(id, request, timeout.multipliedBy(2)).whenComplete((answer, failure) -> {
+        // The reports go ahead in a small message if large ones may not get through.
+        CompletableFuture<Void> done =
+                link.problem.isPresent() ? exchange(id, "", 0) : CompletableFuture.completedFuture(null);
+        if (link.needsBulk && nowMs - link.bulkMs < BULK_INTERVAL_MS && link.problem.isPresent()) {
+            done.whenComplete((result, failure) -> {
+                limit.cancel(false);
+                link.isChecking = false;
+            });
+            return;
+        }
+        boolean isBulk = link.needsBulk && nowMs - link.bulkMs >= BULK_INTERVAL_MS;
+        int answerBytes = isBulk ? BULK_BYTES : PACKET_BYTES;
+        link.bulkMs = isBulk ? nowMs : link.bulkMs;
+        done.thenCompose(result -> exchange(id, PADDING, answerBytes)).whenComplete((result, failure) -> {
             boolean isLate = !limit.cancel(false);
             link.isChecking = false;
-            if (failure == null) {
-                reports.received(answer.reports);
-            }
             link.problem = Optional.ofNullable(failure)
                     .map(BrokerException::of)
                     .filter(LinkChecks::isOfNetwork)
                     .map(cause -> isLate ? late(answerBytes) : cause.getMessage());
-            if (link.problem.isEmpty() && link.wasBulk) {
-                link.needsBulk = false;
-            }
+            link.needsBulk &= !isBulk || link.problem.isPresent();
         });
+    }
+
+    private CompletableFuture<Void> exchange(int id, String padding, int answerBytes) {
+        CheckLink.Request request =
+                new CheckLink.Request(clusterId.get(), reports.toSend(answerBytes == 0), padding, answerBytes);
+        return peers.ask(id, request, timeout.multipliedBy(2)).thenAccept(answer -> reports.received(answer.reports));
     }
 
     private String late(int answerBytes) {

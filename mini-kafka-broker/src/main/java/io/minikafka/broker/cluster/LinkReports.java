@@ -54,7 +54,7 @@ final class LinkReports {
                 if (report.brokerId != own.brokerId && isNode.test(report.brokerId)) {
                     heard.merge(
                             report.brokerId,
-                            new Heard(bounded(report), now - report.ageMs),
+                            new Heard(bounded(report, MAX_PROBLEM_CHARS), now - report.ageMs),
                             (known, next) -> next.saidMs >= known.saidMs ? next : known);
                     if (i == 0) {
                         heardDirectlyMs.put(report.brokerId, now);
@@ -69,9 +69,10 @@ final class LinkReports {
         return select(id -> true);
     }
 
-    /** The same without those that came through another node, which would otherwise go round for ever. */
-    List<LinkReport> toSend() {
-        return select(heardDirectlyMs::containsKey);
+    /** The same without those that came through another node, which would otherwise go round for ever. Brief ones do not say what the problems are. */
+    List<LinkReport> toSend(boolean brief) {
+        List<LinkReport> selected = select(heardDirectlyMs::containsKey);
+        return brief ? selected.stream().map(report -> bounded(report, 0)).toList() : selected;
     }
 
     private List<LinkReport> select(IntPredicate wanted) {
@@ -89,12 +90,13 @@ final class LinkReports {
         return selected;
     }
 
-    private LinkReport bounded(LinkReport report) {
+    private LinkReport bounded(LinkReport report, int problemChars) {
         List<BrokenLink> links = report.unreachable.stream()
                 .filter(link -> isNode.test(link.brokerId))
                 .map(link -> new BrokenLink(
-                        link.brokerId, link.problem.substring(0, Math.min(link.problem.length(), MAX_PROBLEM_CHARS))))
+                        link.brokerId, link.problem.substring(0, Math.min(link.problem.length(), problemChars))))
                 .toList();
-        return new LinkReport(report.brokerId, 0, report.controller, report.steppedAside, report.busy, links);
+        return new LinkReport(
+                report.brokerId, report.ageMs, report.controller, report.steppedAside, report.busy, links);
     }
 }

@@ -159,7 +159,7 @@ final class NetworkCheck {
                     .forEach(link -> findings.add(Finding.fail(
                             CHECK,
                             "broker " + report.brokerId + " cannot reach broker " + link.brokerId
-                                    + ", although both run: " + link.problem,
+                                    + ", although both run" + (link.problem.isEmpty() ? "" : ": " + link.problem),
                             REMEDY)));
         }
         reports.values().stream()

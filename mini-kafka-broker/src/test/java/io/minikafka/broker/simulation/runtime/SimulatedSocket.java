@@ -207,6 +207,10 @@ final class SimulatedSocket extends AbstractChannel {
                 inFlight.stream().mapToInt(ByteBuffer::remaining).sum(),
                 links.maxPacketBytes(process.host(), peer.process.host()));
         links.transmit(flow, process.host(), bytes, () -> {
+            if (!peer.open) {
+                inFlight.clear(); // the other end answers with a reset
+                return;
+            }
             deliver(bytes);
             peer.onLoop(peer::readReceived);
             if (!inFlight.isEmpty()) {
