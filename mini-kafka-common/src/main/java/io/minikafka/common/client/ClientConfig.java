@@ -30,7 +30,7 @@ public final class ClientConfig {
             "request.timeout.ms",
             "30000",
             Parser.int32(1, Integer.MAX_VALUE),
-            "Maximum time to wait for a response, in ms. When it expires, the client closes the connection and retries the request");
+            "Maximum time to wait for a response, in ms. It begins again while bytes keep moving. When it expires, the client closes the connection and retries the request");
     public static final Key<Long> RETRY_BACKOFF_MS = new Key<>(
             "retry.backoff.ms",
             "100",
