@@ -41,6 +41,7 @@ final class ListenerSecurity {
     private final Map<String, String> given;
     private final Consumer<String> warnings;
     private final SecurityConfig shared;
+    private boolean hasProvider; // on any listener so far
 
     ListenerSecurity(Settings s, Map<String, String> given, Consumer<String> warnings) {
         this.s = s;
@@ -78,6 +79,9 @@ final class ListenerSecurity {
             select(List.of(ListenerKeys.MECHANISMS, ListenerKeys.MAX_REAUTH_MS, JwtConfig.KEYS_URL), given)
                     .keySet()
                     .forEach(name -> warnings.accept(name + " has no effect, because no listener has logins"));
+        } else if (!given.getOrDefault(JwtConfig.KEYS_URL.name(), "").isBlank() && !hasProvider) {
+            warnings.accept(JwtConfig.KEYS_URL.name() + " has no effect, because " + ListenerKeys.MECHANISMS.name()
+                    + " lacks OAUTHBEARER on every listener");
         }
         return List.copyOf(all);
     }
@@ -276,6 +280,7 @@ final class ListenerSecurity {
         Optional<JwtConfig> provider = isNamed || mechanisms.isEmpty()
                 ? new ListenerProvider(listener, own, warnings).config(given)
                 : Optional.empty();
+        hasProvider |= provider.isPresent();
         if (isNamed && provider.isEmpty()) {
             throw new ConfigException(ListenerKeys.MECHANISMS.name() + " has OAUTHBEARER, which needs "
                     + JwtConfig.KEYS_URL.name() + ". The broker accepts no unsigned tokens");

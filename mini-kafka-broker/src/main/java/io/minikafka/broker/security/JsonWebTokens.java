@@ -60,7 +60,7 @@ public final class JsonWebTokens {
         return keys.problem().stream().toList();
     }
 
-    /** Whether no token can log in, because the keys have never been read. */
+    /** Whether no token can log in, because a wrong setup has kept the keys from being read. */
     boolean isUnusable() {
         return keys.isUnusable();
     }

@@ -24,6 +24,7 @@ import org.jose4j.lang.JoseException;
 /** Reads the key set (RFC 7517) of an identity provider, or finds out why that fails. It blocks. */
 record KeySetReader(JwtConfig config, Duration timeout) {
     private static final int MAX_BYTES = 1 << 20;
+    private static final int TOO_MANY_REQUESTS = 429;
     private static final String CHECK_URL = "check " + JwtConfig.KEYS_URL.name();
 
     /** Its message is for clients, so it names no address and no file. */
@@ -35,8 +36,16 @@ record KeySetReader(JwtConfig config, Duration timeout) {
 
         final String todo;
 
+        /** Whether it may end without a change of the settings, as when the provider starts after the broker. */
+        final boolean mayPass;
+
         private Failure(String reason, String details, String todo) {
+            this(reason, details, todo, false);
+        }
+
+        private Failure(String reason, String details, String todo, boolean mayPass) {
             super(reason);
+            this.mayPass = mayPass;
             this.found = details.isEmpty() ? reason : reason + " (" + details + ")";
             this.todo = todo;
         }
@@ -76,7 +85,10 @@ record KeySetReader(JwtConfig config, Duration timeout) {
             int status = http.getResponseCode();
             http.disconnect();
             throw new Failure(
-                    "it answers with the HTTP status " + status, "", status >= 500 ? "see its log" : CHECK_URL);
+                    "it answers with the HTTP status " + status,
+                    "",
+                    status >= 500 ? "see its log" : CHECK_URL,
+                    status >= 500 || status == TOO_MANY_REQUESTS);
         }
         try (InputStream in = connection.getInputStream()) {
             return in.readNBytes(MAX_BYTES + 1);
@@ -105,7 +117,7 @@ record KeySetReader(JwtConfig config, Duration timeout) {
         Throwable root = causes.get(causes.size() - 1);
         String details = root.getMessage() == null ? root.toString() : root.getMessage();
         if (config.keys().getScheme().equals("file")) {
-            return new Failure("their file cannot be read", details, CHECK_URL);
+            return new Failure("their file cannot be read", details, CHECK_URL, true);
         }
         if (root instanceof CertificateExpiredException || root instanceof CertificateNotYetValidException) {
             return new Failure(
@@ -122,10 +134,10 @@ record KeySetReader(JwtConfig config, Duration timeout) {
                             + ", or in the option ssl.truststore.location of OAuthBearerLoginModule");
         }
         if (e instanceof SSLException) {
-            return new Failure("the TLS handshake with it fails", details, CHECK_URL + ", and see its log");
+            return new Failure("the TLS handshake with it fails", details, CHECK_URL + ", and see its log", true);
         }
         return e instanceof UnknownHostException
-                ? new Failure("its host name is unknown", details, CHECK_URL)
-                : new Failure("it does not answer", details, "start it, or " + CHECK_URL);
+                ? new Failure("its host name is unknown", details, CHECK_URL, true)
+                : new Failure("it does not answer", details, "start it, or " + CHECK_URL, true);
     }
 }

@@ -71,9 +71,9 @@ final class ProviderKeys {
         }
     }
 
-    /** Whether there are no keys because reading them fails. */
+    /** Whether there are no keys because the setup is wrong. */
     boolean isUnusable() {
-        return keys.isEmpty() && failure.isPresent();
+        return keys.isEmpty() && failure.filter(last -> !last.mayPass).isPresent();
     }
 
     /** What was wrong with the last read. */

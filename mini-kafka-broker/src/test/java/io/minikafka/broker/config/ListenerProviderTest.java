@@ -111,6 +111,14 @@ final class ListenerProviderTest {
     }
 
     @Test
+    void aProviderThatNoListenerUsesIsNotIgnoredSilently() {
+        settings.keySet().removeIf(name -> name.startsWith(EXT));
+        settings.putAll(Map.of(URL, "https://id/keys", AUDIENCE, "kafka", "sasl.enabled.mechanisms", "SCRAM-SHA-512"));
+
+        assertThat(listeners().warnings()).singleElement().asString().contains(URL, "lacks OAUTHBEARER");
+    }
+
+    @Test
     void theTruststoreMayBeInTheJaasFile(@TempDir Path folder) throws IOException {
         Path file = Files.writeString(
                 folder.resolve("jaas.conf"),

@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
 
 /** {@code acls explain}. */
 @Command(
@@ -25,9 +24,6 @@ public final class AclsExplain implements Callable<Integer> {
     @Mixin
     private Permission permission;
 
-    @Option(names = "--force", description = "Accepts an unusual user name, such as one with a *.")
-    private boolean force;
-
     public AclsExplain(Streams streams) {
         this.streams = streams;
     }
@@ -42,9 +38,7 @@ public final class AclsExplain implements Callable<Integer> {
                 permission.name());
         try (Session session = new Session(common)) {
             KnownUsers users = new KnownUsers(session);
-            if (!force) {
-                users.check(permission.user());
-            }
+
             ExplainAccess.Result answer = session.call(question);
             users.warn(streams, permission.user());
             if (common.json()) {

@@ -6,6 +6,7 @@ import io.minikafka.cli.terminal.SafeText;
 import io.minikafka.cli.terminal.Streams;
 import io.minikafka.common.acl.Acl;
 import io.minikafka.common.acl.UserNames;
+import io.minikafka.common.api.DescribeBroker;
 import io.minikafka.common.api.DescribeRefusals;
 import io.minikafka.common.api.DescribeUsers;
 import io.minikafka.common.config.Nearest;
@@ -95,10 +96,13 @@ public final class KnownUsers {
                 "there is no user " + name + "; " + Nearest.hint(name, names, "mini-kafka users list shows all users"));
     }
 
-    /** A user whom a certificate or a provider names is known once the broker has refused one of their requests. */
+    /** A user whom a certificate or a provider names is known while they are connected, or after a refused request. */
     private boolean exists(String name) {
         if (existing == null) {
             existing = new HashSet<>(names());
+            session.getIfServed(new DescribeBroker.Request())
+                    .ifPresent(
+                            broker -> broker.connections.forEach(one -> existing.add(UserNames.read(one.principal))));
             session.getIfServed(new DescribeRefusals.Request())
                     .ifPresent(all -> all.refusals.forEach(one -> existing.add(UserNames.read(one.missing.principal))));
         }

@@ -7,6 +7,7 @@ import io.minikafka.cli.terminal.Streams;
 import io.minikafka.common.acl.Acl;
 import io.minikafka.common.api.CheckAccessChange;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Asks the broker whether a change would lock out the user of this command. It refuses that, and warns of lesser risks. An older broker
@@ -35,17 +36,18 @@ public record LockoutGuard(Session session, Streams streams, Mode mode) {
         check(new CheckAccessChange.Request(List.of(), acls, List.of(), List.of()));
     }
 
-    public void beforeRemovingUser(String name) {
-        check(new CheckAccessChange.Request(List.of(), List.of(), List.of(name), List.of()));
+    /** Returns false if the broker cannot be asked. */
+    public boolean beforeRemovingUser(String name) {
+        return check(new CheckAccessChange.Request(List.of(), List.of(), List.of(name), List.of()));
     }
 
     public void beforeRemovingToken(String id) {
         check(new CheckAccessChange.Request(List.of(), List.of(), List.of(), List.of(id)));
     }
 
-    private void check(CheckAccessChange.Request change) {
-        for (CheckAccessChange.Risk risk :
-                session.getIfServed(change).map(result -> result.risks).orElse(List.of())) {
+    private boolean check(CheckAccessChange.Request change) {
+        Optional<CheckAccessChange.Result> answer = session.getIfServed(change);
+        for (CheckAccessChange.Risk risk : answer.map(result -> result.risks).orElse(List.of())) {
             if (risk.lockout && mode == Mode.REFUSE) {
                 String first = risk.operation.isPresent()
                         ? "keep that permission with another ACL, or let an administrator do this"
@@ -55,5 +57,6 @@ public record LockoutGuard(Session session, Streams streams, Mode mode) {
             String refused = risk.lockout && mode == Mode.DRY_RUN ? "without --dry-run, this is refused: " : "";
             streams.err().println(SafeText.of("warning: " + refused + risk.message));
         }
+        return answer.isPresent();
     }
 }

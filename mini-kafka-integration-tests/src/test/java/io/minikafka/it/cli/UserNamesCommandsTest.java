@@ -164,7 +164,6 @@ final class UserNamesCommandsTest {
         String quoted = "'" + user + "'";
         List<Ran> refused = List.of(
                 run("acls add " + quoted + " read pay --deny"),
-                run("acls explain " + quoted + " read pay"),
                 run("quotas set --user " + quoted + " producer_byte_rate=1MB"),
                 apply("acls: [{user: " + quoted + ", topic: pay, deny: read}]", ""),
                 apply("quotas: [{user: " + quoted + ", producer_byte_rate: 1MB}]", ""));
@@ -173,6 +172,7 @@ final class UserNamesCommandsTest {
             assertThat(ran.status()).isEqualTo(ExitCode.USAGE);
             assertThat(ran.err()).contains(reason, "--force");
         });
+        assertThat(run("acls explain " + quoted + " read pay").err()).contains(reason);
         assertThat(principals()).isEmpty();
         assertThat(quotaUsers()).isEmpty();
         assertThat(run("acls add " + quoted + " read pay --force").err()).contains(reason);

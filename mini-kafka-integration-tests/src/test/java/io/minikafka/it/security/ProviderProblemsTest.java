@@ -112,8 +112,29 @@ final class ProviderProblemsTest {
 
     @Tag("process")
     @Test
-    void aClosedPort() throws IOException {
-        assertReported("https://127.0.0.1:" + FreePorts.choose(1).get(0), "", "it does not answer", "start it");
+    void aProviderThatIsNotUpYetEndsNoClient() throws IOException {
+        try (Broker broker = start("https://127.0.0.1:" + FreePorts.choose(1).get(0), "")) {
+            await().atMost(Duration.ofMinutes(1))
+                    .until(() -> doctor(broker).out().contains("FAIL  provider"));
+            assertThat(doctor(broker).out()).contains("it does not answer", "start it");
+
+            Path token = Files.writeString(folder.resolve("token"), provider.tokenOf("ann"));
+            try (MiniKafkaAdmin client = new MiniKafkaAdmin(Map.of(
+                    "bootstrap.servers",
+                    TestBroker.addressOf(broker),
+                    "sasl.mechanism",
+                    "OAUTHBEARER",
+                    "sasl.oauthbearer.token.endpoint.url",
+                    token.toUri().toString(),
+                    "request.timeout.ms",
+                    "5000",
+                    "default.api.timeout.ms",
+                    "5000"))) {
+                assertThatThrownBy(() -> client.listTopics().join())
+                        .hasMessageContaining("it does not answer")
+                        .matches(failure -> BrokerException.of(failure).retriable());
+            }
+        }
     }
 
     private void assertReported(String url, String truststore, String cause, String advice) throws IOException {
