@@ -7,7 +7,6 @@ import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
 import org.apache.ratis.protocol.RaftPeerId;
-import org.apache.ratis.thirdparty.io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
 import org.apache.ratis.thirdparty.io.grpc.Metadata;
 import org.apache.ratis.thirdparty.io.grpc.ServerCall;
 import org.apache.ratis.thirdparty.io.grpc.ServerCallHandler;
@@ -24,25 +23,12 @@ record AddresseeCheck(RaftPeerId self) implements ServerInterceptor {
     @Override
     public <Q, R> ServerCall.Listener<Q> interceptCall(
             ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> next) {
-        return new SimpleForwardingServerCallListener<>(next.startCall(call, headers)) {
-            private boolean refused;
-
+        return new RefusingListener<>(call, next.startCall(call, headers)) {
             @Override
-            public void onMessage(Q request) {
-                if (!refused && isForAnother(request)) {
-                    refused = true;
-                    call.close(Status.UNAVAILABLE.withDescription("voter " + self + " is here"), new Metadata());
-                }
-                if (!refused) {
-                    super.onMessage(request);
-                }
-            }
-
-            @Override
-            public void onHalfClose() {
-                if (!refused) {
-                    super.onHalfClose();
-                }
+            Optional<Status> refusal(Q request) {
+                return isForAnother(request)
+                        ? Optional.of(Status.UNAVAILABLE.withDescription("voter " + self + " is here"))
+                        : Optional.empty();
             }
         };
     }

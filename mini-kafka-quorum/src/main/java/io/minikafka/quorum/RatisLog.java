@@ -175,7 +175,7 @@ final class RatisLog implements QuorumLog {
         });
     }
 
-    /** Whether the others would elect this voter, if it was not for {@code controller}. */
+    /** Whether the others would elect this voter, and have lost {@code controller} too. */
     CompletableFuture<Boolean> canReplace(RaftPeerId controller) {
         return TrialVotes.canWin(server, division, controller);
     }
@@ -199,12 +199,14 @@ final class RatisLog implements QuorumLog {
         }
     }
 
-    /** Chooses the voter that was heard last, because it certainly lives. */
+    /** Prefers a voter that follows the log, and then the one that was heard last, because it certainly lives. */
     @Override
     public CompletableFuture<Void> resign() {
+        Set<Integer> lagging = followers.lagging();
         RaftPeerId successor = division.getInfo().getRoleInfoProto().getLeaderInfo().getFollowerInfoList().stream()
-                .min(Comparator.comparingLong(ServerRpcProto::getLastRpcElapsedTimeMs))
+                .sorted(Comparator.comparingLong(ServerRpcProto::getLastRpcElapsedTimeMs))
                 .map(follower -> RaftPeerId.valueOf(follower.getId().getId()))
+                .min(Comparator.comparing(voter -> lagging.contains(Voters.brokerId(voter))))
                 .orElse(server.getId());
         TransferLeadershipRequest request = new TransferLeadershipRequest(
                 client, server.getId(), group, calls.incrementAndGet(), successor, RESIGN_TIMEOUT_MS);

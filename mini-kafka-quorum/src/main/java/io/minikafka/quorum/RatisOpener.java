@@ -96,7 +96,8 @@ public final class RatisOpener implements QuorumLog.Opener {
         Parameters parameters = new Parameters();
         GrpcConfigKeys.Server.setServicesCustomizer(
                 parameters,
-                (server, services) -> server.intercept(new AddresseeCheck(Voters.id(place.brokerId())))
+                (server, services) -> server.intercept(new LiveControllerCheck())
+                        .intercept(new AddresseeCheck(Voters.id(place.brokerId())))
                         .keepAliveTime(PING_AFTER_MS, TimeUnit.MILLISECONDS)
                         .keepAliveTimeout(PING_TIMEOUT_MS, TimeUnit.MILLISECONDS));
         place.key()

@@ -60,12 +60,11 @@ final class RatisSettings {
         {RaftServerConfigKeys.Log.Appender.BUFFER_BYTE_LIMIT_KEY, String.valueOf(MAX_ENTRY_BYTES + (32 << 10))},
 
         // Heartbeats share the connection of the entries. With one of their own, they would keep a controller in office
-        // whose
-        // entries do not arrive, and the other connection would lie idle.
+        // whose entries do not arrive, and the other connection would lie idle.
         {GrpcConfigKeys.Server.HEARTBEAT_CHANNEL_KEY, "false"},
 
-        // A probe waits behind no more bytes than these, so it is in time while a slow link makes progress. The default
-        // is 1 MB.
+        // A probe waits behind no more bytes than these, so it is in time while a slow link makes progress.
+        // The default is 1 MB.
         {GrpcConfigKeys.FLOW_CONTROL_WINDOW_KEY, "128KB"},
 
         // One small connection to each voter needs no more threads.

@@ -7,7 +7,10 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
 import org.apache.ratis.proto.RaftProtos.RaftGroupIdProto;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
@@ -27,9 +30,11 @@ import org.apache.ratis.thirdparty.io.grpc.StatusRuntimeException;
  * <p>Threads: any. Each request waits on a thread of its own.
  */
 final class TrialVotes {
-    private static final AtomicInteger CALLS = new AtomicInteger();
+    private static final int MAX_ATTEMPTS = 10;
+    private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
+    private static final AtomicInteger THREAD_COUNT = new AtomicInteger();
     private static final Executor THREADS = Executors.newCachedThreadPool(request -> {
-        Thread thread = new Thread(request, "mini-kafka-trial-vote-" + CALLS.incrementAndGet());
+        Thread thread = new Thread(request, "mini-kafka-trial-vote-" + THREAD_COUNT.incrementAndGet());
         thread.setDaemon(true);
         return thread;
     });
@@ -40,19 +45,21 @@ final class TrialVotes {
      * Completes with true when a majority would vote for this voter, because none of them has entries that this one lacks, or
      * takes part in a newer election. Completes with false when that is impossible.
      *
-     * @param ended is not asked
+     * @param ended is not asked. If it is another voter, those that still hear a controller do not vote
      */
     static CompletableFuture<Boolean> canWin(RaftServer server, RaftServer.Division division, RaftPeerId ended) {
         long term = division.getInfo().getCurrentTerm();
         TermIndex last = Optional.ofNullable(division.getRaftLog().getLastEntryTermIndex())
                 .orElse(TermIndex.INITIAL_VALUE);
         Collection<RaftPeer> voters = division.getRaftConf().getCurrentPeers();
+        long callId = ended.equals(server.getId()) ? 0 : LiveControllerCheck.REPLACES_CONTROLLER;
         AtomicInteger votes = new AtomicInteger(1); // its own
         CompletableFuture<Boolean> wins = new CompletableFuture<>();
         CompletableFuture<?>[] answers = voters.stream()
                 .map(RaftPeer::getId)
                 .filter(id -> !id.equals(server.getId()) && !id.equals(ended))
-                .map(other -> CompletableFuture.supplyAsync(() -> ask(server, division, other, term, last), THREADS)
+                .map(other -> CompletableFuture.supplyAsync(
+                                () -> askPatiently(() -> ask(server, division, other, term, last, callId)), THREADS)
                         .thenAccept(answer -> {
                             boolean agrees = answer.getTerm() <= term
                                     && TermIndex.valueOf(answer.getLastEntry()).compareTo(last) <= 0;
@@ -70,19 +77,33 @@ final class TrialVotes {
      * granted would put off the other's own election.
      */
     static CompletableFuture<Boolean> probe(RaftServer server, RaftServer.Division division, RaftPeerId other) {
-        return CompletableFuture.supplyAsync(() -> ask(server, division, other, 0, TermIndex.INITIAL_VALUE), THREADS)
+        return CompletableFuture.supplyAsync(() -> ask(server, division, other, 0, TermIndex.INITIAL_VALUE, 0), THREADS)
                 .handle((answer, failure) -> failure == null);
     }
 
+    /** The other voter may notice a moment later that the controller has ended. */
+    private static RequestVoteReplyProto askPatiently(Supplier<RequestVoteReplyProto> request) {
+        for (int attempt = 1; ; attempt++) {
+            try {
+                return request.get();
+            } catch (StatusRuntimeException e) {
+                if (attempt == MAX_ATTEMPTS || e.getStatus().getCode() != LiveControllerCheck.REFUSED.getCode()) {
+                    throw e;
+                }
+                LockSupport.parkNanos(RETRY_NANOS);
+            }
+        }
+    }
+
     private static RequestVoteReplyProto ask(
-            RaftServer server, RaftServer.Division division, RaftPeerId other, long term, TermIndex last) {
+            RaftServer server, RaftServer.Division division, RaftPeerId other, long term, TermIndex last, long callId) {
         RequestVoteRequestProto request = RequestVoteRequestProto.newBuilder()
                 .setServerRequest(RaftRpcRequestProto.newBuilder()
                         .setRequestorId(server.getId().toByteString())
                         .setReplyId(other.toByteString())
                         .setRaftGroupId(RaftGroupIdProto.newBuilder()
                                 .setId(division.getMemberId().getGroupId().toByteString()))
-                        .setCallId(CALLS.get()))
+                        .setCallId(callId))
                 .setCandidateTerm(term)
                 .setCandidateLastEntry(last.toProto())
                 .setPreVote(true)

@@ -81,6 +81,23 @@ final class DeadConnectionTest {
         assertThat(controller.log.term()).as("elections").isEqualTo(term);
     }
 
+    /** Its broker asks for an election if a firewall rejects its connections to the controller. */
+    @Test
+    void aVoterCannotDeposeAControllerThatTheOtherOneHears() throws Exception {
+        Voter controller = voters.get(1);
+        controller.decide("a");
+        voters.values().forEach(voter -> voter.waitForImage(controller.image()));
+        long term = controller.log.term();
+
+        await().atMost(LIMIT)
+                .during(Duration.ofSeconds(2))
+                .failFast(() -> controller.log.term() != term)
+                .until(() -> {
+                    voters.get(3).log.requestElection();
+                    return controller.isController();
+                });
+    }
+
     @Test
     void deadConnectionsAreReplacedAndClosedWhileNobodyNeedsThem() {
         machines.forgetConnections(3);

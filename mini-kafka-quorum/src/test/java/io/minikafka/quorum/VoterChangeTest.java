@@ -99,6 +99,8 @@ final class VoterChangeTest {
             voters.get(IDS.get(0)).decide("a");
             voters.values()
                     .forEach(voter -> voter.waitForImage(voters.get(IDS.get(0)).image()));
+            machines.kill(IDS.get(0));
+            voters.remove(IDS.get(0));
 
             assertThat(asking.canReplace(controller).get()).isTrue();
             voters.keySet().forEach(machines::kill);
