@@ -39,7 +39,7 @@ final class BrokerProcesses implements AutoCloseable {
                         "protected.mode=" + network.isEmpty(),
                         "log.segment.bytes=1048576",
                         "offsets.topic.num.partitions=4");
-        List<String> program = new ArrayList<>(List.of("-Xmx192m"));
+        List<String> program = new ArrayList<>(List.of("-Xmx192m", Namespaces.NO_PERF_DATA));
         program.addAll(BrokerProcess.classPathAndMain());
         for (int id = 1; id <= count + 1; id++) {
             ProcessCluster.Node node = cluster.node(id).program(program).data(folder.resolve("disk-" + id + "/data"));

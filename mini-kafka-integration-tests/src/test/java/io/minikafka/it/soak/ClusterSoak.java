@@ -42,6 +42,14 @@ public final class ClusterSoak {
     }
 
     public static void main(String[] args) throws Exception {
+        String missing = Namespaces.isInside() ? "" : Namespaces.missing();
+        if (missing.isEmpty() && !Namespaces.isInside()) {
+            Process inside = Namespaces.java(ClusterSoak.class, List.of(args))
+                    .inheritIO()
+                    .start();
+            Runtime.getRuntime().addShutdownHook(new Thread(inside::destroyForcibly));
+            System.exit(inside.waitFor());
+        }
         List<String> words = new ArrayList<>(List.of(args));
         int count = 3;
         if (!words.isEmpty() && words.get(0).equals("--brokers")) {
@@ -50,7 +58,6 @@ public final class ClusterSoak {
         }
         double minutes = words.isEmpty() ? 10 : Double.parseDouble(words.get(0));
         long seed = words.size() > 1 ? Long.parseLong(words.get(1)) : Seeds.configured();
-        String missing = CutNetwork.missing();
         List<Fault> faults = words.stream().skip(2).map(Fault::valueOf).toList();
         if (faults.isEmpty()) {
             faults = Stream.of(Fault.values())
@@ -63,7 +70,6 @@ public final class ClusterSoak {
         long untilNanos = System.nanoTime() + (long) (minutes * 60e9);
         List<Fault> chosen = faults;
         Optional<CutNetwork> network = missing.isEmpty() ? Optional.of(new CutNetwork(count + 1)) : Optional.empty();
-        network.ifPresent(cut -> Runtime.getRuntime().addShutdownHook(new Thread(cut::close))); // also after Ctrl-C
         Findings findings = new ClusterSoak(folder, count, network, seed)
                 .run(
                         CALM,

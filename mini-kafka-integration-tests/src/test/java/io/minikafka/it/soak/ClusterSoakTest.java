@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.minikafka.it.soak.ClusterFaults.Fault;
 import io.minikafka.testing.Seeds;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Iterator;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -25,18 +27,40 @@ final class ClusterSoakTest {
 
     @Test
     void eachRecordIsThereOnceAlthoughBrokersAreKilledAndDoNotReachEachOther() throws Exception {
-        String missing = CutNetwork.missing();
-        if (missing.isEmpty()) {
-            try (CutNetwork network = new CutNetwork(BROKERS + 1)) {
-                assertNothingIsWrong(Optional.of(network));
-            }
-        } else {
+        String missing = Namespaces.missing();
+        if (!missing.isEmpty()) {
             System.out.println("the network stays whole: " + missing);
-            assertNothingIsWrong(Optional.empty());
+            assertNothingIsWrong(folder, Optional.empty());
+            return;
+        }
+        Path output = folder.resolve("output");
+        Process soak = Namespaces.java(WithNetwork.class, List.of(folder.toString()))
+                .redirectErrorStream(true)
+                .redirectOutput(output.toFile())
+                .start();
+        try {
+            assertThat(soak.waitFor()).isZero();
+        } finally {
+            soak.destroyForcibly().onExit().join();
+            System.out.print(Files.readString(output));
         }
     }
 
-    private void assertNothingIsWrong(Optional<CutNetwork> network) throws Exception {
+    static final class WithNetwork {
+        private WithNetwork() {}
+
+        public static void main(String[] args) {
+            try {
+                assertNothingIsWrong(Path.of(args[0]), Optional.of(new CutNetwork(BROKERS + 1)));
+                System.exit(0);
+            } catch (Exception | AssertionError e) {
+                e.printStackTrace();
+                System.exit(1); // the clients may still have threads
+            }
+        }
+    }
+
+    private static void assertNothingIsWrong(Path folder, Optional<CutNetwork> network) throws Exception {
         long seed = Seeds.one();
         Iterator<Fault> plan = Stream.of(Fault.CUT_OFF_LEADER, Fault.KILL_CONTROLLER, Fault.KILL_ALL)
                 .filter(fault -> network.isPresent() || !fault.needsRoot())

@@ -1,25 +1,26 @@
 package io.minikafka.it.soak;
 
-import java.io.UncheckedIOException;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
  * A network in which each broker has a namespace of its own, so that packets between any two of them can be dropped, also one
- * way only. The clients, which stay outside, are number 0. Only root can have it, with {@code ip} and {@code nft}.
+ * way only. The clients are number 0, and share the namespace of the bridge and of this process. Only a program that
+ * {@link Namespaces} has started can have the network, which ends with that program.
  */
-final class CutNetwork implements AutoCloseable {
-    static final int CLIENTS = 0;
+public final class CutNetwork {
+    public static final int CLIENTS = 0;
 
-    /** What becomes of packets that must not arrive. */
-    enum Verdict {
+    /** What becomes of the packets from one host to another. */
+    public enum Verdict {
         DROPPED("drop"),
         /** As a firewall does it: connections end, and new ones are refused, although the broker is there. */
         REJECTED("tcp flags & rst != rst reject with tcp reset"),
         /** As another firewall does it: new connections are refused, and open ones are silent. */
-        PROHIBITED("meta l4proto tcp reject with icmp type admin-prohibited");
+        PROHIBITED("meta l4proto tcp reject with icmp type admin-prohibited"),
+        /** An MTU black hole. */
+        LARGE_DROPPED("meta length > 1400 drop"),
+        FIVE_PERCENT_DROPPED("numgen random mod 100 < 5 drop");
 
         private final String rule;
 
@@ -29,72 +30,60 @@ final class CutNetwork implements AutoCloseable {
     }
 
     private final int brokers;
-    /** Several of them may be there at once. */
-    private final long number = ProcessHandle.current().pid() % 512;
 
-    CutNetwork(int brokers) {
-        this.brokers = brokers;
-        close(); // what a killed run has left
-        List<String> commands = new ArrayList<>(List.of(
-                "netns add " + bridge(),
-                "-n " + bridge() + " link add bridge type bridge",
-                "-n " + bridge() + " link set bridge up"));
-        for (int id = 0; id <= brokers; id++) {
-            String inside = "";
-            if (id != CLIENTS) {
-                inside = "-n " + name(id) + " ";
-                commands.add("netns add " + name(id));
-                commands.add(inside + "link set lo up");
-            }
-            commands.add("-n " + bridge() + " link add to" + id + " type veth peer name " + name(id));
-            commands.add("-n " + bridge() + " link set to" + id + " master bridge up");
-            commands.add("-n " + bridge() + " link set " + name(id) + " netns "
-                    + (id == CLIENTS ? ProcessHandle.current().pid() : name(id)));
-            commands.add(inside + "addr add " + host(id) + "/24 dev " + name(id));
-            commands.add(inside + "link set " + name(id) + " up");
+    public CutNetwork(int brokers) {
+        if (!Namespaces.isInside()) {
+            throw new IllegalStateException("this process is in the machine's own namespace");
         }
-        commands.forEach(command -> SystemCommand.run("ip " + command, ""));
+        this.brokers = brokers;
+        ip("link add name switch type bridge");
+        ip("addr add " + host(CLIENTS) + "/24 dev switch");
+        ip("link set switch up");
+        for (int id = 1; id <= brokers; id++) {
+            ip("netns add " + name(id));
+            ip("link add name " + name(id) + " type veth peer name eth0 netns " + name(id));
+            ip("link set " + name(id) + " master switch up");
+            ip("-n " + name(id) + " addr add " + host(id) + "/24 dev eth0");
+            ip("-n " + name(id) + " link set eth0 up");
+            ip("-n " + name(id) + " link set lo up");
+        }
         heal();
     }
 
-    /** Why it cannot be used on this machine; empty if it can. */
-    static String missing() {
-        try {
-            SystemCommand.run("nft list ruleset", "");
-            SystemCommand.run("ip netns list", "");
-            return "";
-        } catch (UncheckedIOException | IllegalStateException e) {
-            return e.getMessage();
-        }
+    private static void ip(String arguments) {
+        SystemCommand.run("ip " + arguments, "");
     }
 
-    private String bridge() {
-        return name(brokers + 1);
-    }
-
-    private String name(int id) {
-        return "mk" + number + "-" + id;
+    /** Of the broker's namespace, and of the bridge's end of its link. */
+    private static String name(int id) {
+        return "host" + id;
     }
 
     /** In the range for tests of networks, 198.18.0.0/15. */
-    String host(int id) {
-        return "198." + (18 + number / 256) + "." + number % 256 + "." + (id + 1);
+    public String host(int id) {
+        return "198.18.0." + (id == CLIENTS ? 254 : id);
     }
 
     /** The program that runs another one where the broker is. */
-    List<String> wrapper(int id) {
+    public List<String> wrapper(int id) {
         return List.of("ip", "netns", "exec", name(id));
     }
 
-    /** Nothing that {@code from} sends arrives at broker {@code to} any more. */
-    void stop(int from, int to, Verdict verdict) {
-        SystemCommand.run(
-                "ip netns exec " + name(to) + " nft -f -",
-                "add rule inet cut in ip saddr " + host(from) + " " + verdict.rule + "\n");
+    private String run(int id, String command, String input) {
+        return SystemCommand.run(String.join(" ", wrapper(id)) + " " + command, input);
     }
 
-    /** Nobody of the one side reaches anybody of the other side. */
-    void separate(List<Integer> one, List<Integer> other, Verdict verdict) {
+    private void filter(int from, int to, String rule) {
+        run(to, "nft -f -", "add rule inet cut in ip saddr " + host(from) + " " + rule + "\n");
+    }
+
+    /** Applies to what {@code from} sends to broker {@code to}. */
+    public void stop(int from, int to, Verdict verdict) {
+        filter(from, to, verdict.rule);
+    }
+
+    /** Applies to both directions between everybody of the one side and everybody of the other side. */
+    public void separate(List<Integer> one, List<Integer> other, Verdict verdict) {
         for (int left : one) {
             for (int right : other) {
                 if (right != CLIENTS) {
@@ -107,27 +96,46 @@ final class CutNetwork implements AutoCloseable {
         }
     }
 
-    void heal() {
+    /** Drops what {@code from} sends to this port of broker {@code to}, whose own connections go on working. */
+    public void closePort(int from, int to, int port) {
+        filter(from, to, "tcp dport " + port + " drop");
+    }
+
+    /** Drops the packets of the connections that two brokers have now, as a firewall does that has forgotten them. */
+    public void forgetConnections(int one, int other) {
+        List<String> connections = run(one, "ss -Htn state established dst " + host(other), "")
+                .lines()
+                .toList();
+        if (connections.isEmpty()) {
+            throw new IllegalStateException("brokers " + one + " and " + other + " have no connection");
+        }
+        for (String connection : connections) {
+            String[] columns = connection.strip().split("\\s+", -1); // two queues, and two addresses
+            String own = columns[2].substring(columns[2].lastIndexOf(':') + 1);
+            String remote = columns[3].substring(columns[3].lastIndexOf(':') + 1);
+            filter(one, other, "tcp sport " + own + " tcp dport " + remote + " drop");
+            filter(other, one, "tcp sport " + remote + " tcp dport " + own + " drop");
+        }
+    }
+
+    /** Limits the rate of all that the broker receives. */
+    public void limit(int id, int megabitsPerSecond) {
+        SystemCommand.run(
+                "tc qdisc replace dev " + name(id) + " root tbf rate " + megabitsPerSecond
+                        + "mbit burst 64kb latency 200ms",
+                "");
+    }
+
+    /** Ends all faults. */
+    public void heal() {
         String rules = """
                 add table inet cut
                 flush table inet cut
                 add chain inet cut in { type filter hook input priority 0; }
                 """;
-        IntStream.rangeClosed(1, brokers)
-                .forEach(id -> SystemCommand.run("ip netns exec " + name(id) + " nft -f -", rules));
-    }
-
-    /** The brokers must have ended. */
-    @Override
-    public void close() {
-        String all = SystemCommand.run("ip netns list", "")
-                .lines()
-                .map(line -> line.split(" ", 2)[0])
-                .collect(Collectors.joining(" "));
-        for (int id = 1; id <= brokers + 1; id++) {
-            if ((" " + all + " ").contains(" " + name(id) + " ")) {
-                SystemCommand.run("ip netns del " + name(id), "");
-            }
-        }
+        IntStream.rangeClosed(1, brokers).forEach(id -> {
+            run(id, "nft -f -", rules);
+            SystemCommand.run("tc qdisc replace dev " + name(id) + " root pfifo", "");
+        });
     }
 }

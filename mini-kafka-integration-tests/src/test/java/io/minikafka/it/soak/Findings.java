@@ -7,14 +7,14 @@ import java.util.TreeMap;
 import java.util.concurrent.atomic.LongAdder;
 
 /** Counts what happened, and collects the errors that were found. Threads: any. */
-final class Findings {
+public final class Findings {
     private static final int SHOWN = 20;
 
     private final Map<String, LongAdder> counts = new TreeMap<>();
     private final List<String> firstErrors = new ArrayList<>();
     private int wrong;
 
-    void count(String what, long times) {
+    public void count(String what, long times) {
         LongAdder adder;
         synchronized (counts) {
             adder = counts.computeIfAbsent(what, name -> new LongAdder());
@@ -22,7 +22,7 @@ final class Findings {
         adder.add(times);
     }
 
-    synchronized void wrong(String what) {
+    public synchronized void wrong(String what) {
         if (wrong++ < SHOWN) {
             System.err.println("WRONG: " + what);
             firstErrors.add(what);
@@ -34,7 +34,7 @@ final class Findings {
     }
 
     /** For the message of a failed test: its output may not be kept. */
-    synchronized List<String> firstErrors() {
+    public synchronized List<String> firstErrors() {
         return List.copyOf(firstErrors);
     }
 

@@ -8,20 +8,20 @@ import java.util.Map;
 /**
  * What clients know of one topic: each offset has one value, and each value one offset, whoever saw it. Threads: any.
  */
-final class History {
+public final class History {
     private final Findings findings;
     private final List<Map<Long, String>> values = new ArrayList<>();
     private final Map<String, String> places = new HashMap<>();
 
-    History(int partitions, Findings findings) {
+    public History(int partitions, Findings findings) {
         this.findings = findings;
         for (int i = 0; i < partitions; i++) {
             values.add(new HashMap<>());
         }
     }
 
-    /** @param who read it, or was told that it is there for good */
-    synchronized void saw(String who, int partition, long offset, String value) {
+    /** Notes a record that {@code who} has read, or was told is there for good. */
+    public synchronized void saw(String who, int partition, long offset, String value) {
         String other = values.get(partition).putIfAbsent(offset, value);
         if (other != null && !other.equals(value)) {
             findings.wrong(

@@ -3,16 +3,16 @@ package io.minikafka.it.soak;
 import java.util.concurrent.TimeUnit;
 
 /** Does one thing again and again on a thread of its own until it is stopped. */
-final class Loop {
+public final class Loop {
     /** One round; what it throws is a finding and ends the loop. */
-    interface Step {
+    public interface Step {
         void run() throws Exception;
     }
 
     private final Thread thread;
     private volatile boolean stopped;
 
-    Loop(String name, Findings findings, Step step, Step atTheEnd) {
+    public Loop(String name, Findings findings, Step step, Step atTheEnd) {
         thread = new Thread(
                 () -> {
                     try {
@@ -30,7 +30,7 @@ final class Loop {
         thread.start();
     }
 
-    void stop() throws InterruptedException {
+    public void stop() throws InterruptedException {
         stopped = true;
         thread.join(TimeUnit.MINUTES.toMillis(2));
         if (thread.isAlive()) {
