@@ -53,6 +53,7 @@ public final class FaultyDisk implements FileSystem {
     private final AtomicLong spaceQueries = new AtomicLong();
     private final Map<Path, Long> badSectors = new ConcurrentHashMap<>();
     private final AtomicLong bytesRead = new AtomicLong();
+    private final AtomicLong bytesWritten = new AtomicLong();
     private final AtomicLong filesOpened = new AtomicLong();
     private final Queue<Path> forced = new ConcurrentLinkedQueue<>();
     private final Object monitor = new Object();
@@ -177,6 +178,10 @@ public final class FaultyDisk implements FileSystem {
 
     public long bytesRead() {
         return bytesRead.get();
+    }
+
+    public long bytesWritten() {
+        return bytesWritten.get();
     }
 
     public long filesOpened() {
@@ -348,7 +353,9 @@ public final class FaultyDisk implements FileSystem {
             int limit = source.limit();
             try {
                 source.limit(source.position() + takeRoom(source.remaining()));
-                return super.write(source, position);
+                int bytes = super.write(source, position);
+                bytesWritten.addAndGet(bytes);
+                return bytes;
             } finally {
                 source.limit(limit);
             }

@@ -170,7 +170,7 @@ public final class CompactionTest {
     }
 
     @Test
-    void moreKeysThanTheMapHoldsTakeMorePasses() throws IOException {
+    void moreKeysThanTheMapHoldsTakeOnePass() throws IOException {
         int keys = 3700;
         try (TestLog test = TestLog.opened(data, CONFIG)) {
             for (int round = 0; round < 3; round++) {
@@ -191,7 +191,7 @@ public final class CompactionTest {
                 passes++;
             }
 
-            assertThat(passes).isBetween(10, 3 * keys / 900 + 1);
+            assertThat(passes).isEqualTo(1);
             assertThat(Keyed.readAll(test.log)).hasSize(keys).allMatch(record -> record.offset() >= 2L * keys);
         }
     }
@@ -216,7 +216,9 @@ public final class CompactionTest {
                 passes++;
             }
 
-            assertThat(passes).isBetween(100, 101);
+            assertThat(passes)
+                    .as("the first covers three runs; after it, the file has no room")
+                    .isEqualTo(99);
             assertThat(texts(test.log)).hasSize(keys).startsWith("1:key 1=1").endsWith(keys + ":key 0=2");
         }
     }

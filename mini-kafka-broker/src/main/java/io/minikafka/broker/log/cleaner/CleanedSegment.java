@@ -21,6 +21,9 @@ import java.nio.file.Path;
 final class CleanedSegment {
     private static final int BUFFER_BYTES = 256 << 10;
 
+    /** One fsync of a whole segment would keep the passes of other logs waiting. */
+    private static final int SYNC_BYTES = 64 << 20;
+
     private final FileSystem files;
     private final Path folder;
     private final LogConfig config;
@@ -83,6 +86,9 @@ final class CleanedSegment {
         int bytes = buffer.remaining();
         files.requireRoom(config.diskUse().compaction(), bytes);
         FileSystem.writeFully(segment.channel(), buffer, written);
+        if ((written + bytes) / SYNC_BYTES > written / SYNC_BYTES) {
+            segment.channel().force(false);
+        }
         written += bytes;
         buffer.clear();
     }

@@ -16,27 +16,34 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
 /**
- * One compaction pass over one log. First it reads the dirty part and remembers the last offset of each key, until the
- * map is full. Then it reads the log from its start up to there, and rewrites the segments that have records with an
- * outdated key. It works in steps; between two steps retention may delete segments, and the log may be closed.
+ * One compaction pass over one log. First it reads the keys for a {@link KeySearch}. Then it reads the log from its start, and rewrites
+ * the segments that have outdated records. It works in steps; between two steps retention may delete segments, and the log may be
+ * closed.
  *
  * <p>Threads: the cleaner's.
  */
 public final class Compaction implements AutoCloseable {
     private static final int STEP_BYTES = 1 << 20;
 
+    private enum Phase {
+        READING_KEYS,
+        MERGING_KEYS,
+        CLEANING
+    }
+
     private final PartitionLog log;
     private final CompactionConfig config;
     private final DirtyRange range;
-    private final OffsetMap map;
+    private final KeySearch keys;
     private final long nowMs;
     private final BooleanSupplier removesExpired;
     private final LogView view;
     private final SegmentSource source = new SegmentSource();
     private final CleanedTransactions transactions = new CleanedTransactions();
+    private Phase phase = Phase.READING_KEYS;
     private int next; // index of the segment after the one that is being read
     private long endOffset;
-    private CompactionFilter filter; // null while the keys of the dirty part are read
+    private CompactionFilter filter; // null before the cleaning
     private SegmentGroup group; // null between two groups
     private long bytesWritten;
     private boolean ended;
@@ -57,11 +64,10 @@ public final class Compaction implements AutoCloseable {
         this.log = log;
         this.config = config;
         this.range = range;
-        this.map = map;
+        this.keys = new KeySearch(log, range, map);
         this.nowMs = log.nowMs();
         this.view = log.view();
         this.next = view.indexOf(range.firstOffset());
-        map.clear();
     }
 
     PartitionLog log() {
@@ -73,10 +79,10 @@ public final class Compaction implements AutoCloseable {
         long before = bytesMoved();
         try {
             while (!ended && bytesMoved() - before < STEP_BYTES) {
-                if (filter == null) {
-                    note();
-                } else {
+                if (phase == Phase.CLEANING) {
                     clean();
+                } else {
+                    searchKeys();
                 }
             }
         } catch (UncleanableException e) {
@@ -113,20 +119,46 @@ public final class Compaction implements AutoCloseable {
     }
 
     /**
-     * The offset up to which the log is clean after a complete pass. Lower than the end of the dirty part if the map
-     * was full before.
+     * The offset up to which the log is clean after a complete pass. Lower than the end of the dirty part if there was no room
+     * for all keys.
      */
     public long endOffset() {
         return endOffset;
     }
 
     private long bytesMoved() {
-        return source.bytesRead() + bytesWritten + (group == null ? 0 : group.bytesWritten());
+        return source.bytesRead() + keys.bytesMoved() + bytesWritten + (group == null ? 0 : group.bytesWritten());
+    }
+
+    private void searchKeys() throws IOException {
+        try {
+            if (phase == Phase.READING_KEYS) {
+                note();
+            } else if (keys.merge()) {
+                beginCleaning();
+            }
+        } catch (UncleanableException e) {
+            throw e;
+        } catch (IOException e) {
+            if (!keys.usesFile() || source.hasFailed()) {
+                throw e;
+            }
+            keys.giveUpFile("its temporary file has failed: " + e);
+            readKeysAgain();
+        }
+    }
+
+    private void readKeysAgain() {
+        source.close();
+        phase = Phase.READING_KEYS;
+        next = view.indexOf(keys.firstOffset());
     }
 
     private void note() throws IOException {
         if (!source.isOpen() && !openNext(range.endOffset())) {
-            beginCleaning(range.endOffset());
+            if (!ended) {
+                endReading(range.endOffset());
+            }
             return;
         }
         Optional<RecordBatch> batch = source.isOpen() ? source.next() : Optional.empty();
@@ -134,7 +166,7 @@ public final class Compaction implements AutoCloseable {
             source.close();
         } else if (!transactions.isAborted(batch.get())
                 && !batch.get().isControl()
-                && batch.get().nextOffset() > range.firstOffset()) {
+                && batch.get().nextOffset() > keys.firstOffset()) {
             note(batch.get());
         }
     }
@@ -142,27 +174,36 @@ public final class Compaction implements AutoCloseable {
     private void note(RecordBatch batch) throws IOException {
         try (RecordCursor records = batch.records()) {
             while (records.next()) {
-                if (records.offset() >= range.firstOffset()
+                if (records.offset() >= keys.firstOffset()
                         && records.hasKey()
-                        && !map.put(records.key(), records.offset())) {
-                    beginCleaning(records.offset());
+                        && !keys.add(records.key(), records.offset())) {
+                    endReading(records.offset());
                     return;
                 }
             }
         }
     }
 
-    private void beginCleaning(long upTo) {
+    private void endReading(long upTo) throws IOException {
         source.close();
-        endOffset = upTo;
+        if (keys.endReading(upTo)) {
+            endOffset = upTo;
+            phase = Phase.MERGING_KEYS;
+        } else {
+            readKeysAgain();
+        }
+    }
+
+    private void beginCleaning() {
+        phase = Phase.CLEANING;
         next = 0;
         boolean expires = removesExpired.getAsBoolean();
         if (expires) {
             log.replica().removed().expireBefore(range.firstOffset());
         }
         filter = new CompactionFilter(
-                map,
-                upTo,
+                keys.result(),
+                endOffset,
                 log.lastWritesOfProducers(),
                 transactions,
                 nowMs,
@@ -240,8 +281,10 @@ public final class Compaction implements AutoCloseable {
 
     @Override
     public String toString() {
-        return "compacted from offset " + range.firstOffset() + " up to " + endOffset + ", " + map.size() + " keys, "
-                + source.bytesRead() + " bytes read, " + bytesWritten + " written";
+        return "compacted from offset " + range.firstOffset() + " up to " + endOffset + ", " + keys.keyCount()
+                + " keys, "
+                + source.bytesRead() + " bytes read, " + bytesWritten + " written"
+                + (keys.bytesMoved() == 0 ? "" : ", " + keys.bytesMoved() + " bytes to and from a temporary file");
     }
 
     /** Releases the log's segments and deletes unfinished files. */
@@ -252,9 +295,11 @@ public final class Compaction implements AutoCloseable {
         if (filter != null) {
             filter.close();
         }
-        if (group != null) {
-            group.discard();
-            group = null;
+        try (keys) {
+            if (group != null) {
+                group.discard();
+                group = null;
+            }
         }
     }
 }

@@ -5,6 +5,7 @@ import io.minikafka.broker.log.producer.ProducerStates;
 import io.minikafka.common.record.BatchRewriter;
 import io.minikafka.common.record.RecordBatch;
 import io.minikafka.common.record.RecordCursor;
+import java.io.IOException;
 import java.util.BitSet;
 import java.util.Map;
 import java.util.Optional;
@@ -18,7 +19,7 @@ import java.util.OptionalLong;
  * <p>Threads: one; to be closed.
  */
 final class CompactionFilter implements AutoCloseable {
-    private final OffsetMap map;
+    private final LatestRecords latest;
     private final long endOffset;
     private final Map<Long, LastWrite> lastWrites;
     private final CleanedTransactions transactions;
@@ -30,14 +31,13 @@ final class CompactionFilter implements AutoCloseable {
     private final BatchRewriter rewriter = new BatchRewriter();
 
     /**
-     * @param map the last offset of each key in the dirty part, before {@code endOffset}
      * @param endOffset batches from this offset on are kept as they are
      * @param lastWrites the last batch of each producer is kept, empty if need be, because it has the producer's last
      *     sequence
      * @param removesExpired see {@link OtherReplicas}
      */
     CompactionFilter(
-            OffsetMap map,
+            LatestRecords latest,
             long endOffset,
             Map<Long, LastWrite> lastWrites,
             CleanedTransactions transactions,
@@ -47,7 +47,7 @@ final class CompactionFilter implements AutoCloseable {
             boolean removesExpired) {
         this.firstDirtyOffset = firstDirtyOffset;
         this.removesExpired = removesExpired;
-        this.map = map;
+        this.latest = latest;
         this.endOffset = endOffset;
         this.lastWrites = lastWrites;
         this.transactions = transactions;
@@ -56,7 +56,7 @@ final class CompactionFilter implements AutoCloseable {
     }
 
     /** Returns the batch itself if all its records stay, a smaller one if some go, and nothing if the batch goes. */
-    Optional<RecordBatch> filter(RecordBatch batch) {
+    Optional<RecordBatch> filter(RecordBatch batch) throws IOException {
         boolean aborted = transactions.isAborted(batch);
         if (batch.isControl()) {
             return filterMarker(batch);
@@ -94,7 +94,7 @@ final class CompactionFilter implements AutoCloseable {
         return isLastOfProducer(batch) ? Optional.of(emptied(batch)) : Optional.empty();
     }
 
-    private Optional<RecordBatch> filterRecords(RecordBatch batch) {
+    private Optional<RecordBatch> filterRecords(RecordBatch batch) throws IOException {
         if (batch.baseOffset() >= endOffset) {
             return Optional.of(batch);
         }
@@ -116,7 +116,7 @@ final class CompactionFilter implements AutoCloseable {
     }
 
     /** Marks in {@link #kept} which records stay, and returns whether a tombstone is among them. */
-    private boolean select(RecordBatch batch) {
+    private boolean select(RecordBatch batch) throws IOException {
         boolean tombstonesGo = isExpired(batch);
         boolean anyTombstone = false;
         kept.clear();
@@ -142,8 +142,8 @@ final class CompactionFilter implements AutoCloseable {
                 && nowMs >= batch.deleteHorizonMs().getAsLong();
     }
 
-    private boolean isLatest(RecordCursor record) {
-        return record.hasKey() && record.offset() >= map.get(record.key());
+    private boolean isLatest(RecordCursor record) throws IOException {
+        return record.hasKey() && latest.isLatest(record);
     }
 
     @Override

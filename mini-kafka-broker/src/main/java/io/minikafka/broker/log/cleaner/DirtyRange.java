@@ -53,9 +53,14 @@ public record DirtyRange(long firstOffset, long endOffset, long cleanBytes, long
         return new DirtyRange(firstOffset, endOffset, cleanBytes, dirtyBytes, overdue);
     }
 
+    /** The size of the segments that a pass reads. */
+    long totalBytes() {
+        return cleanBytes + dirtyBytes;
+    }
+
     /** The share of dirty bytes, 0 to 1. */
     double ratio() {
-        return dirtyBytes == 0 ? 0 : (double) dirtyBytes / (cleanBytes + dirtyBytes);
+        return dirtyBytes == 0 ? 0 : (double) dirtyBytes / totalBytes();
     }
 
     boolean isDue(CompactionConfig config) {

@@ -5,17 +5,17 @@ import io.minikafka.broker.health.PeriodicTasks;
 import io.minikafka.broker.log.LogManager;
 import io.minikafka.broker.log.PartitionLog;
 import io.minikafka.broker.log.UncleanableException;
-import io.minikafka.broker.log.segment.CompactionConfig;
+import io.minikafka.broker.log.cleaner.DueLogs.Due;
 import io.minikafka.broker.overload.TokenBucket;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.error.BrokerException;
 import io.netty.util.concurrent.EventExecutor;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.ArrayDeque;
+import java.util.Comparator;
+import java.util.Deque;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
@@ -24,36 +24,46 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Compacts logs, those with the highest dirty ratio first. It works on one log at a time, in small steps, as fast as
- * the throttle allows. If the disk is full, it tries the log again later. If a segment is damaged or an fsync fails, it
- * leaves that log alone until the next start, and goes on with the others.
+ * Compacts logs, in small steps, as fast as the throttle allows. The main {@link Lane} takes the log with the highest dirty ratio.
+ * Urgent logs do not wait for it: they begin in the other lanes, and the passes take turns, step by step. If the disk is full, the
+ * cleaner tries the log again later. If a segment is damaged or an fsync fails, it leaves that log alone until the next start, and
+ * goes on with the others.
  *
  * <p>Threads: everything runs on the cleaner's thread, {@code cleaner}. The accessors are for any thread.
  */
 public final class LogCleaner {
     private static final Logger LOG = LoggerFactory.getLogger(LogCleaner.class);
 
-    /** The longest pause while the disk is nearly full. */
-    private static final long SCARCE_BACKOFF_MS = 250;
+    /** How often a busy cleaner looks for urgent logs. */
+    private static final long LOOK_NANOS = Duration.ofSeconds(1).toNanos();
 
-    /** A log that has to be compacted, and how. */
-    private record Due(PartitionLog log, CompactionConfig how, DirtyRange range) {}
+    /** How often an idle cleaner looks during one backoff, if a log can become overdue. */
+    private static final int LOOKS_PER_BACKOFF = 10;
+
+    /** @param removesExpired the answer of the other replicas, for which the first step waits */
+    private record Pass(Lane lane, Compaction compaction, CompletableFuture<Boolean> removesExpired) {
+        PartitionLog log() {
+            return compaction.log();
+        }
+    }
 
     private final LogManager logs;
-    private final ToLongFunction<TopicPartition> lastStableOffset;
+    private final DueLogs dueLogs;
     private final OtherReplicas others;
     private final CleanerConfig config;
     private final BrokerClock clock;
     private final EventExecutor cleaner;
     private final TokenBucket throttle;
-    private final Map<PartitionLog, String> uncleanable = new HashMap<>();
-    private final Map<PartitionLog, Long> failing = new HashMap<>(); // already logged, and when to try again
-    private volatile OffsetMap map; // null while there is nothing to compact; used only by the cleaner's thread
-    private Compaction pass; // null between passes
+    private final Deque<Pass> passes = new ArrayDeque<>(); // in the order of their next steps
+    private OffsetMap mainMap; // null while there is nothing to compact
+    private TopicPartition lastInMainLane; // null while there is nothing to compact
+    private long lookedNanos;
+    private boolean hasPassEnded; // since the last look
+    private long timer; // the number of the only timer that counts
+    private boolean isAsleep; // because no pass can take a step
     private boolean stopped;
-    private boolean isRoomScarce;
-    private volatile List<CompactionStatus> statuses = List.of(); // written by the cleaner's thread
     private volatile TopicPartition running; // written by the cleaner's thread; null between passes
+    private volatile long bufferBytes; // written by the cleaner's thread
 
     /**
      * @param lastStableOffset that of a partition, up to which it may be compacted; may throw a {@link BrokerException}
@@ -66,7 +76,7 @@ public final class LogCleaner {
             BrokerClock clock,
             EventExecutor cleaner) {
         this.logs = logs;
-        this.lastStableOffset = lastStableOffset;
+        this.dueLogs = new DueLogs(logs, lastStableOffset, config, clock);
         this.others = others;
         this.config = config;
         this.clock = clock;
@@ -76,7 +86,7 @@ public final class LogCleaner {
 
     /** Starts the cleaner. From any thread. */
     public void start() {
-        later(this::lookForWork, backoffNanos());
+        later(this::work, dueLogs.backoffNanos());
     }
 
     /** Stops the cleaner. An unfinished pass is cleared away at the next start. From any thread; returns at once. */
@@ -86,22 +96,17 @@ public final class LogCleaner {
 
     /** The progress of each compacted log when it was last checked. */
     public List<CompactionStatus> statuses() {
-        return statuses;
+        return dueLogs.statuses();
     }
 
-    /** The log that is being compacted. */
+    /** One of the logs that are being compacted. */
     public Optional<TopicPartition> running() {
         return Optional.ofNullable(running);
     }
 
     /** The memory that is in use for keys. */
-    public int bufferBytes() {
-        return map == null ? 0 : config.dedupeBufferBytes();
-    }
-
-    private long backoffNanos() {
-        long backoffMs = isRoomScarce ? Math.min(config.backoffMs(), SCARCE_BACKOFF_MS) : config.backoffMs();
-        return Duration.ofMillis(backoffMs).toNanos();
+    public long bufferBytes() {
+        return bufferBytes;
     }
 
     @SuppressWarnings("FutureReturnValueIgnored") // no exception gets there
@@ -116,142 +121,159 @@ public final class LogCleaner {
     private void stopNow() {
         assert cleaner.inEventLoop();
         stopped = true;
-        endPass();
-        map = null;
+        List.copyOf(passes).forEach(this::end);
+        mainMap = null;
+        publish();
     }
 
-    private void lookForWork() {
+    /** Takes one step, or sleeps if no pass can take one. */
+    private void work() {
         assert cleaner.inEventLoop();
         if (stopped) {
             return;
         }
+        if (passes.isEmpty() || hasPassEnded || clock.nanos() - lookedNanos >= LOOK_NANOS) {
+            lookForWork();
+        }
+        Optional<Pass> next =
+                passes.stream().filter(pass -> pass.removesExpired().isDone()).findFirst();
+        isAsleep = next.isEmpty();
+        publish();
+        long restNanos = isAsleep ? sleepNanos() : step(next.get());
+        publish();
+        long number = ++timer;
+        later(
+                () -> {
+                    if (number == timer) {
+                        work();
+                    }
+                },
+                restNanos);
+    }
+
+    private void wakeUp() {
+        if (isAsleep) {
+            work();
+        }
+    }
+
+    private long sleepNanos() {
+        long backoffNanos = dueLogs.backoffNanos();
+        return dueLogs.anyMaxLag()
+                ? Math.min(backoffNanos, Math.max(LOOK_NANOS, backoffNanos / LOOKS_PER_BACKOFF))
+                : backoffNanos;
+    }
+
+    private void publish() {
+        running = passes.isEmpty() ? null : passes.getFirst().log().partition();
+        long bytes = mainMap == null ? 0 : Lane.MAIN.mapBytes(config);
+        for (Pass pass : passes) {
+            bytes += pass.lane() == Lane.MAIN ? 0 : pass.lane().mapBytes(config);
+        }
+        bufferBytes = bytes;
+    }
+
+    private void lookForWork() {
+        hasPassEnded = false;
         try {
-            isRoomScarce = logs.isRoomScarce();
-            if (isRoomScarce) {
-                logs.openLogs().forEach(ScarceRoom::reclaim);
+            List<Due> due = dueLogs.find();
+            if (isFree(Lane.MAIN)) {
+                nextForMainLane(due).ifPresent(log -> begin(log, Lane.MAIN));
             }
-            Optional<Due> due = dirtiest();
-            if (due.isPresent()) {
-                begin(due.get());
-                return;
+            for (Due log : due) {
+                if (log.isUrgent() && isWaiting(log) && isFree(Lane.ofUrgent(log.range()))) {
+                    begin(log, Lane.ofUrgent(log.range()));
+                }
             }
         } catch (RuntimeException e) { // compaction has to go on
             LOG.error("Looking for logs to compact failed", e);
         } catch (OutOfMemoryError e) {
             LOG.error("There is no memory for a log.cleaner.dedupe.buffer.size of {}", config.dedupeBufferBytes(), e);
         }
-        map = null;
-        later(this::lookForWork, backoffNanos());
-    }
-
-    private Optional<Due> dirtiest() {
-        List<CompactionStatus> seen = new ArrayList<>();
-        uncleanable.keySet().removeIf(PartitionLog::isClosed);
-        failing.keySet().removeIf(PartitionLog::isClosed);
-        Due dirtiest = null;
-        for (PartitionLog log : logs.openLogs()) {
-            Optional<CompactionConfig> compaction = log.config().compaction();
-            Optional<DirtyRange> range = compaction.flatMap(how -> range(log, how));
-            if (range.isPresent()) {
-                seen.add(status(log, range.get()));
-                boolean better = dirtiest == null
-                        || range.get().ratio() > dirtiest.range().ratio();
-                if (better && range.get().isDue(compaction.get()) && mayBeTried(log)) {
-                    dirtiest = new Due(log, compaction.get(), range.get());
-                }
-            }
+        if (isFree(Lane.MAIN)) {
+            mainMap = null;
+            lastInMainLane = null;
         }
-        statuses = List.copyOf(seen);
-        return Optional.ofNullable(dirtiest);
+        lookedNanos = clock.nanos();
     }
 
-    private CompactionStatus status(PartitionLog log, DirtyRange range) {
-        return new CompactionStatus(
-                log.partition(),
-                range.firstOffset(),
-                range.dirtyBytes(),
-                range.ratio(),
-                Optional.ofNullable(uncleanable.get(log)));
+    /** A log that needs several passes keeps its high ratio, so it lets another log go between two of them. */
+    private Optional<Due> nextForMainLane(List<Due> due) {
+        return due.stream()
+                .filter(this::isWaiting)
+                .max(Comparator.comparing((Due log) -> !log.log().partition().equals(lastInMainLane))
+                        .thenComparingDouble(log -> log.range().ratio()));
     }
 
-    private Optional<DirtyRange> range(PartitionLog log, CompactionConfig how) {
-        try {
-            long safeOffset = Math.min(lastStableOffset.applyAsLong(log.partition()), log.storedRecoveryPoint());
-            long cleanedUpTo = logs.cleanerOffsets().cleanedUpTo(log.partition());
-            return Optional.of(DirtyRange.of(log.view(), cleanedUpTo, safeOffset, how, log.nowMs(), clock));
-        } catch (BrokerException e) {
-            LOG.debug("{} is not served at the moment", log.partition(), e);
-        } catch (IOException e) {
-            failed(log, e);
-        }
-        return Optional.empty();
+    private boolean isFree(Lane lane) {
+        return passes.stream().noneMatch(pass -> pass.lane() == lane);
     }
 
-    private boolean mayBeTried(PartitionLog log) {
-        Long notBefore = failing.get(log);
-        return !uncleanable.containsKey(log)
-                && log.durability().outOfService().isEmpty()
-                && log.damage().cleanupLimit() == Long.MAX_VALUE
-                && (notBefore == null || clock.nanos() - notBefore >= 0)
-                && log.knowsAllProducers(); // because the last batch of each producer has to stay
+    /** A pass over a closed log counts too, because its files may have the names that a new pass would use. */
+    private boolean isWaiting(Due due) {
+        return passes.stream()
+                .noneMatch(pass -> pass.log().partition().equals(due.log().partition()));
     }
 
     @SuppressWarnings("FutureReturnValueIgnored") // no exception gets there
-    private void begin(Due due) {
-        if (map == null) {
-            map = new OffsetMap(config.dedupeBufferBytes());
+    private void begin(Due due, Lane lane) {
+        OffsetMap map = lane == Lane.MAIN && mainMap != null ? mainMap : new OffsetMap(lane.mapBytes(config));
+        if (lane == Lane.MAIN) {
+            mainMap = map;
+            lastInMainLane = due.log().partition();
         }
         CompletableFuture<Boolean> removesExpired =
                 others.haveCompacted(due.log().partition(), due.range().firstOffset());
-        pass = new Compaction(due.log(), due.how(), due.range(), map, removesExpired::join);
-        running = due.log().partition();
-        if (removesExpired.isDone()) {
-            step();
+        Compaction compaction = new Compaction(due.log(), due.how(), due.range(), map, removesExpired::join);
+        Pass pass = new Pass(lane, compaction, removesExpired);
+        if (due.isUrgent()) {
+            passes.addFirst(pass);
         } else {
-            removesExpired.thenRun(() -> later(this::step, 0));
+            passes.addLast(pass);
+        }
+        dueLogs.began(due.log());
+        if (!removesExpired.isDone()) {
+            removesExpired.thenRun(() -> later(this::wakeUp, 0));
         }
     }
 
-    private void step() {
-        assert cleaner.inEventLoop();
-        if (stopped) {
-            return;
-        }
-        if (pass == null) { // the step before failed, and so did its log line
-            lookForWork();
-            return;
-        }
+    /** Returns the pause that the throttle asks for. */
+    private long step(Pass pass) {
         PartitionLog log = pass.log();
+        Compaction compaction = pass.compaction();
         long restNanos = 0;
         boolean goesOn = false;
         try {
             boolean wanted = log.config().compaction().isPresent(); // the topic's config may have changed
-            restNanos = wanted ? throttle.take(pass.step(), clock.nanos()) : 0;
-            goesOn = wanted && !pass.isEnded();
-            if (wanted && !goesOn && pass.isComplete()) {
-                succeeded(log);
+            restNanos = wanted ? throttle.take(compaction.step(), clock.nanos()) : 0;
+            goesOn = wanted && !compaction.isEnded();
+            if (wanted && !goesOn && compaction.isComplete()) {
+                succeeded(log, compaction);
             }
         } catch (UncleanableException | RuntimeException | Error e) {
             if (!isOutOfService(log, e.getCause())) {
-                giveUp(log, e);
+                dueLogs.giveUp(log, e);
             }
         } catch (IOException e) {
             if (!isOutOfService(log, e)) {
-                failed(log, e);
+                dueLogs.failed(log, e);
             }
         } finally {
-            if (!goesOn) {
-                endPass();
+            if (goesOn) {
+                passes.remove(pass);
+                passes.addLast(pass);
+            } else {
+                end(pass);
             }
         }
-        later(goesOn ? this::step : this::lookForWork, restNanos);
+        return restNanos;
     }
 
-    private void succeeded(PartitionLog log) throws IOException {
+    private void succeeded(PartitionLog log, Compaction compaction) throws IOException {
         // The offset does not apply to a log that has taken the place of this one.
-        log.whileOpen(() -> logs.cleanerOffsets().put(log.partition(), pass.endOffset()));
-        failing.remove(log);
-        LOG.info("{}: {}", log.partition(), pass);
+        log.whileOpen(() -> logs.cleanerOffsets().put(log.partition(), compaction.endOffset()));
+        dueLogs.succeeded(log);
+        LOG.info("{}: {}", log.partition(), compaction);
     }
 
     /** Whether the log is out of service, because of this failure or an earlier one. */
@@ -262,34 +284,16 @@ public final class LogCleaner {
         return log.durability().outOfService().isPresent();
     }
 
-    private void giveUp(PartitionLog log, Throwable why) {
-        if (log.isClosed()) {
-            LOG.debug("{} was closed while it was compacted", log.partition(), why);
-            return;
-        }
-        uncleanable.put(log, why.toString());
-        LOG.error("{} is not compacted again before the broker restarts", log.partition(), why);
-    }
-
-    private void failed(PartitionLog log, IOException why) {
-        if (log.isClosed()) {
-            LOG.debug("{} was closed while it was compacted", log.partition(), why);
-        } else if (failing.put(log, clock.nanos() + backoffNanos()) == null) {
-            LOG.warn("{} cannot be compacted now and is tried again: {}", log.partition(), why.toString());
-        }
-    }
-
-    private void endPass() {
-        assert cleaner.inEventLoop();
-        if (pass != null) {
-            try {
-                pass.close();
-            } catch (IOException e) {
-                LOG.warn("{}: what is left of a compaction goes at the next start: {}", running, e.toString());
-            } finally {
-                pass = null;
-                running = null;
-            }
+    private void end(Pass pass) {
+        passes.remove(pass);
+        hasPassEnded = true;
+        try {
+            pass.compaction().close();
+        } catch (IOException e) {
+            LOG.warn(
+                    "{}: what is left of a compaction goes at the next start: {}",
+                    pass.log().partition(),
+                    e.toString());
         }
     }
 }

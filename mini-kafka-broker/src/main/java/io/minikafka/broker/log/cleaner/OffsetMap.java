@@ -1,5 +1,6 @@
 package io.minikafka.broker.log.cleaner;
 
+import io.minikafka.common.record.RecordCursor;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
@@ -14,12 +15,14 @@ import java.util.Arrays;
  *
  * <p>Threads: one at a time.
  */
-public final class OffsetMap {
+public final class OffsetMap implements LatestRecords {
     public static final int SLOT_BYTES = 24;
+
+    /** An entry has two longs for the hash, and one for offset + 1, so that 0 means free. */
+    static final int LONGS = 3;
 
     private static final double MAX_LOAD = 0.9;
     private static final VarHandle LONG = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
-    private static final int LONGS = 3; // two for the hash and one for offset + 1, so that 0 means free
 
     private final MessageDigest digest;
     private final byte[] hash;
@@ -54,10 +57,46 @@ public final class OffsetMap {
     }
 
     void clear() {
-        if (size > 0) {
-            Arrays.fill(slots, 0);
-            size = 0;
+        Arrays.fill(slots, 0);
+        size = 0;
+    }
+
+    /** Lends the array of the entries. After a change of it, the map has to be cleared before it is used again. */
+    long[] memory() {
+        return slots;
+    }
+
+    /** The offset of the entry that begins at {@code index}. */
+    static long offsetAt(long[] entries, int index) {
+        return entries[index + 2] - 1;
+    }
+
+    /**
+     * Moves the entries to the start of {@link #memory}, in the order of their hashes. An insertion sort suffices, because the slots
+     * are nearly in that order.
+     */
+    void sort() {
+        int end = 0;
+        for (int slot = 0; slot < slots.length; slot += LONGS) {
+            if (slots[slot + 2] != 0) {
+                insert(end, slots[slot], slots[slot + 1], slots[slot + 2]);
+                end += LONGS;
+            }
         }
+    }
+
+    private void insert(int end, long first, long second, long value) {
+        int at = end;
+        while (at > 0
+                && (slots[at - LONGS] > first || (slots[at - LONGS] == first && slots[at - LONGS + 1] > second))) {
+            slots[at] = slots[at - LONGS];
+            slots[at + 1] = slots[at - LONGS + 1];
+            slots[at + 2] = slots[at - LONGS + 2];
+            at -= LONGS;
+        }
+        slots[at] = first;
+        slots[at + 1] = second;
+        slots[at + 2] = value;
     }
 
     /** Stores a later offset for {@code key}. Returns false if the map is full. */
@@ -77,7 +116,13 @@ public final class OffsetMap {
 
     /** The last offset of {@code key}; -1 if it is not in the map. */
     long get(byte[] key) {
-        return slots[slotOf(key) + 2] - 1;
+        return offsetAt(slots, slotOf(key));
+    }
+
+    /** Also true for a key that is not in the map. */
+    @Override
+    public boolean isLatest(RecordCursor record) {
+        return record.offset() >= get(record.key());
     }
 
     /** The slot of the key, or the free slot for it. Leaves the key's hash in {@link #hash}. */
@@ -90,7 +135,8 @@ public final class OffsetMap {
         }
         long first = firstHalf();
         long second = secondHalf();
-        int slot = LONGS * (int) Long.remainderUnsigned(first, slotCount);
+        long rank = (first >> Integer.SIZE) - Integer.MIN_VALUE; // grows with the hash, from 0 to 2^32 - 1
+        int slot = LONGS * (int) ((rank * slotCount) >>> Integer.SIZE);
         while (slots[slot + 2] != 0 && (slots[slot] != first || slots[slot + 1] != second)) {
             slot += LONGS;
             if (slot == slots.length) {

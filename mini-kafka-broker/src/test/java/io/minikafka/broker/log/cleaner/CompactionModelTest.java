@@ -196,6 +196,7 @@ final class CompactionModelTest {
         disk.goOn();
         swaps += FileSystem.local().exists(test.folder.resolve(SegmentSwap.FILE)) ? 1 : 0;
         test.open(stopped, random.nextInt(4) == 0 ? 0 : test.log.storedRecoveryPoint());
+        assertThat(test.files(".cleaned")).isEmpty();
         check();
     }
 

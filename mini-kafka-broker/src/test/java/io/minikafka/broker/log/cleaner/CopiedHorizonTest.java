@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.minikafka.broker.log.Keyed;
 import io.minikafka.broker.log.SourceBatches;
 import io.minikafka.common.record.RecordBatch;
+import java.io.IOException;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -16,7 +17,7 @@ final class CopiedHorizonTest {
     private final CleanedTransactions transactions = new CleanedTransactions();
 
     @Test
-    void theReadersOfEachReplicaGetTheWholeRetentionTime() {
+    void theReadersOfEachReplicaGetTheWholeRetentionTime() throws IOException {
         RecordBatch tombstone = RecordBatch.at(Keyed.batch(7, "deleted"), 0);
         RecordBatch atLeader = filter(tombstone, 0, 1_000).orElseThrow();
         assertThat(atLeader.deleteHorizonMs()).hasValue(1_100);
@@ -29,7 +30,7 @@ final class CopiedHorizonTest {
     }
 
     @Test
-    void theTimeOfAMarkerBeginsWhenThisReplicaHasNoBatchOfItsTransaction() {
+    void theTimeOfAMarkerBeginsWhenThisReplicaHasNoBatchOfItsTransaction() throws IOException {
         RecordBatch marker = RecordBatch.at(SourceBatches.marker(0, 7, 0, false), 0);
         RecordBatch atLeader = filter(marker, 0, 1_000).orElseThrow();
         transactions.stays(marker); // stands for any transactional batch of its producer
@@ -39,7 +40,7 @@ final class CopiedHorizonTest {
         assertThat(filter(withBatch, 1, 6_000).orElseThrow().deleteHorizonMs()).hasValue(6_100);
     }
 
-    private Optional<RecordBatch> filter(RecordBatch batch, long firstDirtyOffset, long nowMs) {
+    private Optional<RecordBatch> filter(RecordBatch batch, long firstDirtyOffset, long nowMs) throws IOException {
         OffsetMap map = new OffsetMap(1024);
         map.clear();
         try (CompactionFilter filter =

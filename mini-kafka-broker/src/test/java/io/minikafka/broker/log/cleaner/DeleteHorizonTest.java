@@ -73,12 +73,12 @@ final class DeleteHorizonTest {
             test.log.append(batch(100, "a=1", "b=1", "c"), 0);
             test.roll();
 
-            Compaction twoKeys = test.compact(3 * OffsetMap.SLOT_BYTES);
-            OptionalLong afterTwoKeys = horizonOf(test.log, 0);
+            Compaction oneKey = test.compact(2 * OffsetMap.SLOT_BYTES);
+            OptionalLong afterOneKey = horizonOf(test.log, 0);
             test.compact();
 
-            assertThat(twoKeys.endOffset()).isEqualTo(2);
-            assertThat(afterTwoKeys).isEmpty();
+            assertThat(oneKey.endOffset()).isEqualTo(1);
+            assertThat(afterOneKey).isEmpty();
             assertThat(horizonOf(test.log, 0)).hasValue(test.clock.millis() + DELETE_RETENTION_MS);
         }
     }

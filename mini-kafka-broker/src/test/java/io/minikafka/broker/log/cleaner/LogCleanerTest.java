@@ -194,7 +194,7 @@ final class LogCleanerTest extends LogCleanerTestBase {
         logs.checkpoint();
 
         clock.runNextTimer();
-        int during = cleaner.bufferBytes();
+        long during = cleaner.bufferBytes();
         clock.advance(BACKOFF);
 
         assertThat(during).isEqualTo(64 << 10);

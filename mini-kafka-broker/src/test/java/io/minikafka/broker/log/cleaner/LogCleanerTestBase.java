@@ -30,6 +30,7 @@ abstract class LogCleanerTestBase {
     static final LogConfig PLAIN = new LogConfig(4 << 20, 60_000, 4096, 10 << 20, TimestampType.CREATE_TIME);
     static final LogConfig COMPACTED = PLAIN.with(new CompactionConfig(1000, 0.5, 0, Long.MAX_VALUE));
     static final String TOPIC_ID = "WrwUkTc9SXSd0ELmEDmc1A";
+    static final int MAP_BYTES = 64 << 10;
     static final Duration BACKOFF = Duration.ofSeconds(15);
 
     @TempDir
@@ -50,7 +51,7 @@ abstract class LogCleanerTestBase {
         clock = TestClock.standing();
         folder = DataFolder.open(data, 1, disk);
         logs = LogManager.open(folder, TestLogs.context(disk, clock, this::onStorageThread));
-        CleanerConfig config = new CleanerConfig(64 << 10, ioBytesPerSecond, BACKOFF.toMillis());
+        CleanerConfig config = new CleanerConfig(MAP_BYTES, ioBytesPerSecond, BACKOFF.toMillis());
         cleaner = new LogCleaner(
                 logs,
                 this::highWatermark,
