@@ -1,6 +1,7 @@
 package io.minikafka.broker.log.cleaner;
 
 import io.minikafka.broker.log.UncleanableException;
+import io.minikafka.broker.log.WritePacing;
 import io.minikafka.broker.log.segment.AbortedEntry;
 import io.minikafka.broker.log.segment.LogConfig;
 import io.minikafka.broker.log.segment.Segment;
@@ -30,15 +31,17 @@ final class CleanedSegment {
     private final Segment segment;
     private final SegmentAppender appender;
     private final ByteBuffer buffer = ByteBuffer.allocate(BUFFER_BYTES);
+    private final EarlySyncs syncs;
     private int written;
 
     /** @param baseOffset the base offset of the first segment that it replaces */
-    CleanedSegment(FileSystem files, Path folder, long baseOffset, LogConfig config) {
+    CleanedSegment(FileSystem files, Path folder, long baseOffset, LogConfig config, WritePacing pacing) {
         this.files = files;
         this.folder = folder;
         this.config = config;
         this.segment = Segment.cleaned(files, folder, baseOffset, config.indexIntervalBytes());
         this.appender = new SegmentAppender(segment, config, 0);
+        this.syncs = new EarlySyncs(pacing, SYNC_BYTES);
     }
 
     long baseOffset() {
@@ -86,9 +89,7 @@ final class CleanedSegment {
         int bytes = buffer.remaining();
         files.requireRoom(config.diskUse().compaction(), bytes);
         FileSystem.writeFully(segment.channel(), buffer, written);
-        if ((written + bytes) / SYNC_BYTES > written / SYNC_BYTES) {
-            segment.channel().force(false);
-        }
+        syncs.written(segment.channel(), bytes);
         written += bytes;
         buffer.clear();
     }

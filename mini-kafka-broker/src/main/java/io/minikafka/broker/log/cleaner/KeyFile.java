@@ -13,19 +13,19 @@ import java.nio.file.StandardOpenOption;
 import java.util.zip.CRC32C;
 
 /**
- * The temporary file of a pass whose keys do not fit into memory. It holds sequences of numbers, whose checksums stay in memory. It
- * is never synced, and every release deletes it at a start, because of its suffix.
+ * The temporary file of a pass whose keys do not fit into memory. It holds sequences of numbers, whose checksums stay in memory. Every
+ * release deletes it at a start, because of its suffix.
  *
  * <p>Threads: one.
  */
 final class KeyFile implements AutoCloseable {
-    static final String NAME = "keys" + SegmentFiles.CLEANED;
-
+    private static final String NAME = "keys" + SegmentFiles.CLEANED;
     private static final int BUFFER_BYTES = 64 << 10;
 
     private final PartitionLog log;
     private final Path path;
     private final ByteBuffer buffer = ByteBuffer.allocate(BUFFER_BYTES).order(ByteOrder.nativeOrder());
+    private final EarlySyncs syncs;
     private FileChannel channel; // null unless the file is open
     private long size;
     private long bytesMoved;
@@ -33,6 +33,7 @@ final class KeyFile implements AutoCloseable {
     KeyFile(PartitionLog log) {
         this.log = log;
         this.path = log.folder().resolve(NAME);
+        this.syncs = new EarlySyncs(log.appends.pacing(), Long.MAX_VALUE); // it need not reach the disk
     }
 
     void create() throws IOException {
@@ -99,6 +100,7 @@ final class KeyFile implements AutoCloseable {
                     size += buffer.limit();
                 }
                 FileSystem.writeFully(channel, buffer, position);
+                syncs.written(channel, buffer.limit());
                 bytesMoved += buffer.limit();
                 length += piece;
                 done += piece;

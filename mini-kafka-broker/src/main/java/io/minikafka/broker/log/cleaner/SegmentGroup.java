@@ -90,8 +90,8 @@ final class SegmentGroup {
 
     /** Begins to write. The caller reads the segment again from its start. */
     void begin() throws IOException {
-        CleanedSegment empty =
-                new CleanedSegment(log.files(), log.folder(), segments.get(0).baseOffset(), log.config());
+        CleanedSegment empty = new CleanedSegment(
+                log.files(), log.folder(), segments.get(0).baseOffset(), log.config(), log.appends.pacing());
         cleaned = empty;
         log.whileOpen(empty::create);
     }
