@@ -74,7 +74,9 @@ final class LoginAttempts {
         Runnable task = () -> check(attempt, () -> counted(attempt, turn, check), result);
         if (turn.delayNanos() > SlowedAddresses.LONGEST_DELAY_NANOS) {
             result.completeExceptionally(
-                    busy("there were too many wrong passwords from " + attempt.host + "; try again in a minute"));
+                    busy(
+                            "there were too many wrong passwords from " + attempt.host
+                                    + "; stop any client there that has an outdated password for this user, and try again in a minute"));
         } else if (turn.delayNanos() > 0) {
             later(task, turn.delayNanos(), result);
         } else {

@@ -43,6 +43,9 @@ public final class AclNames {
                     throw CliException.usage(
                             "this ACL would deny nothing, because " + mistake, AclOperations.allowed(acl.type));
                 });
+        AclOperations.hostMistake(acl).ifPresent(mistake -> {
+            throw CliException.usage(mistake, "allowed: the address of one client, or * for all");
+        });
         if (matchesNothing(acl)) {
             throw CliException.usage(
                     "the name is \"" + AclText.name(acl) + "\", which can match no topic; allowed: one name of 1 to "

@@ -50,6 +50,13 @@ public final class AclOperations {
                         "no request needs " + Permission.text(acl.operation) + " on a " + Permission.text(acl.type));
     }
 
+    /** Says why the host of the ACL matches no client. */
+    public static Optional<String> hostMistake(Acl acl) {
+        return acl.host.matches("0\\.0\\.0\\.0|[0:]*:0?")
+                ? Optional.of("no client has the address " + acl.host)
+                : Optional.empty();
+    }
+
     static String allowed(ResourceType type) {
         return "allowed: " + of(type).stream().map(Permission::text).collect(Collectors.joining(", ")) + " or all";
     }

@@ -32,7 +32,10 @@ final class AclChecks {
                             .map(AclChecks::withoutTopic)
                             .or(() -> users.mistake(UserNames.read(acl.principal))
                                     .map(mistake -> withoutUser(acl, mistake)))
-                            .or(() -> AclOperations.mistake(acl).map(mistake -> withoutOperation(acl, mistake)))
+                            .or(() ->
+                                    AclOperations.mistake(acl).map(mistake -> withoutEffect(acl, mistake, "operation")))
+                            .or(() ->
+                                    AclOperations.hostMistake(acl).map(mistake -> withoutEffect(acl, mistake, "host")))
                             .stream())
                     .toList();
         } catch (CliException e) {
@@ -51,11 +54,11 @@ final class AclChecks {
                         + AclsRemove.commandFor(acl));
     }
 
-    private static Finding withoutOperation(Acl acl, String mistake) {
+    private static Finding withoutEffect(Acl acl, String mistake, String part) {
         return Finding.warn(
                 CHECK,
                 effect(acl) + ": " + mistake,
-                "add an ACL for the operation that was meant, then run: " + AclsRemove.commandFor(acl));
+                "add an ACL for the " + part + " that was meant, then run: " + AclsRemove.commandFor(acl));
     }
 
     private static String effect(Acl acl) {

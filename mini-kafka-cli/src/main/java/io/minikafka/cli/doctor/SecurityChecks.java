@@ -40,6 +40,7 @@ final class SecurityChecks {
                         problem.check,
                         (inCluster ? "broker " + broker.brokerId + ": " : "") + problem.found,
                         problem.todo))
+                .distinct() // listeners may share a certificate or a provider
                 .toList();
     }
 }

@@ -32,6 +32,8 @@ public final class Failures {
     private static final String MECHANISM =
             "mini-kafka login --user USER --mechanism NAME saves a login with an allowed"
                     + " mechanism; a user of a listener's JAAS line or file needs PLAIN";
+    private static final String TOKEN =
+            "get a valid token; sasl.oauthbearer.token.endpoint.url in --command-config FILE names its file";
     private static final String RENEW =
             "the broker's certificate has expired or is not valid yet: renew it, or correct this machine's clock";
     private static final Map<Class<?>, String> FILE_REASONS = Map.of(
@@ -127,7 +129,8 @@ public final class Failures {
                 yield as(ExitCode.FAILED, message, MissingPermission.advice(message), failure);
             }
             case SASL_AUTHENTICATION_FAILED, ILLEGAL_SASL_STATE -> as(ExitCode.FAILED, failure, aboutRefusal(failure));
-            case UNSUPPORTED_SASL_MECHANISM -> as(ExitCode.FAILED, failure, MECHANISM);
+            case UNSUPPORTED_SASL_MECHANISM ->
+                as(ExitCode.FAILED, failure, line(failure).endsWith("allowed: OAUTHBEARER") ? TOKEN : MECHANISM);
             case KAFKA_INVALID_REQUEST ->
                 as(ExitCode.FAILED, failure, line(failure).contains(" requires TLS") ? LOGIN : "");
             case INVALID_RECORD ->
@@ -138,7 +141,9 @@ public final class Failures {
 
     /** Whether the broker wants a login or another one. */
     public static boolean isAboutLogin(CliException failure) {
-        return failure.next().equals(LOGIN) || failure.next().equals(MECHANISM);
+        return List.of(LOGIN, MECHANISM, TOKEN).contains(failure.next())
+                || (failure.getCause() instanceof BrokerException cause
+                        && reason(cause) == ErrorCode.SASL_AUTHENTICATION_FAILED);
     }
 
     /** Whether the broker wants TLS, or the command has rejected its certificate. */
@@ -149,6 +154,12 @@ public final class Failures {
     private static String aboutRefusal(BrokerException failure) {
         if (TlsRefusal.isByServer(failure)) {
             return "--command-config FILE gives a command its TLS settings; the broker's log names what it refuses";
+        }
+        if (line(failure).contains("the token does not count here")) {
+            return TOKEN;
+        }
+        if (line(failure).contains("the keys of the identity provider")) {
+            return "an administrator finds the cause with mini-kafka doctor";
         }
         return isAboutValidity(failure) ? RENEW : LOGIN;
     }

@@ -26,6 +26,8 @@ import picocli.CommandLine.Parameters;
         },
         footer = "Example: mini-kafka quotas set --user billing producer_byte_rate=1MB")
 public final class QuotasSet implements Callable<Integer> {
+    private static final double TINY_PERCENTAGE = 0.1;
+
     private final Streams streams;
 
     @Mixin
@@ -57,6 +59,11 @@ public final class QuotasSet implements Callable<Integer> {
                 target.user().ifPresent(new KnownUsers(session)::check);
             }
             QuotaTarget.apply(streams, common, session, target.setting(limits));
+            if (limits.getOrDefault("request_percentage", TINY_PERCENTAGE) < TINY_PERCENTAGE) {
+                streams.err()
+                        .println(
+                                "warning: so small a request_percentage delays nearly every request by up to a second, also yours if the quota covers you; mini-kafka quotas unset removes it");
+            }
         }
         return ExitCode.OK;
     }

@@ -9,6 +9,7 @@ import java.util.regex.Pattern;
  */
 public final class UserNames {
     private static final String GROUP = "Group:";
+    private static final Pattern MISSPELT_TYPE = Pattern.compile("(?i)(user|group):");
     private static final Pattern LIST = Pattern.compile("[,;\\s]User:");
 
     /** As {@code keytool} and {@code openssl} print a subject: with a space after a comma, or before an equals sign. */
@@ -39,6 +40,9 @@ public final class UserNames {
         }
         if (name.startsWith(GROUP)) {
             return Optional.of("there are no groups of users");
+        }
+        if (MISSPELT_TYPE.matcher(name).lookingAt()) {
+            return Optional.of("only User: with this spelling may stand before a name");
         }
         if (LIST.matcher(name).find()) {
             return Optional.of("a name is no list of users");

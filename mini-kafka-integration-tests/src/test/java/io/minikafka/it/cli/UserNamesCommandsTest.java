@@ -156,6 +156,7 @@ final class UserNamesCommandsTest {
             CN=*.apps.test    | is no wildcard
             User:app-*        | is no wildcard
             User:User:billing | a part of the name
+            user:billing      | this spelling
             User:a,User:b     | no list
             User: billing     | a space
             CN=Ops, O=Acme    | without spaces
@@ -183,6 +184,22 @@ final class UserNamesCommandsTest {
         ok(run("acls remove " + quoted + " read pay"));
         ok(run("quotas unset --user " + quoted + " producer_byte_rate"));
         assertThat(quotaUsers()).isEmpty();
+    }
+
+    @Test
+    void anAddressThatNoClientHasIsRefused() {
+        Ran refused = run("acls add billing read pay --deny --host 0.0.0.0");
+
+        assertThat(refused.status()).isEqualTo(ExitCode.USAGE);
+        assertThat(refused.err()).contains("no client has the address 0.0.0.0", "* for all");
+        assertThat(principals()).isEmpty();
+    }
+
+    @Test
+    void aRequestQuotaThatLeavesAlmostNothingGetsAWarning() {
+        assertThat(run("quotas set --user billing request_percentage=0.001").err())
+                .contains("up to a second");
+        assertThat(run("quotas set --user billing request_percentage=5").err()).doesNotContain("up to a second");
     }
 
     @Test

@@ -9,6 +9,7 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.AppenderBase;
 import io.minikafka.broker.Broker;
 import io.minikafka.it.TestBroker;
+import io.minikafka.it.cli.CliTestBase;
 import io.netty.util.LeakPresenceDetector;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -136,6 +137,23 @@ final class RefusedCertificateTest {
                     .hasMessageNotContainingAny("took too long", "REQUEST_TIMED_OUT", "mini-kafka login");
         }
 
+        if (version.equals("TLSv1.3")) {
+            Path file = Files.write(
+                    folder.resolve("doctor.properties"),
+                    settings.entrySet().stream()
+                            .map(Object::toString)
+                            .map(line -> line.replace("\\", "/"))
+                            .toList());
+            assertThat(CliTestBase.run(
+                                    "doctor",
+                                    "--command-config",
+                                    file.toString(),
+                                    "--bootstrap-server",
+                                    TestBroker.addressOf(broker))
+                            .out())
+                    .contains(mistake.told)
+                    .doesNotContain("which program uses the port");
+        }
         await().untilAsserted(() -> assertThat(LINES)
                 .anySatisfy(line -> assertThat(line)
                         .startsWith("Closing the connection")
