@@ -3,22 +3,28 @@
  *
  * Usage: failing-disk CONTROL_FILE MEBIBYTES SEED IMAGE_FILE
  *
- * FailingDisk.java compiles and runs this program, and steers it through the control file, which both map into memory.
+ * With "concurrent" as its seed, it serves many requests at once, as a cloud volume does, and has no write cache that it could lose.
+ *
+ * FailingDisk.java compiles and runs this program, and steers it through the control file, which both map into memory. The
+ * benchmarks do the same in SlowDisk.java.
  */
 #define FUSE_USE_VERSION 31
 
 #include <errno.h>
 #include <fcntl.h>
 #include <fuse.h>
+#include <pthread.h>
 #include <stdbool.h>
 #include <stdint.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/mman.h>
+#include <time.h>
 #include <unistd.h>
 
 #define BLOCK_BYTES 4096
+#define NANOS_PER_SECOND 1000000000L
 #define STALL_POLL_MICROSECONDS 10000
 
 /* FailingDisk.Mode has the same order. */
@@ -27,6 +33,8 @@ enum mode { NORMAL, CUT_AT_NEXT_FLUSH, POWERLESS, STALLED, POOL_FULL };
 struct control {
     int64_t mode;
     int64_t bad_block; /* reads of it fail until it is written; 0 for none */
+    int64_t latency_microseconds; /* of each request */
+    int64_t megabytes_per_second; /* of reads and writes together; 0 for no limit */
 };
 
 /* What a block held before a write that has not been flushed. */
@@ -42,6 +50,9 @@ static bool *was_written; /* for each block */
 static struct undo *unflushed;
 static size_t unflushed_count;
 static size_t unflushed_capacity;
+static bool is_concurrent;
+static int64_t busy_until_nanos; /* guarded by the next */
+static pthread_mutex_t turns = PTHREAD_MUTEX_INITIALIZER;
 
 static void *require(void *memory) {
     if (memory == NULL || memory == MAP_FAILED) {
@@ -51,10 +62,27 @@ static void *require(void *memory) {
     return memory;
 }
 
-static void wait_while_stalled(void) {
+/* A request waits until the disk has transferred the bytes of all earlier ones and its own, and then for the latency. */
+static void take_time(size_t bytes) {
     while (control->mode == STALLED) {
         usleep(STALL_POLL_MICROSECONDS);
     }
+    struct timespec now;
+    clock_gettime(CLOCK_MONOTONIC, &now);
+    int64_t end_nanos = now.tv_sec * NANOS_PER_SECOND + now.tv_nsec;
+    int64_t rate = control->megabytes_per_second;
+    if (rate > 0 && bytes > 0) {
+        pthread_mutex_lock(&turns);
+        if (busy_until_nanos < end_nanos) {
+            busy_until_nanos = end_nanos;
+        }
+        busy_until_nanos += (int64_t) bytes * 1000 / rate;
+        end_nanos = busy_until_nanos;
+        pthread_mutex_unlock(&turns);
+    }
+    end_nanos += control->latency_microseconds * 1000;
+    struct timespec end = {end_nanos / NANOS_PER_SECOND, end_nanos % NANOS_PER_SECOND};
+    clock_nanosleep(CLOCK_MONOTONIC, TIMER_ABSTIME, &end, NULL);
 }
 
 static bool is_bad(size_t block) {
@@ -91,7 +119,7 @@ static int on_open(const char *path, struct fuse_file_info *file) {
 }
 
 static int on_read(const char *path, char *target, size_t bytes, off_t position, struct fuse_file_info *file) {
-    wait_while_stalled();
+    take_time(bytes);
     size_t start = position;
     if (start >= disk_bytes) {
         return 0;
@@ -107,7 +135,7 @@ static int on_read(const char *path, char *target, size_t bytes, off_t position,
 }
 
 static int on_write(const char *path, const char *source, size_t bytes, off_t position, struct fuse_file_info *file) {
-    wait_while_stalled();
+    take_time(bytes);
     size_t end = position + bytes;
     if (control->mode == POWERLESS || end > disk_bytes) {
         return -EIO;
@@ -117,7 +145,9 @@ static int on_write(const char *path, const char *source, size_t bytes, off_t po
             return -ENOSPC;
         }
         was_written[block] = true;
-        remember(block);
+        if (!is_concurrent) {
+            remember(block);
+        }
         if (is_bad(block)) {
             control->bad_block = 0;
         }
@@ -127,7 +157,7 @@ static int on_write(const char *path, const char *source, size_t bytes, off_t po
 }
 
 static int on_fsync(const char *path, int only_data, struct fuse_file_info *file) {
-    wait_while_stalled();
+    take_time(0);
     if (control->mode == CUT_AT_NEXT_FLUSH) {
         lose_some_writes();
         control->mode = POWERLESS;
@@ -145,10 +175,11 @@ int main(int count, char **arguments) {
     disk_bytes = strtoul(arguments[2], NULL, 10) << 20;
     disk = require(calloc(disk_bytes, 1));
     was_written = require(calloc(disk_bytes / BLOCK_BYTES, sizeof *was_written));
+    is_concurrent = strcmp(arguments[3], "concurrent") == 0;
     srand(strtoul(arguments[3], NULL, 10));
 
     struct fuse_operations operations = {
         .getattr = on_getattr, .open = on_open, .read = on_read, .write = on_write, .fsync = on_fsync};
-    char *in_foreground_with_one_thread[] = {arguments[0], "-f", "-s", arguments[4]};
-    return fuse_main(4, in_foreground_with_one_thread, &operations, NULL);
+    char *in_foreground[] = {arguments[0], "-f", is_concurrent ? "-omax_threads=32" : "-s", arguments[4]};
+    return fuse_main(4, in_foreground, &operations, NULL);
 }

@@ -106,6 +106,7 @@ public final class Benchmarks {
         all.add(new BucketMemoryBenchmark());
         all.add(new BucketHoldBenchmark());
         all.add(new SystemCallsBenchmark());
+        all.addAll(SlowDiskBenchmark.all());
         all.add(new ScaleBenchmark());
         all.add(new ScaleClusterBenchmark()); // late, because the disk is busy long after its folders are deleted
         all.add(new MachineLimits());

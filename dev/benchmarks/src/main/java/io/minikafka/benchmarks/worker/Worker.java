@@ -16,6 +16,7 @@ import java.util.Map;
 public final class Worker {
     private static final ObjectMapper JSON = new ObjectMapper();
 
+    private static final LiveTraffic LIVE = new LiveTraffic();
     private static final Map<String, Task> TASKS = Map.ofEntries(
             Map.entry("createTopic", Tasks::createTopic),
             Map.entry("deleteTopic", Tasks::deleteTopic),
@@ -26,6 +27,10 @@ public final class Worker {
             Map.entry("pause", PauseTask::run),
             Map.entry("produce", ProduceTask::run),
             Map.entry("fill", FillTask::run),
+            Map.entry("bulk", (clients, parameters) -> BulkTask.run(parameters)),
+            Map.entry("live", LIVE::start),
+            Map.entry("beginLive", (clients, parameters) -> LIVE.begin()),
+            Map.entry("endLive", (clients, parameters) -> LIVE.end()),
             Map.entry("ceiling", CeilingTask::run),
             Map.entry("consume", ConsumeTask::run),
             Map.entry("consumeOnce", ConsumeTask::once),

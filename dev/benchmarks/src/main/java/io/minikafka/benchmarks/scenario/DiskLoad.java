@@ -1,0 +1,137 @@
+package io.minikafka.benchmarks.scenario;
+
+import io.minikafka.benchmarks.system.MiniKafka;
+import io.minikafka.benchmarks.system.Pause;
+import io.minikafka.benchmarks.worker.WorkerProcess;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ExecutionException;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.common.config.ConfigResource;
+
+/** What keeps a slow disk busy beside the live traffic. */
+enum DiskLoad {
+    NOTHING("nothing"),
+    OTHER_PROGRAM("another program's reads"),
+    REPLAY("a replay"),
+    FLOOD("a flood of 250 MB/s"),
+    RESTART("a restart"),
+    COPY("the copy to an empty broker"),
+    CHECK("topics check"),
+    BACKUP("a backup"),
+    COMPACTION("compaction"),
+    DELETION("the deletion of the old topics");
+
+    private static final int FLOOD_MEGABYTES_PER_SECOND = 250;
+
+    final String text;
+
+    DiskLoad(String text) {
+        this.text = text;
+    }
+
+    /** Whether its own rate is reported too. */
+    boolean hasRate() {
+        return this == REPLAY || this == FLOOD || this == COPY;
+    }
+
+    boolean isOnlyOurs() {
+        return this == CHECK || this == BACKUP;
+    }
+
+    int megabytes(SlowDiskStand on) {
+        return this == FLOOD ? FLOOD_MEGABYTES_PER_SECOND * on.stand.seconds() : on.oldMegabytes();
+    }
+
+    /** What comes before the measurement. */
+    void prepare(SlowDiskStand on) throws IOException {
+        if (this == FLOOD) {
+            on.call(on.loaders.get(0), "createTopic", "flood", Map.of("partitions", 1, "configs", Map.of()));
+        } else if (this == COPY) {
+            on.brokers.get(on.brokers.size() - 1).close();
+            empty(on.disks.get(on.disks.size() - 1).volume(), on.stand.ours());
+        }
+        on.settle();
+    }
+
+    /** Kafka needs the files that formatting has written, so it keeps its metadata. */
+    private static void empty(Path volume, boolean isOurs) throws IOException {
+        try (Stream<Path> files = Files.list(volume)) {
+            for (Path file : files.toList()) {
+                String name = file.getFileName().toString();
+                if (isOurs || name.startsWith("old-") || name.startsWith("live-")) {
+                    Folders.delete(file);
+                }
+            }
+        }
+    }
+
+    void run(SlowDiskStand on) throws IOException, InterruptedException, ExecutionException {
+        int seconds = on.stand.seconds();
+        switch (this) {
+            case NOTHING -> Pause.millis(seconds * 1000L);
+            case OTHER_PROGRAM -> on.disks.get(0).readFor(seconds);
+            case REPLAY -> replay(on);
+            case FLOOD ->
+                on.call(
+                        on.loaders.get(0),
+                        "bulk",
+                        "flood",
+                        Map.of("megabytes", megabytes(on), "megabytesPerSecond", FLOOD_MEGABYTES_PER_SECOND));
+            case RESTART -> {
+                on.brokers.get(on.brokers.size() - 1).close();
+                on.startLastAgain();
+            }
+            case COPY -> on.startLastAgain();
+            case CHECK -> {
+                for (String topic : SlowDiskStand.OLD_TOPICS) {
+                    new MiniKafka()
+                            .run(
+                                    on.stand.logFile("check"),
+                                    "topics",
+                                    "check",
+                                    topic,
+                                    "--bootstrap-server",
+                                    on.address());
+                }
+            }
+            case BACKUP -> Buckets.save(on.brokers.get(0));
+            case COMPACTION -> {
+                compact(on);
+                Pause.millis(seconds * 1000L);
+            }
+            case DELETION -> {
+                on.admin().deleteTopics(SlowDiskStand.OLD_TOPICS).all().get();
+                Pause.millis(seconds * 1000L / 4);
+            }
+        }
+    }
+
+    private static void replay(SlowDiskStand on) {
+        for (int i = 0; i < on.loaders.size(); i++) {
+            on.send(
+                    on.loaders.get(i),
+                    "consumeOnce",
+                    SlowDiskStand.OLD_TOPICS.get(i),
+                    Map.of("partitions", on.brokers.size()));
+        }
+        on.loaders.forEach(WorkerProcess::answer);
+    }
+
+    private static void compact(SlowDiskStand on) throws InterruptedException, ExecutionException {
+        AlterConfigOp compact =
+                new AlterConfigOp(new ConfigEntry("cleanup.policy", "compact"), AlterConfigOp.OpType.SET);
+        for (String topic : SlowDiskStand.OLD_TOPICS) {
+            on.admin()
+                    .incrementalAlterConfigs(
+                            Map.of(new ConfigResource(ConfigResource.Type.TOPIC, topic), List.of(compact)))
+                    .all()
+                    .get();
+        }
+    }
+}

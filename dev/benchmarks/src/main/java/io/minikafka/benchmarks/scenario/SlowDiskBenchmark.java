@@ -1,0 +1,140 @@
+package io.minikafka.benchmarks.scenario;
+
+import static io.minikafka.benchmarks.scenario.DiskLoad.BACKUP;
+import static io.minikafka.benchmarks.scenario.DiskLoad.CHECK;
+import static io.minikafka.benchmarks.scenario.DiskLoad.COMPACTION;
+import static io.minikafka.benchmarks.scenario.DiskLoad.COPY;
+import static io.minikafka.benchmarks.scenario.DiskLoad.DELETION;
+import static io.minikafka.benchmarks.scenario.DiskLoad.FLOOD;
+import static io.minikafka.benchmarks.scenario.DiskLoad.NOTHING;
+import static io.minikafka.benchmarks.scenario.DiskLoad.OTHER_PROGRAM;
+import static io.minikafka.benchmarks.scenario.DiskLoad.REPLAY;
+import static io.minikafka.benchmarks.scenario.DiskLoad.RESTART;
+
+import io.minikafka.benchmarks.result.Goal;
+import io.minikafka.benchmarks.result.Metric;
+import io.minikafka.benchmarks.system.SlowDisk;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The delay of live traffic while something else keeps a slow disk busy. Each run begins with new brokers, because the disks take memory.
+ *
+ * @param liveConfigs of the live topics
+ * @param goals for the p99 in ms
+ */
+record SlowDiskBenchmark(
+        String name,
+        String about,
+        int brokers,
+        Map<String, String> liveConfigs,
+        List<DiskLoad> loads,
+        Map<DiskLoad, Integer> goals)
+        implements Benchmark {
+
+    static List<Benchmark> all() {
+        List<DiskLoad> ofClients = List.of(NOTHING, OTHER_PROGRAM, REPLAY, FLOOD);
+        return List.of(
+                new SlowDiskBenchmark("slow-disk", "one broker", 1, Map.of(), ofClients, Map.of(REPLAY, 10, FLOOD, 12)),
+                new SlowDiskBenchmark(
+                        "slow-disk-synced",
+                        "live topics with flush.messages=1",
+                        1,
+                        SyncedBenchmark.SYNCED,
+                        ofClients,
+                        Map.of()),
+                new SlowDiskBenchmark(
+                        "slow-disk-upkeep",
+                        "the broker's own work",
+                        1,
+                        Map.of(),
+                        List.of(OTHER_PROGRAM, CHECK, BACKUP, COMPACTION, DELETION),
+                        Map.of()),
+                new SlowDiskBenchmark(
+                        "slow-disk-cluster",
+                        "three brokers",
+                        3,
+                        Map.of(),
+                        List.of(NOTHING, REPLAY, RESTART, COPY),
+                        Map.of(REPLAY, 15, COPY, 30)));
+    }
+
+    @Override
+    public String what() {
+        return about
+                + " on ext4 with 1 ms and 125 MB/s: the delay of 4 x 250 records a second of Kafka's clients, beside loads on"
+                + " 100 MB of old records for each of --seconds; the goals are for 20";
+    }
+
+    @Override
+    public List<Metric> metrics() {
+        List<Metric> metrics = new ArrayList<>();
+        for (DiskLoad load : loads) {
+            metrics.add(Metric.lower(name, "p50 beside " + load.text, "ms", Goal.NONE));
+            metrics.add(Metric.lower(name, "p99 beside " + load.text, "ms", Goal.limit(goals.getOrDefault(load, 0))));
+            if (load.hasRate()) {
+                metrics.add(Metric.higher(name, "rate of " + load.text, "MB/s", Goal.NONE));
+            }
+        }
+        return metrics;
+    }
+
+    @Override
+    public boolean usesKafkaClients() {
+        return true;
+    }
+
+    @Override
+    public Optional<String> missing() {
+        return SlowDisk.missing();
+    }
+
+    @Override
+    public boolean warmsUp() {
+        return false;
+    }
+
+    /** The disks are in memory too. */
+    @Override
+    public long filledBytes() {
+        return 7L << 30;
+    }
+
+    @Override
+    public Map<String, Double> run(Stand stand) throws Exception {
+        try (Stand part = stand.part("run")) {
+            Map<String, String> settings = new HashMap<>(Map.of("log.cleaner.backoff.ms", "500"));
+            if (stand.ours() && loads.contains(BACKUP)) {
+                settings.putAll(Buckets.tiering(Buckets.directory(part.folder())));
+            }
+            SlowDiskStand on = new SlowDiskStand(part);
+            on.start(brokers, settings, liveConfigs);
+            Map<String, Double> figures = new LinkedHashMap<>();
+            for (DiskLoad load : loads) {
+                if (stand.ours() || !load.isOnlyOurs()) {
+                    measure(load, on, figures);
+                }
+            }
+            on.disks.forEach(SlowDisk::speedUp); // a killed broker ends only after its fsync
+            return figures;
+        }
+    }
+
+    private static void measure(DiskLoad load, SlowDiskStand on, Map<String, Double> figures) throws Exception {
+        load.prepare(on);
+        on.stand.worker().call("beginLive", Map.of());
+        long startNanos = System.nanoTime();
+        load.run(on);
+        double seconds = (System.nanoTime() - startNanos) / 1e9;
+        Map<String, Double> micros = on.stand.worker().call("endLive", Map.of());
+        figures.put("p50 beside " + load.text, micros.get("p50") / 1000);
+        figures.put("p99 beside " + load.text, micros.get("p99") / 1000);
+        if (load.hasRate()) {
+            figures.put("rate of " + load.text, load.megabytes(on) / seconds);
+        }
+    }
+}
