@@ -88,6 +88,7 @@ public final class Benchmarks {
         all.add(new LargeGroupBenchmark());
         all.add(new StreamsStartBenchmark());
         all.add(new GrowthBenchmark());
+        all.addAll(CompactionBenchmark.all());
         all.add(new ClusterBenchmark());
         all.add(new TestKitBenchmark());
         all.add(new SecurityBenchmark());

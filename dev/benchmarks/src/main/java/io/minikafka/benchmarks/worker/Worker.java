@@ -27,6 +27,8 @@ public final class Worker {
             Map.entry("pause", PauseTask::run),
             Map.entry("produce", ProduceTask::run),
             Map.entry("fill", FillTask::run),
+            Map.entry("writeKeys", (clients, parameters) -> CompactionTasks.writeKeys(parameters)),
+            Map.entry("setConfig", (clients, parameters) -> CompactionTasks.setConfig(parameters)),
             Map.entry("bulk", (clients, parameters) -> BulkTask.run(parameters)),
             Map.entry("live", LIVE::start),
             Map.entry("beginLive", (clients, parameters) -> LIVE.begin()),
