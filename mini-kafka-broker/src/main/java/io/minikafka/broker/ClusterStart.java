@@ -313,7 +313,7 @@ final class ClusterStart {
                 "comparison of disks and links",
                 () -> {
                     server.refuseConnections(round.getAsBoolean());
-                    release.round(!links.cutOffFrom().isEmpty());
+                    release.round(links.releasesClients());
                 },
                 context.loop(),
                 Duration.ZERO,

@@ -44,6 +44,9 @@ public final class ClusterLinks {
     private volatile boolean isMisfit;
     private volatile Set<Integer> cutOffFrom = Set.of();
     private int roundsWithoutLease;
+    private Standing standing = Standing.NORMAL;
+    private boolean hasJustHandedOver;
+    private List<String> knownFaults = List.of();
     private long scannedVersion = -1;
     private Set<Integer> waitingLeaders = Set.of(); // in that version of the metadata
 
@@ -88,6 +91,14 @@ public final class ClusterLinks {
             scannedVersion = image.version();
             waitingLeaders = comparison.leadersWaitingFor(self);
         }
+        List<String> faults = known.stream()
+                .flatMap(report -> report.unreachable.stream().map(link -> report.brokerId + ">" + link.brokerId))
+                .toList();
+        if (!knownFaults.containsAll(
+                faults)) { // a firewall may spare old connections, and so make the wrong node look faulty
+            checks.renewConnections();
+        }
+        knownFaults = faults;
         checks.round(
                 image.brokers().values(), known.stream().anyMatch(report -> isUrgent(report, image)), waitingLeaders);
         watchLease(comparison);
@@ -96,13 +107,25 @@ public final class ClusterLinks {
         } else if (wasAside && !isAside) {
             LOG.info("This broker takes part in the cluster again");
         }
-        if (!isAside) {
-            return Standing.NORMAL;
-        }
-        return metadata.applied() == image.version()
-                        && comparison.successorsOf(self).isEmpty()
+        Standing before = standing;
+        standing = isAside ? asideStanding(image, comparison) : Standing.NORMAL;
+        hasJustHandedOver = standing == Standing.HANDED_OVER && before != standing;
+        return standing;
+    }
+
+    private Standing asideStanding(MetadataImage image, LinkComparison comparison) {
+        boolean isCurrent = metadata.applied() == image.version() || standing == Standing.HANDED_OVER;
+        return isCurrent && comparison.successorsOf(context.brokerId()).isEmpty()
                 ? Standing.HANDED_OVER
                 : Standing.UNFIT;
+    }
+
+    /**
+     * Whether clients should be sent away after this round. That also happens once after a handover, because the fault may keep their requests
+     * from arriving. On the event loop.
+     */
+    public boolean releasesClients() {
+        return hasJustHandedOver || !cutOffFrom.isEmpty();
     }
 
     private void report(int controller, boolean isAside) {

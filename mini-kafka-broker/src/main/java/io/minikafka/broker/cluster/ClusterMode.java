@@ -241,6 +241,9 @@ public final class ClusterMode implements AutoCloseable {
             return List.of(
                     controller.isPresent()
                             ? "the controller, broker " + controller.getAsInt() + ", does not answer"
+                                    + (unreachable.contains(controller.getAsInt())
+                                            ? "; it is down, or the network fails"
+                                            : "")
                             : "the cluster has no controller that this broker can reach, so its metadata cannot change"
                                     + (unreachable.isEmpty()
                                             ? ""

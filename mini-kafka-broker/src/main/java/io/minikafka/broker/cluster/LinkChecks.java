@@ -68,6 +68,11 @@ final class LinkChecks {
         return ".".repeat(bytes);
     }
 
+    /** Lets the next check of each link open a new connection. */
+    void renewConnections() {
+        links.values().forEach(link -> link.needsNewConnection = true);
+    }
+
     /** The links whose last check has failed. */
     List<BrokenLink> broken() {
         List<BrokenLink> broken = new ArrayList<>();

@@ -30,6 +30,7 @@ final class BrokerChecks {
 
     private final Session session;
     private final CommonOptions common;
+    private boolean isCutOff;
     private int brokerId; // known after the first answer
 
     BrokerChecks(Session session, CommonOptions common) {
@@ -47,6 +48,7 @@ final class BrokerChecks {
         findings.addAll(new HttpChecks(common).findings());
         NetworkCheck network = NetworkCheck.of(session, common, broker);
         findings.addAll(network.findings());
+        isCutOff = network.outdatedSource().isPresent();
         network.outdatedSource().ifPresentOrElse(findings::add, () -> addContents(findings, broker, network));
     }
 
@@ -102,6 +104,11 @@ final class BrokerChecks {
         }
         findings.add(exposure(
                 value(configs, "host"), value(configs, "authentication").equals("required")));
+    }
+
+    /** Whether the broker is out of its cluster, so that it cannot compare itself with the others. Valid after {@link #addTo}. */
+    boolean isCutOff() {
+        return isCutOff;
     }
 
     /** The broker that was asked, one of a cluster perhaps. Valid after {@link #addTo}. */

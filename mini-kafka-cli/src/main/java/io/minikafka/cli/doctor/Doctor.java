@@ -70,7 +70,9 @@ public final class Doctor implements Callable<Integer> {
                     findings.addAll(HangingDiskCheck.findings(session));
                 }
             }
-            findings.addAll(new TopicDefaultsCheck(session).findings(findings));
+            if (!checks.isCutOff()) {
+                findings.addAll(new TopicDefaultsCheck(session).findings(findings));
+            }
             findings.addAll(new LocalChecks(session, common, dataDir, checks.brokerId()).findings());
         } catch (CliException e) {
             boolean answeredBefore = !findings.isEmpty() && e.exitCode() == ExitCode.UNREACHABLE;

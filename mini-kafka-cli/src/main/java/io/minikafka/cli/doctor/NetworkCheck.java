@@ -37,6 +37,7 @@ final class NetworkCheck {
     private static final String REMEDY =
             "check the firewall, the routes and the MTU between these brokers; none of them needs a restart";
     private static final long WAIT_MS = 2_000;
+    private static final int FRESH_MS = 1_000;
     private static final int NAMED_PARTITIONS = 20;
 
     /** For a broker that is in no cluster, or of an earlier release. */
@@ -99,7 +100,8 @@ final class NetworkCheck {
             List<CompletableFuture<Optional<DescribeLinks.Result>>> answers = admins.stream()
                     .map(admin -> admin.rpc(request.methodName(), "{}")
                             .thenApply(result -> Optional.of(request.readResult(Session.object(result))))
-                            .exceptionally(failure -> Optional.empty())
+                            .exceptionallyCompose(
+                                    failure -> new CompletableFuture<>()) // the wait lets its last report age
                             .completeOnTimeout(Optional.empty(), WAIT_MS, TimeUnit.MILLISECONDS))
                     .toList();
             return answers.stream().flatMap(answer -> answer.join().stream()).toList();
@@ -108,10 +110,12 @@ final class NetworkCheck {
         }
     }
 
-    /** Whether the node has answered, or one that has answered reaches it. Its report alone may be from before its end. */
+    /** Whether the node has answered, still reports, or is reached by one that has answered. An older report may be from before its end. */
     boolean runs(int id) {
         return reports.containsKey(id)
                 && (answered.contains(id)
+                        || reports.get(id).steppedAside
+                        || reports.get(id).ageMs < FRESH_MS
                         || answered.stream()
                                 .map(reports::get)
                                 .anyMatch(report -> report != null

@@ -68,12 +68,31 @@ final class NetworkCheckTest {
     @Test
     void aBrokerThatHasJustEndedIsNoFaultOfTheNetwork() {
         NetworkCheck network = new NetworkCheck(
-                1, nodes(3), List.of(answer(5, List.of(), report(1, 1, 3), report(2, 1, 3), report(3, 1))));
+                1,
+                nodes(3),
+                List.of(answer(
+                        5,
+                        List.of(),
+                        report(1, 1, 3),
+                        report(2, 1, 3),
+                        report(3, 1).withAgeMs(2_000))));
 
         assertThat(network.findings()).isEmpty();
         assertThat(ofCluster(1, 3, network))
                 .extracting(Finding::found)
                 .containsExactly("not reachable: broker 3 (host3:9092)");
+    }
+
+    @Test
+    void aBrokerThatNobodyReachesRunsIfItStillReports() {
+        NetworkCheck network = new NetworkCheck(
+                1, nodes(3), List.of(answer(5, List.of(), report(1, 1, 3), report(2, 1, 3), report(3, 1))));
+
+        assertThat(network.findings())
+                .extracting(Finding::found)
+                .allMatch(found -> found.contains("cannot reach broker 3"))
+                .hasSize(2);
+        assertThat(ofCluster(1, 3, network)).noneMatch(finding -> finding.level() == Finding.Level.FAIL);
     }
 
     @Test
