@@ -35,6 +35,7 @@ import io.minikafka.cli.groups.GroupsCommand;
 import io.minikafka.cli.groups.GroupsDelete;
 import io.minikafka.cli.groups.GroupsDescribe;
 import io.minikafka.cli.groups.GroupsList;
+import io.minikafka.cli.groups.GroupsPruneConfigs;
 import io.minikafka.cli.groups.GroupsResetOffsets;
 import io.minikafka.cli.groups.QueuesReset;
 import io.minikafka.cli.mirror.MirrorCommand;
@@ -186,7 +187,8 @@ final class Commands {
                         .addSubcommand(new GroupsList(streams))
                         .addSubcommand(new GroupsDescribe(streams))
                         .addSubcommand(new GroupsResetOffsets(streams))
-                        .addSubcommand(new GroupsDelete(streams));
+                        .addSubcommand(new GroupsDelete(streams))
+                        .addSubcommand(new GroupsPruneConfigs(streams));
             case "queues" ->
                 new CommandLine(new QueuesCommand())
                         .addSubcommand(new QueuesCreate(streams))

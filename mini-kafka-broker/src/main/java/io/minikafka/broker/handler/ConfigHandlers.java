@@ -1,5 +1,6 @@
 package io.minikafka.broker.handler;
 
+import io.minikafka.broker.metadata.GroupConfigs;
 import io.minikafka.broker.request.Dispatcher;
 import io.minikafka.broker.request.EachElement;
 import io.minikafka.broker.request.Exchange;
@@ -60,7 +61,11 @@ public final class ConfigHandlers implements HandlerSet {
         dispatcher
                 .with(
                         ApiMethod.DESCRIBE_CONFIGS,
-                        offload.ifMany(request -> request.topics.size() + request.groups.size(), this::describeConfigs))
+                        offload.ifMany(
+                                request -> request.topics.size()
+                                        + request.groups.size()
+                                        + (request.configuredGroups ? GroupConfigs.MAX_GROUPS : 0),
+                                this::describeConfigs))
                 .with(
                         ApiMethod.ALTER_CONFIGS,
                         offload.ifMany(
@@ -110,10 +115,11 @@ public final class ConfigHandlers implements HandlerSet {
                         .toList(),
                 broker,
                 request.view,
-                describeGroups(access, request.groups)));
+                describeGroups(access, request)));
     }
 
-    private List<DescribeConfigs.Topic> describeGroups(Access access, List<String> groups) {
+    private List<DescribeConfigs.Topic> describeGroups(Access access, DescribeConfigs.Request request) {
+        List<String> groups = request.groups;
         List<DescribeConfigs.Topic> described = new ArrayList<>();
         for (String group : groups) {
             described.add(describe(group, () -> {
@@ -124,6 +130,10 @@ public final class ConfigHandlers implements HandlerSet {
                 }
                 return configs.group(access, AclOperation.DESCRIBE_CONFIGS, group);
             }));
+        }
+        if (request.configuredGroups) {
+            configs.groups(access)
+                    .forEach(group -> described.add(new DescribeConfigs.Topic(group, List.of(), Optional.empty())));
         }
         return described;
     }

@@ -207,7 +207,7 @@ public final class LocalMetadata implements MetadataStore {
         } while (!waiting.isEmpty() && !appliesLater());
     }
 
-    /** Writes the file once for many changes of different topics, because it contains all topics. */
+    /** Writes the file once for many changes of different topics or groups, because it contains all of them. */
     private void applyTogether() {
         MetadataImage after = image;
         Path written = file;
@@ -218,7 +218,7 @@ public final class LocalMetadata implements MetadataStore {
             try {
                 MetadataCommand command = next.decision.apply(after);
                 Path target = command instanceof MetadataCommand.ChangeSecurity ? securityFile : file;
-                if (!changed.add(command.name()) || (!applied.isEmpty() && !target.equals(written))) {
+                if (!changed.add(subjectOf(command)) || (!applied.isEmpty() && !target.equals(written))) {
                     break; // its decision may need to know what the listeners make of the change before
                 }
                 written = target;
@@ -239,6 +239,11 @@ public final class LocalMetadata implements MetadataStore {
                 applied.keySet().forEach(future -> future.completeExceptionally(t));
             }
         }
+    }
+
+    /** No topic has a space in its name. */
+    private static String subjectOf(MetadataCommand command) {
+        return command instanceof MetadataCommand.AlterGroupConfigs alter ? "group " + alter.group() : command.name();
     }
 
     /** Does not fail: the change is stored already, and a broker has to start on a full disk. */

@@ -386,7 +386,8 @@ public sealed interface MetadataCommand
                 throw BrokerException.ofElement(
                         ErrorCode.POLICY_VIOLATION,
                         "with group " + group + ", " + after.byGroup().size() + " groups would have configs; allowed: "
-                                + GroupConfigs.MAX_GROUPS + ". Unset those of groups that nobody needs");
+                                + GroupConfigs.MAX_GROUPS
+                                + ". Remove those of deleted groups with mini-kafka groups prune-configs");
             }
             return image.with(after);
         }

@@ -222,6 +222,31 @@ final class LocalMetadataTest {
     }
 
     @Test
+    void theConfigsOfManyGroupsAreWrittenTogether() {
+        DefaultEventExecutor owner = new DefaultEventExecutor();
+        try {
+            LocalMetadata store =
+                    new LocalMetadata(FileSystem.local(), folder.resolve("topics.json"), feature -> {}, owner);
+            List<MetadataImage> published = new CopyOnWriteArrayList<>();
+            store.onChange((before, after) -> published.add(after));
+            CountDownLatch busy = new CountDownLatch(1);
+            owner.execute(() -> await(busy));
+
+            List<CompletableFuture<MetadataImage>> altered = new ArrayList<>();
+            for (int i = 0; i < 100; i++) {
+                altered.add(store.submit(new MetadataCommand.AlterGroupConfigs(
+                        "g" + i, Map.of("share.auto.offset.reset", "earliest"), Set.of())));
+            }
+            busy.countDown();
+
+            assertThat(altered.get(99).join().groupConfigs().byGroup()).hasSize(100);
+            assertThat(published).hasSize(1);
+        } finally {
+            owner.shutdownGracefully(0, 1, TimeUnit.SECONDS).syncUninterruptibly();
+        }
+    }
+
+    @Test
     void manyChangesAreWrittenTogetherAndEachHasItsOwnOutcome() {
         DefaultEventExecutor owner = new DefaultEventExecutor();
         try {

@@ -27,11 +27,15 @@ final class GroupQuery {
             if (group.error.isPresent() && group.error.get().code != ErrorCode.GROUP_ID_NOT_FOUND) {
                 throw session.failure(group.error.get().exception());
             }
-            if (group.state.equals(DEAD)) {
+            if (isMissing(group)) {
                 throw session.noGroup(group.groupId);
             }
         }
         return groups;
+    }
+
+    static boolean isMissing(DescribeGroups.Group group) {
+        return group.state.equals(DEAD);
     }
 
     static boolean isQueue(DescribeGroups.Group group) {

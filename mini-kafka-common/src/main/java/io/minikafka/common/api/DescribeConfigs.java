@@ -49,6 +49,8 @@ public final class DescribeConfigs {
         public final List<String> groups;
         public final boolean broker;
         public final View view;
+        /** Whether the result names all groups that have configs, after those of {@link #groups}. */
+        public final boolean configuredGroups;
 
         public Request(List<String> topics, boolean broker) {
             this(topics, broker, View.SETTINGS);
@@ -59,15 +61,29 @@ public final class DescribeConfigs {
         }
 
         public Request(List<String> topics, boolean broker, View view, List<String> groups) {
+            this(topics, broker, view, groups, false);
+        }
+
+        private Request(List<String> topics, boolean broker, View view, List<String> groups, boolean configuredGroups) {
+            this.configuredGroups = configuredGroups;
             this.groups = Lists.distinct("params.groups", groups);
             this.view = view;
             this.topics = Lists.distinct("params.topics", topics);
             this.broker = broker;
         }
 
+        /** Asks only for the names of the groups that have configs. */
+        public static Request ofConfiguredGroups() {
+            return new Request(List.of(), false, View.SETTINGS, List.of(), true);
+        }
+
         static Request read(JsonObject in) {
             return new Request(
-                    in.stringsOrEmpty("topics"), in.bool("broker", false), View.read(in), in.stringsOrEmpty("groups"));
+                    in.stringsOrEmpty("topics"),
+                    in.bool("broker", false),
+                    View.read(in),
+                    in.stringsOrEmpty("groups"),
+                    in.bool("configuredGroups", false));
         }
 
         @Override
@@ -87,6 +103,9 @@ public final class DescribeConfigs {
             view.write(out);
             if (!groups.isEmpty()) {
                 Lists.writeStrings(out, "groups", groups);
+            }
+            if (configuredGroups) {
+                out.writeBooleanField("configuredGroups", true);
             }
         }
     }

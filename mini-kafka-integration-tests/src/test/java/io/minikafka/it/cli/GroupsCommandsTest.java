@@ -40,6 +40,31 @@ final class GroupsCommandsTest extends CliTestBase {
     }
 
     @Test
+    void theConfigsOfGroupsThatDoNotExistAreListedAndRemoved() {
+        String config = "consumer.session.timeout.ms";
+        readBy("ci-alive", "pruned", "a\n");
+        for (String group : List.of("ci-alive", "ci-gone", "planned")) {
+            ok(run("configs", "set", "--group", group, config + "=50000"));
+        }
+
+        Ran dry = ok(run("groups", "prune-configs", "--dry-run"));
+        Ran script = run("groups", "prune-configs");
+        Ran some = ok(run("groups", "prune-configs", "ci-*", "--yes"));
+
+        assertThat(dry.out())
+                .containsPattern("(?m)^ci-gone +" + config)
+                .contains("planned", "nothing was changed")
+                .doesNotContain("ci-alive");
+        assertFails(script, 2, "groups prune-configs: nobody can be asked here");
+        assertThat(some.out()).contains("the configs of 1 group were removed");
+        assertThat(ok(run("configs", "show", "--group", "ci-gone")).out()).doesNotContain("50000");
+        assertThat(ok(run("configs", "show", "--group", "ci-alive")).out()).contains("50000");
+        assertThat(ok(run("groups", "prune-configs", "--yes", "--json")).json())
+                .extracting(line -> line.get("groupId").asText())
+                .containsExactly("planned");
+    }
+
+    @Test
     void partitionsWithoutACommitAreInTheLag() {
         create("unread", 2);
         produce("unread", "a\nb\n", "-p", "0");
