@@ -168,7 +168,9 @@ async function allGroups() {
  * @returns {Promise<any[]>}
  */
 async function described(method, groups) {
-    const ids = groups.map((group) => group.groupId).slice(0, GROUPS_AT_ONCE);
+    const aliveFirst = [...groups.filter((group) => group.state !== 'empty'), ...groups.filter((group) => group.state === 'empty')];
+    const chosen = new Set(aliveFirst.slice(0, GROUPS_AT_ONCE));
+    const ids = groups.filter((group) => chosen.has(group)).map((group) => group.groupId);
     return ids.length === 0 ? [] : (await call(method, { groups: ids })).groups;
 }
 

@@ -178,7 +178,7 @@ final class GroupStart {
                         otherOffsets,
                         () -> groups.isReady() && allGroupsHaveLeaders()))
                 .with(new HistoryHandler(sampler::history));
-        context.metrics.with(new GroupMetrics(sampler));
+        context.metrics.with(new GroupMetrics(sampler, lag::unobserved));
     }
 
     private boolean allGroupsHaveLeaders() {

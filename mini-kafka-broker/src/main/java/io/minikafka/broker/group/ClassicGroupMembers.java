@@ -35,6 +35,9 @@ import java.util.concurrent.TimeUnit;
  * generation is stored before any member learns of it. On the coordinator's owner only.
  */
 final class ClassicGroupMembers implements Members {
+    /** The size of this object with its parts, without members. */
+    private static final int OWN_BYTES = 1_000;
+
     private final GroupContext context;
     private final GroupJournal journal;
     private final String groupId;
@@ -42,14 +45,20 @@ final class ClassicGroupMembers implements Members {
     private final ClassicWaits waits = new ClassicWaits();
     private final ClassicSessions sessions;
     private final GroupMemory.Account memory;
+    private final Runnable afterTimer;
     private ClassicMembers members;
     private ClassicMembers stored;
     private Cause rebalanceCause = Cause.loaded();
     private Map<String, Cause> departures = Map.of(); // of stored members, since the group was stored
 
-    /** All members continue with what they are assigned, and their sessions begin now. */
-    ClassicGroupMembers(String groupId, GroupContext context, GroupJournal journal, ClassicMembers members) {
-        this.groupId = groupId;
+    /**
+     * All members continue with what they are assigned, and their sessions begin now.
+     *
+     * @param afterTimer may replace this object if no member is left
+     */
+    ClassicGroupMembers(GroupContext context, GroupJournal journal, ClassicMembers members, Runnable afterTimer) {
+        this.groupId = journal.groupId();
+        this.afterTimer = afterTimer;
         this.context = context;
         this.journal = journal;
         this.members = members;
@@ -57,8 +66,8 @@ final class ClassicGroupMembers implements Members {
         rules = new ClassicRules(
                 context.config().limits().maxSize(), context.config().initialRebalanceDelayMs(), context.memberIds());
         sessions = new ClassicSessions(context.clock(), journal.log(), this::onTimer);
-        memory = context.memory().account(groupId);
-        memory.set(GroupMemory.bytesOf(members));
+        memory = context.memory().accountOfMembers(groupId);
+        memory.set(OWN_BYTES + GroupMemory.bytesOf(members));
         members.members().keySet().forEach(sessions::heard);
         setTimer();
     }
@@ -289,8 +298,8 @@ final class ClassicGroupMembers implements Members {
                 && (next.state() == State.PREPARING
                         || next.generation().id() != members.generation().id());
         Cause reason = begins ? cause : rebalanceCause;
-        long bytes = GroupMemory.bytesOf(next);
-        memory.check(bytes, ErrorCode.GROUP_MAX_SIZE_REACHED);
+        long bytes = OWN_BYTES + GroupMemory.bytesOf(next);
+        memory.checkMembers(bytes, journal.isStored());
         Map<String, Cause> gone = departuresUntil(next, cause);
         departures = store(next, reason, gone) ? Map.of() : gone;
         memory.set(bytes);
@@ -369,6 +378,7 @@ final class ClassicGroupMembers implements Members {
         ClassicMembers awaiting = members.notAwaiting(sessions.disconnected());
         update(rules.without(awaiting, expired, nowNanos()), ClassicCauses.expired(expired, members));
         answerWaiting();
+        afterTimer.run();
     }
 
     private long nowNanos() {

@@ -10,6 +10,10 @@ package io.minikafka.broker.group;
  */
 record CommittedOffset(
         String topicId, long offset, int leaderEpoch, String metadata, long commitTimeMs, OffsetOrigin origin) {
+    CommittedOffset {
+        metadata = metadata.isEmpty() ? "" : metadata; // one instance for all
+    }
+
     /** The epoch of the record before that offset is not known. */
     CommittedOffset movedTo(long newOffset) {
         return new CommittedOffset(topicId, newOffset, -1, metadata, commitTimeMs, origin);

@@ -38,6 +38,9 @@ public final class ConsumerGroupMembers implements Members {
     /** The delay before a failed write is retried. */
     private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
 
+    /** The size of this object with its parts, without members. */
+    private static final int OWN_BYTES = 1_500;
+
     private final String groupId;
     private final GroupContext context;
     private final Supplier<GroupTopics> topics;
@@ -49,14 +52,14 @@ public final class ConsumerGroupMembers implements Members {
     private final DeadlineTimer timer;
     private final ClassicClients classic;
     private final GroupMemory.Account memory;
-    private final Runnable downgrade;
+    private final Runnable afterEvent;
     private Membership membership;
     private boolean someMayHaveNewAssignment;
 
     /**
      * All members continue with what they own, and their sessions begin now.
      *
-     * @param downgrade may replace this object by a classic group: see {@link #asClassic}
+     * @param afterEvent may replace this object, for example by a classic group: see {@link #asClassic}
      */
     ConsumerGroupMembers(
             GroupContext context,
@@ -64,8 +67,8 @@ public final class ConsumerGroupMembers implements Members {
             GroupJournal journal,
             AssignmentPolicy policy,
             Collection<Member> members,
-            Runnable downgrade) {
-        this.downgrade = downgrade;
+            Runnable afterEvent) {
+        this.afterEvent = afterEvent;
         this.groupId = journal.groupId();
         this.context = context;
         this.topics = topics;
@@ -78,7 +81,7 @@ public final class ConsumerGroupMembers implements Members {
         this.membership =
                 Membership.of(groupId, policy, journal.metadata().epoch(), members, topics.get(), Cause.loaded());
         this.reconciliation = new Reconciliation(context.clock(), membership);
-        this.memory = context.memory().account(groupId);
+        this.memory = context.memory().accountOfMembers(groupId);
         memory.set(bytesOf(membership));
         members.forEach(member -> sessions.resume(member.id()));
         setTimer(membership.members());
@@ -91,6 +94,11 @@ public final class ConsumerGroupMembers implements Members {
     /** Computes the target assignment with another policy. */
     public void use(AssignmentPolicy policy, Cause cause) {
         become(membership.under(policy).retargeted(topics.get(), cause), cause, cause.detail());
+    }
+
+    @Override
+    public long bytes() {
+        return memory.bytes();
     }
 
     @Override
@@ -355,7 +363,7 @@ public final class ConsumerGroupMembers implements Members {
             }
             classic.notifyMembers();
         }
-        downgrade.run();
+        afterEvent.run();
     }
 
     @Override
@@ -371,7 +379,7 @@ public final class ConsumerGroupMembers implements Members {
         }
         Membership before = membership;
         long bytes = bytesOf(next);
-        memory.check(bytes, ErrorCode.GROUP_MAX_SIZE_REACHED);
+        memory.checkMembers(bytes, journal.isStored());
         journal.write(metadata(next), next.policy().records(groupId, before, next));
         memory.set(bytes);
         MemberTable.Changes changes = next.table().changesSince(before.table());
@@ -398,7 +406,7 @@ public final class ConsumerGroupMembers implements Members {
     }
 
     private static long bytesOf(Membership membership) {
-        return membership.policy().bytes() + membership.table().bytes();
+        return OWN_BYTES + membership.policy().bytes() + membership.table().bytes();
     }
 
     private GroupMetadata metadata(Membership next) {

@@ -1,15 +1,11 @@
 package io.minikafka.broker.group;
 
-import io.minikafka.broker.clock.Lifetime;
 import io.minikafka.broker.coordinator.StateRecord;
 import io.minikafka.broker.group.classic.ClassicMembers;
 import io.minikafka.broker.group.classic.ConsumerProtocol;
 import io.minikafka.broker.group.classic.JoinGroup;
 import io.minikafka.broker.group.classic.JoinedGroup;
-import io.minikafka.common.CopyGroup;
-import io.minikafka.common.Redrive;
 import io.minikafka.common.TopicPartition;
-import io.minikafka.common.api.AlterOffsets;
 import io.minikafka.common.api.ConsumerGroupHeartbeat;
 import io.minikafka.common.api.OffsetCommit;
 import io.minikafka.common.error.BrokerException;
@@ -20,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -33,60 +30,97 @@ public final class Group {
     private final Supplier<GroupTopics> topics;
     private final GroupOffsets offsets;
     private final GroupJournal journal;
-    private final KindTakeover takeover;
+    private final Consumer<Group> afterEvent;
+    private KindTakeover takeover; // null unless a member of another type has tried to join
     private Members members;
     private Optional<GroupKind<?>> kind = Optional.empty(); // empty for classic and consumer groups
 
+    /** @param afterEvent is called when the members may have changed outside a request */
     private Group(
-            String id, GroupContext context, Supplier<GroupTopics> topics, GroupOffsets offsets, GroupJournal journal) {
-        this.id = id;
+            GroupContext context,
+            Supplier<GroupTopics> topics,
+            GroupOffsets offsets,
+            GroupJournal journal,
+            Consumer<Group> afterEvent) {
+        this.id = journal.groupId();
         this.context = context;
         this.topics = topics;
         this.journal = journal;
         this.offsets = offsets;
-        this.takeover = new KindTakeover(context, journal);
+        this.afterEvent = afterEvent;
+        this.members = IdleMembers.of(journal.metadata());
     }
 
     /** A group of which nothing is stored yet. */
-    static Group blank(String id, GroupContext context, Supplier<GroupTopics> topics) {
+    static Group blank(String id, GroupContext context, Supplier<GroupTopics> topics, Consumer<Group> afterEvent) {
         GroupOffsets none = new GroupOffsets(id, context, topics, Map.of(), Map.of());
-        Group group = new Group(id, context, topics, none, new GroupJournal(id, context, GroupMetadata.NEW, false));
-        group.members = group.consumerMembers(List.of());
-        return group;
+        return new Group(context, topics, none, new GroupJournal(id, context, GroupMetadata.NEW, false), afterEvent);
     }
 
     /** A group as it was when the broker stopped. */
-    static Group loaded(String id, GroupContext context, Supplier<GroupTopics> topics, LoadedGroup from) {
+    static Group loaded(
+            String id,
+            GroupContext context,
+            Supplier<GroupTopics> topics,
+            LoadedGroup from,
+            Consumer<Group> afterEvent) {
         GroupJournal journal = new GroupJournal(id, context, from.metadata(), true);
         GroupOffsets offsets = new GroupOffsets(id, context, topics, from.offsets(), from.pending());
-        Group group = new Group(id, context, topics, offsets, journal);
+        Group group = new Group(context, topics, offsets, journal, afterEvent);
         group.kind = from.kind();
         if (group.kind.isPresent()) {
             group.members = from.replayOf(group.kind.get()).load(group.parts(List.copyOf(from.members())));
-            return group;
+        } else if (from.classic().isPresent()) {
+            group.members = group.resumed(from.classic().get());
+        } else if (!from.members().isEmpty()) {
+            group.members = group.consumerMembers(List.copyOf(from.members()));
         }
-        Optional<ClassicMembers> classic = from.classic()
-                .or(() -> from.metadata()
-                        .classicType()
-                        .filter(type -> from.members().isEmpty())
-                        .map(type -> ClassicMembers.empty(from.metadata().epoch(), type)));
-        group.members = classic.<Members>map(group::resumed)
-                .orElseGet(() -> group.consumerMembers(List.copyOf(from.members())));
         return group;
+    }
+
+    /** Prepares the group for a request. */
+    void activate() {
+        if (members instanceof IdleMembers) {
+            GroupMetadata stored = journal.metadata();
+            members = stored.classicType()
+                    .<Members>map(type -> classicMembers(ClassicMembers.empty(stored.epoch(), type)))
+                    .orElseGet(() -> consumerMembers(List.of()));
+        }
+    }
+
+    /** Frees what only members and requests need. The group must be {@linkplain Members#isUnused unused}. */
+    void deactivate() {
+        if (kind.isEmpty()) {
+            closeMembers(BrokerException.ofElement(ErrorCode.REBALANCE_IN_PROGRESS, "the group has no members"));
+            members = IdleMembers.of(journal.metadata());
+        }
+        offsets.compact();
+        journal.idle();
     }
 
     /** The rebalance that follows a downgrade is not stored before it is complete, so it begins again. */
     private ClassicGroupMembers resumed(ClassicMembers all) {
-        ClassicGroupMembers classic = new ClassicGroupMembers(id, context, journal, all);
+        ClassicGroupMembers classic = classicMembers(all);
         if (!all.generation().epochs().isEmpty()) {
             classic.rebalance(Cause.loaded());
         }
         return classic;
     }
 
+    private ClassicGroupMembers classicMembers(ClassicMembers of) {
+        return new ClassicGroupMembers(context, journal, of, () -> afterEvent.accept(this));
+    }
+
     private ConsumerGroupMembers consumerMembers(List<Member> of) {
-        return new ConsumerGroupMembers(
-                context, topics, journal, AssignmentPolicy.CONSUMERS, of, this::downgradeIfAllClassic);
+        return new ConsumerGroupMembers(context, topics, journal, AssignmentPolicy.CONSUMERS, of, () -> {
+            downgradeIfAllClassic();
+            afterEvent.accept(this);
+        });
+    }
+
+    private KindTakeover takeover() {
+        takeover = takeover == null ? new KindTakeover(journal, this::classicMembers) : takeover;
+        return takeover;
     }
 
     public String id() {
@@ -214,7 +248,8 @@ public final class Group {
                 context,
                 topics,
                 journal.log(),
-                policy -> new ConsumerGroupMembers(context, topics, journal, policy, stored, () -> {}));
+                policy -> new ConsumerGroupMembers(
+                        context, topics, journal, policy, stored, () -> afterEvent.accept(this)));
     }
 
     private void requireCommitsOffsets() {
@@ -244,7 +279,8 @@ public final class Group {
         RequestChecks.heartbeat(heartbeat, context.config());
         Optional<StateRecord> tombstone = tombstoneOfEmptyKind();
         if (heartbeat.memberEpoch() == MemberHeartbeat.JOIN && tombstone.isPresent()) {
-            return takeover.joinConsumer(tombstone.get(), consumerMembers(List.of()), heartbeat, from, this::dropKind);
+            return takeover()
+                    .joinConsumer(tombstone.get(), consumerMembers(List.of()), heartbeat, from, this::dropKind);
         }
         if (heartbeat.memberEpoch() == MemberHeartbeat.JOIN && isEmptyOf(GroupType.CLASSIC)) {
             replace(consumerMembers(List.of()));
@@ -270,11 +306,11 @@ public final class Group {
         RequestChecks.join(request, context.config());
         Optional<StateRecord> tombstone = tombstoneOfEmptyKind();
         if (tombstone.isPresent()) {
-            return takeover.joinClassic(tombstone.get(), request, from, this::dropKind);
+            return takeover().joinClassic(tombstone.get(), request, from, this::dropKind);
         }
         if (isEmptyOf(GroupType.CONSUMER)) {
             int generation = journal.metadata().epoch();
-            replace(new ClassicGroupMembers(id, context, journal, ClassicMembers.empty(generation, "")));
+            replace(classicMembers(ClassicMembers.empty(generation, "")));
         }
         members.checkJoin(request);
         members.asClassic(Optional.of(request)).ifPresent(this::becomeClassicGroup);
@@ -301,7 +337,7 @@ public final class Group {
                 new GroupMetadata(
                         continuing.generation().id(), GroupMetadata.NOT_EMPTY, Optional.of(ConsumerProtocol.TYPE)),
                 records);
-        ClassicGroupMembers classic = new ClassicGroupMembers(id, context, journal, continuing);
+        ClassicGroupMembers classic = classicMembers(continuing);
         if (downgrade.rebalances()) {
             classic.rebalance(new Cause(
                     Cause.Kind.LEFT, Optional.empty(), "the last member with the consumer group protocol left"));
@@ -317,9 +353,16 @@ public final class Group {
     }
 
     private void replace(Members next) {
-        takeover.cancel();
-        members.close(ClassicMembers.rebalancing());
+        closeMembers(ClassicMembers.rebalancing());
         members = next;
+    }
+
+    private void closeMembers(BrokerException reason) {
+        if (takeover != null) {
+            takeover.cancel();
+            takeover = null;
+        }
+        members.close(reason);
     }
 
     OffsetCommit.Result commit(OffsetCommit.Request request) {
@@ -354,35 +397,11 @@ public final class Group {
         return new OffsetDeletion(id, members, offsets, topics.get()).delete(partitions);
     }
 
-    /** Moves committed offsets. The group must not have members, since they would not notice. */
-    List<AlterOffsets.Moved> alterOffsets(List<OffsetMove> moves, boolean dryRun) {
-        checkEmpty("its offsets can be moved when all of them have left");
-        offsets.requireNonePending();
-        List<AlterOffsets.Moved> moved = moves.stream().map(offsets::moved).toList();
-        if (dryRun) {
-            return moved;
-        }
-        List<OffsetCommit.Partition> commits = new ArrayList<>();
-        for (int i = 0; i < moves.size(); i++) {
-            if (moved.get(i).error.isEmpty()) {
-                OffsetMove move = moves.get(i);
-                commits.add(new OffsetCommit.Partition(
-                        move.partition(), Optional.of(move.topicId()), moved.get(i).offset, ""));
-            }
-        }
-        commit(new OffsetCommit.Request(id, "", -1, commits));
-        if (!commits.isEmpty()) {
-            context.log().sync();
-            journal.log().happened(commits.size() + " offsets were moved by hand");
-        }
-        return moved;
-    }
-
     /** Ends all waiting and frees the memory. The records stay. */
     void close(BrokerException reason) {
-        takeover.cancel();
-        members.close(reason);
+        closeMembers(reason);
         offsets.close();
+        journal.close();
     }
 
     /** Deletes all records of the group. It must not be used afterwards. */
@@ -394,26 +413,14 @@ public final class Group {
             end("deleted with all that it had stored");
             return;
         }
-        requireNoRedrivePosition();
-        int count = offsets.size();
-        offsets.remove(offsets.all(), lastRecords());
-        end("deleted with " + count + " offsets");
+        RedriveCommits.requireNoPosition(this);
+        endWithOffsets("deleted with " + offsets.size() + " offsets");
     }
 
-    /** The group of a redrive is always empty, so it looks like one that nobody needs. */
-    private void requireNoRedrivePosition() {
-        if (!id.endsWith(Redrive.SUFFIX)) {
-            return;
-        }
-        String queue = id.substring(0, id.length() - Redrive.SUFFIX.length());
-        Optional<String> topic = context.config().live().deadLetterTopic(queue);
-        if (offsets.partitions().stream().anyMatch(one -> topic.equals(Optional.of(one.topic())))) {
-            throw new BrokerException(
-                    ErrorCode.NON_EMPTY_GROUP,
-                    "group " + id + " has the position of the redrives of queue " + queue
-                            + ", without which the next one would repeat all dead letters in " + topic.orElseThrow()
-                            + "; it can be deleted after that queue, and its offsets can be reset");
-        }
+    /** Deletes all records of an unused group that commits offsets. It must not be used afterwards. */
+    void endWithOffsets(String how) {
+        offsets.remove(offsets.all(), lastRecords());
+        end(how);
     }
 
     public void checkEmpty(String hint) {
@@ -435,51 +442,20 @@ public final class Group {
         }
     }
 
-    private boolean isEmptySinceUnknown() {
+    boolean isEmptySinceUnknown() {
         return members.size() == 0 && journal.metadata().isEmptySinceUnknown();
     }
 
-    /**
-     * Removes expired commits of a group without members, at most {@code most} of them. With its last commit the group
-     * ends, and must not be used afterwards.
-     *
-     * @return whether there may be more to remove
-     */
-    boolean expire(int most) {
-        if (!members.commitsOffsets()
-                || !members.isUnused()
-                || !offsets.pending().isEmpty()
-                || isEmptySinceUnknown()) {
-            return false;
-        }
-        if ((id.endsWith(Redrive.SUFFIX) || CopyGroup.isId(id)) && offsets.size() > 0) {
-            return false;
-        }
-        if (offsets.renewCopies(most) == most) {
-            return true;
-        }
-        if (context.config().live().isDeletionPaused()) {
-            return false;
-        }
-        long lastMs = context.clock().expiredUpToMs(Lifetime.COMMITTED_OFFSETS, context.offsetsRetentionMs());
-        if (journal.metadata().emptySinceMs() > lastMs) {
-            return false;
-        }
-        List<TopicPartition> expired = offsets.committedBy(lastMs, most);
-        boolean ends = expired.size() == offsets.size();
-        offsets.remove(expired, ends ? lastRecords() : List.of());
-        if (ends) {
-            end("has ended: it is empty, and its last " + expired.size() + " offsets have expired");
-        } else if (!expired.isEmpty()) {
-            journal.log().happened(expired.size() + " offsets have expired");
-        }
-        return !ends && expired.size() == most;
+    /** Whether nothing but the retention of its offsets keeps the group. */
+    boolean mayExpire() {
+        return members.commitsOffsets()
+                && members.isUnused()
+                && offsets.pending().isEmpty();
     }
 
     private void end(String how) {
         journal.deleted();
-        takeover.cancel();
-        members.close(ClassicMembers.rebalancing());
+        closeMembers(ClassicMembers.rebalancing());
         journal.log().happened(how);
     }
 }

@@ -52,6 +52,7 @@ public final class GroupCoordinator {
     final GroupRequests requests;
     private final CoordinatorRuntime<GroupShard> runtime;
     private final LogEnds logEnds;
+    private final GroupMemory memory;
     private final TransactionEnds transactionEnds = new TransactionEnds();
     private volatile MatchedTopics topics = MatchedTopics.NONE; // written by the owner
     private final OutdatedGroups outdated;
@@ -68,7 +69,7 @@ public final class GroupCoordinator {
             EventExecutor owner,
             Supplier<String> memberIds) {
         this.logEnds = logEnds;
-        GroupMemory memory = new GroupMemory(config.limits().memoryBytes());
+        this.memory = new GroupMemory(config.limits().memoryBytes());
         runtime = new CoordinatorRuntime<>(
                 "group coordinator",
                 offsetsTopic,
@@ -85,6 +86,10 @@ public final class GroupCoordinator {
         return this;
     }
 
+    public GroupMemory memory() {
+        return memory;
+    }
+
     GroupKind<?> kind(GroupType type) {
         return kinds.stream().filter(kind -> kind.type() == type).findAny().orElseThrow();
     }
@@ -95,11 +100,11 @@ public final class GroupCoordinator {
                 .thenCompose(set -> runtime.loadAll())
                 .whenComplete((loaded, failure) -> ready = true) // a failed load counts until it has been repeated
                 .thenCompose(loaded -> runtime.call(() -> {
-                    int count = 0;
-                    for (GroupShard shard : runtime.loadedShards().values()) {
-                        count += shard.all().size();
-                    }
-                    LOG.info("loaded {} groups", count);
+                    LOG.info(
+                            "loaded {} groups",
+                            runtime.loadedShards().values().stream()
+                                    .mapToInt(shard -> shard.all().size())
+                                    .sum());
                     return null;
                 }));
     }
@@ -403,7 +408,7 @@ public final class GroupCoordinator {
                 group -> CompletableFuture.completedFuture(
                         group.kind().orElse(null) instanceof GroupKind.WithStartOffsets<?> kind
                                 ? kind.alterOffsets(group, reset)
-                                : group.alterOffsets(moves, dryRun)),
+                                : reset.moveCommits(group)),
                 () -> {});
     }
 
@@ -439,12 +444,9 @@ public final class GroupCoordinator {
         return new ListedGroups(runtime).list(access, GroupView::listed, GroupListing::groupId);
     }
 
-    /** The ids of all groups of one type. */
+    /** The ids of all groups of one type, those with members first. */
     public CompletableFuture<List<String>> idsOf(GroupType type) {
-        return runtime.call(() -> new ListedGroups(runtime)
-                .all(group -> group.members().type() == type).stream()
-                        .map(Group::id)
-                        .toList());
+        return runtime.call(() -> new ListedGroups(runtime).idsOf(type));
     }
 
     /** Groups that would make the answer too long have an error in it. */
@@ -477,13 +479,6 @@ public final class GroupCoordinator {
                 groupId -> groupId);
         return runtime.callEach(access, permitted.elements(), new DescribedGroups(access, requests::find)::forKafka)
                 .thenApply(groups -> permitted.complete(groups, GroupView::refusedForKafka));
-    }
-
-    /** All groups but share groups, for metrics. */
-    CompletableFuture<List<GroupView.Observed>> observe() {
-        return runtime.callEach(
-                () -> new ListedGroups(runtime).all(group -> group.members().commitsOffsets()),
-                group -> view(group).observed());
     }
 
     GroupView view(Group group) {

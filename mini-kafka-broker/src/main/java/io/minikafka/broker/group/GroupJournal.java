@@ -12,11 +12,11 @@ import java.util.function.UnaryOperator;
  * Writes the changes of one group, and remembers its latest rebalances. What cannot be written has not happened. On the
  * coordinator's owner only.
  */
-final class GroupJournal {
+final class GroupJournal implements EvictionQueue.Evictable {
     private final String groupId;
     private final GroupContext context;
-    private final GroupLog log;
-    private final RebalanceHistory history = new RebalanceHistory();
+    private GroupLog log; // null until it is needed
+    private RebalanceHistory history; // null while it would be empty
     private GroupMetadata metadata;
     private boolean stored;
     private List<StateRecord> leading = List.of(); // of the next write
@@ -25,7 +25,6 @@ final class GroupJournal {
     GroupJournal(String groupId, GroupContext context, GroupMetadata metadata, boolean stored) {
         this.groupId = groupId;
         this.context = context;
-        this.log = new GroupLog(groupId);
         this.metadata = metadata;
         this.stored = stored;
     }
@@ -44,11 +43,45 @@ final class GroupJournal {
     }
 
     RebalanceHistory history() {
-        return history;
+        return history == null ? new RebalanceHistory() : history;
     }
 
     GroupLog log() {
+        if (log == null) {
+            log = new GroupLog(groupId);
+        }
         return log;
+    }
+
+    /** The group has no members, so its history is among the first to be evicted. */
+    void idle() {
+        log = null;
+        if (history != null) {
+            leaveQueues();
+            context.memory().historyOfIdleGroups.put(this, EvictionQueue.ENTRY_BYTES + history.bytes());
+        }
+    }
+
+    /** Forgets the rebalances. A group with members keeps their counts, which its metrics need. */
+    @Override
+    public boolean evict() {
+        if (context.memory().historyOfLiveGroups.remove(this)) {
+            history.clear();
+        } else {
+            close();
+        }
+        return true;
+    }
+
+    /** Frees the history. */
+    void close() {
+        leaveQueues();
+        history = null;
+    }
+
+    private void leaveQueues() {
+        context.memory().historyOfIdleGroups.remove(this);
+        context.memory().historyOfLiveGroups.remove(this);
     }
 
     /** Records that the first commit of a group needs. */
@@ -105,8 +138,11 @@ final class GroupJournal {
         Rebalance.between(ownersBefore, owners, epoch, cause, context.clock().epochMillis())
                 .map(rebalance -> rebalance.withNames(nameOf).withDepartures(departures))
                 .ifPresent(rebalance -> {
+                    history = history();
                     history.add(rebalance);
-                    log.ownershipChanged(rebalance);
+                    leaveQueues();
+                    context.memory().historyOfLiveGroups.put(this, EvictionQueue.ENTRY_BYTES + history.bytes());
+                    log().ownershipChanged(rebalance);
                 });
     }
 }

@@ -29,12 +29,16 @@ import java.util.function.Supplier;
  * <p>Threads: any may call; {@code reader} runs one task at a time, and only it calls {@code times}.
  */
 public final class GroupLag {
+    /** The most groups without members in a sample. A metric has no more series, and all groups would not fit the heap. */
+    static final int MAX_OBSERVED_IDLE = 2_000;
+
     private final GroupCoordinator groups;
     private final RecordTimes times;
     private final LongSupplier epochMillis;
     private final Executor reader;
     private final LeaderLag others;
     private final GroupVerdicts verdicts = new GroupVerdicts();
+    private volatile int unobserved; // written by the coordinator's owner
 
     public GroupLag(
             GroupCoordinator groups, RecordTimes times, LongSupplier epochMillis, Executor reader, LeaderLag others) {
@@ -97,9 +101,23 @@ public final class GroupLag {
                 .thenCompose(all -> onReader(() -> result.apply(all.iterator(), epochMillis.getAsLong())));
     }
 
-    /** All groups for metrics. Fails as {@link #describe} does. */
+    /** The number of idle groups that the latest {@link #observe} has left out. */
+    public int unobserved() {
+        return unobserved;
+    }
+
+    private List<Group> toObserve() {
+        ListedGroups.Sample sample = new ListedGroups(groups.requests.runtime)
+                .aliveFirst(group -> group.members().commitsOffsets(), MAX_OBSERVED_IDLE);
+        unobserved = sample.leftOut();
+        return sample.groups();
+    }
+
+    /** The groups for metrics, the most alive first, without share groups. Fails as {@link #describe} does. */
     public CompletableFuture<List<GroupObservation>> observe() {
-        return groups.observe()
+        return groups.requests
+                .runtime
+                .callEach(this::toObserve, group -> groups.view(group).observed())
                 .thenCompose(all -> onReader(() -> all.stream()
                                 .flatMap(group -> withTimes(group.partitions()).stream())
                                 .toList())

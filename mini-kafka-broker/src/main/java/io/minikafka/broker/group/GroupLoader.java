@@ -56,7 +56,8 @@ final class GroupLoader {
             LoadedGroup group = groups.computeIfAbsent(name.string("group"), id -> new LoadedGroup(id, memory));
             switch (type) {
                 case GroupRecords.OFFSET -> {
-                    TopicPartition partition = new TopicPartition(name.string("topic"), name.int32("partition"));
+                    TopicPartition partition =
+                            new TopicPartition(name.string("topic").intern(), name.int32("partition"));
                     group.put(partition, content.map(in -> offset(partition.topic(), in)));
                 }
                 case GroupRecords.PENDING_OFFSET -> {
@@ -89,7 +90,7 @@ final class GroupLoader {
                     }
                 }
             }
-            if (memory.isExceeded()) {
+            if (group.memberBytes() > 0 && memory.areMembersTooLarge()) {
                 dropMembersOfTheLargestGroup();
             }
         } catch (BrokerException e) {
@@ -109,13 +110,13 @@ final class GroupLoader {
         return new GroupMetadata(
                 in.int32("epoch"),
                 in.int64("emptySinceMs", 0, Long.MAX_VALUE, GroupMetadata.NOT_EMPTY),
-                Optional.ofNullable(in.string("classicType", null)));
+                Optional.ofNullable(in.string("classicType", null)).map(String::intern));
     }
 
     private CommittedOffset offset(String topic, JsonObject in) {
         long commitTimeMs = in.int64("commitTimeMs");
         return new CommittedOffset(
-                in.string("topicId", topicIdAt(commitTimeMs, topic)),
+                in.string("topicId", topicIdAt(commitTimeMs, topic)).intern(),
                 in.int64("offset"),
                 in.int32("leaderEpoch", -1, Integer.MAX_VALUE, -1),
                 in.string("metadata", ""),

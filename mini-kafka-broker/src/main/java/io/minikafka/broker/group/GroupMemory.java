@@ -15,10 +15,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Budget: the estimated heap of the members and offsets of all groups, with an account for each group and a sum for each
- * {@link ClientKey}. A change that would exceed a limit is refused.
+ * Budget: the estimated heap of all that groups keep, with accounts for each group and a sum for each {@link ClientKey}. A change that
+ * would exceed a limit first evicts the history of rebalances, and then idle groups without offsets. If that is not enough, it is refused.
+ * {@code HeapChargesTest} compares the estimates with the heap.
  *
- * <p>Threads: the coordinator's owner.
+ * <p>Threads: the coordinator's owner. Any thread may call {@link #keptBytes} and read the limits.
  */
 public final class GroupMemory {
     private static final Logger LOG = LoggerFactory.getLogger(GroupMemory.class);
@@ -32,33 +33,54 @@ public final class GroupMemory {
      */
     private static final int LAST_PART = 4;
 
-    /** Rough sizes of the objects and map entries around a string, a partition, an offset and a member. */
+    /** The history of all groups takes at most this part, even if more is free. */
+    private static final int HISTORY_PART = 4;
+
+    /** Rough sizes of the objects and map entries around a string, a partition, an offset, a member and an idle group. */
     private static final int STRING_BYTES = 100;
 
-    private static final int PARTITION_BYTES = 300;
-    private static final int OFFSET_BYTES = 250;
+    private static final int PARTITION_BYTES = 200;
+    private static final int OFFSET_BYTES = 110;
     private static final int MEMBER_BYTES = 1_000;
+    private static final int GROUP_BYTES = 310;
 
     /** For groups that no client has used since the start. */
     private static final ClientKey NO_CLIENT = ClientKey.of("");
 
     private final OncePerMinute refusals = new OncePerMinute();
     private final long limitBytes;
-    private final Map<ClientKey, Long> bytesByClient = new HashMap<>();
-    private long usedBytes;
+    private final Map<ClientKey, Client> clients = new HashMap<>(); // those with a charge
+    final EvictionQueue historyOfIdleGroups = new EvictionQueue();
+    final EvictionQueue historyOfLiveGroups = new EvictionQueue();
+    final EvictionQueue groupsWithoutOffsets = new EvictionQueue();
+    private long usedBytes; // of all accounts, which do not include the history
+    private long memberBytes; // the part of usedBytes that members take
+    private volatile long keptBytes; // written by the owner
+
+    /** The sum of one client. Its accounts share the key. */
+    private static final class Client {
+        private final ClientKey key;
+        private long bytes;
+
+        Client(ClientKey key) {
+            this.key = key;
+        }
+    }
 
     GroupMemory(long limitBytes) {
         this.limitBytes = limitBytes;
     }
 
-    /** What the members or the offsets of one group take. */
+    /** What the members or the stored state of one group take. */
     public final class Account {
         private final String groupId;
+        private final boolean isOfMembers;
         private ClientKey client = NO_CLIENT;
         private long bytes;
 
-        private Account(String groupId) {
+        private Account(String groupId, boolean isOfMembers) {
             this.groupId = groupId;
+            this.isOfMembers = isOfMembers;
         }
 
         /** From now on, this memory counts for the {@link ClientKey} of {@code host}. */
@@ -81,19 +103,31 @@ public final class GroupMemory {
             check(newBytes, code, allowedBytes());
         }
 
+        /**
+         * Checks the size of members. The reserve is there for those of a stored group even if stored offsets take more than their part, as
+         * they may after an upgrade or a failover.
+         */
+        public void checkMembers(long newBytes, boolean isStored) {
+            boolean fitsReserve = isStored && !hasMost() && memberBytes - bytes + newBytes <= limitBytes / LAST_PART;
+            check(newBytes, ErrorCode.GROUP_MAX_SIZE_REACHED, fitsReserve ? Long.MAX_VALUE : allowedBytes());
+        }
+
         /** Whether {@link #check} would refuse any growth. */
         public boolean isFull() {
-            return bytes >= limitBytes / GROUP_PART || usedBytes >= allowedBytes();
+            return bytes >= limitBytes / GROUP_PART || usedBytes - groupsWithoutOffsets.bytes() >= allowedBytes();
+        }
+
+        private boolean hasMost() {
+            return clients.containsKey(client) && clients.get(client).bytes > limitBytes / 2;
         }
 
         private long allowedBytes() {
-            boolean hasMost = bytesByClient.getOrDefault(client, 0L) > limitBytes / 2;
-            return hasMost ? limitBytes - limitBytes / LAST_PART : limitBytes;
+            return hasMost() ? refusalBytes() : limitBytes;
         }
 
         /** As {@link #check}, for a group without members: it gets nothing of the reserve. */
         public void checkWithoutMembers(long newBytes, ErrorCode code) {
-            check(newBytes, code, limitBytes - limitBytes / LAST_PART);
+            check(newBytes, code, refusalBytes());
         }
 
         private void check(long newBytes, ErrorCode code, long allowedBytes) {
@@ -106,6 +140,7 @@ public final class GroupMemory {
                         "group " + groupId + " would take " + newBytes + " bytes of memory; allowed for one group: "
                                 + limitBytes / GROUP_PART + " (a quarter of group.memory.max.bytes)");
             }
+            makeRoom(Math.min(allowedBytes, limitBytes) - (newBytes - bytes));
             if (usedBytes - bytes + newBytes > allowedBytes) {
                 throw refusal(
                         code,
@@ -121,11 +156,12 @@ public final class GroupMemory {
 
         public void set(long newBytes) {
             usedBytes += newBytes - bytes;
-            long ofClient = bytesByClient.getOrDefault(client, 0L) + newBytes - bytes;
-            if (ofClient == 0) {
-                bytesByClient.remove(client);
-            } else {
-                bytesByClient.put(client, ofClient);
+            memberBytes += isOfMembers ? newBytes - bytes : 0;
+            Client payer = clients.computeIfAbsent(client, Client::new);
+            client = payer.key;
+            payer.bytes += newBytes - bytes;
+            if (payer.bytes == 0) {
+                clients.remove(client);
             }
             bytes = newBytes;
         }
@@ -141,12 +177,70 @@ public final class GroupMemory {
         return BrokerException.ofElement(code, message);
     }
 
+    /** For what a group stores. */
     public Account account(String groupId) {
-        return new Account(groupId);
+        return new Account(groupId, false);
     }
 
-    boolean isExceeded() {
-        return usedBytes > limitBytes;
+    public Account accountOfMembers(String groupId) {
+        return new Account(groupId, true);
+    }
+
+    /** Evicts until all groups take at most this much, or nothing more can be evicted. */
+    private void makeRoom(long targetBytes) {
+        boolean hasEvicted = true;
+        while (hasEvicted && chargedBytes() > targetBytes) {
+            hasEvicted = evictHistory() || groupsWithoutOffsets.evictFirst();
+        }
+    }
+
+    /** Follows each event of a group: keeps the history within its part and the limit, and publishes {@link #keptBytes}. */
+    void settle() {
+        boolean hasEvicted = true;
+        while (hasEvicted && historyBytes() > Math.min(limitBytes / HISTORY_PART, limitBytes - usedBytes)) {
+            hasEvicted = evictHistory();
+        }
+        keptBytes = usedBytes - groupsWithoutOffsets.bytes();
+    }
+
+    private boolean evictHistory() {
+        return historyOfIdleGroups.evictFirst() || historyOfLiveGroups.evictFirst();
+    }
+
+    private long historyBytes() {
+        return historyOfIdleGroups.bytes() + historyOfLiveGroups.bytes();
+    }
+
+    long chargedBytes() {
+        return usedBytes + historyBytes();
+    }
+
+    /** The part of the charge that cannot be evicted. */
+    public long keptBytes() {
+        return keptBytes;
+    }
+
+    public long limitBytes() {
+        return limitBytes;
+    }
+
+    /** The charge at which the first requests are refused. */
+    public long refusalBytes() {
+        return limitBytes - limitBytes / LAST_PART;
+    }
+
+    boolean areMembersTooLarge() {
+        return memberBytes > limitBytes;
+    }
+
+    /** What a group takes that has no members, offsets or history. */
+    static long bytesOfGroup(String groupId) {
+        return GROUP_BYTES + textBytes(groupId);
+    }
+
+    /** Java stores a text with two bytes per character unless all of it is Latin-1. */
+    static long textBytes(String text) {
+        return text.chars().allMatch(c -> c <= 0xff) ? text.length() : 2L * text.length();
     }
 
     /** Without its topic names, which {@link Subscriptions} counts. */
@@ -177,7 +271,7 @@ public final class GroupMemory {
     }
 
     static long bytesOf(CommittedOffset offset) {
-        return (long) OFFSET_BYTES + offset.metadata().length();
+        return OFFSET_BYTES + (offset.metadata().isEmpty() ? 0 : STRING_BYTES / 2 + textBytes(offset.metadata()));
     }
 
     public static long bytesOf(MemberIdentity identity) {

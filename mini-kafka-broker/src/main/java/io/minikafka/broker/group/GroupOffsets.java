@@ -34,12 +34,15 @@ final class GroupOffsets {
     /** Begins the metadata in which a listener stores finished offsets above the commit. New records may get those offsets, too. */
     private static final String LISTENER_RANGES = "listener/";
 
+    /** So many offsets are copied in no time, so an idle group keeps them in an immutable map, which is smaller. */
+    private static final int FEW = 16;
+
     private final String groupId;
     private final GroupContext context;
     private final Supplier<GroupTopics> topics;
-    private final Map<TopicPartition, CommittedOffset> offsets;
-    private final Map<Long, PendingOffsets> pending; // by producer id
-    private final GroupMemory.Account memory;
+    private final GroupMemory.Account memory; // also has the charge for the group itself
+    private Map<TopicPartition, CommittedOffset> offsets; // changed through writable()
+    private Map<Long, PendingOffsets> pending; // by producer id; changed through writablePending()
 
     GroupOffsets(
             String groupId,
@@ -53,13 +56,43 @@ final class GroupOffsets {
         this.offsets = new HashMap<>(offsets);
         this.pending = new HashMap<>(pending);
         this.memory = context.memory().account(groupId);
-        memory.set(offsets.values().stream().mapToLong(GroupMemory::bytesOf).sum()
+        memory.set(GroupMemory.bytesOfGroup(groupId)
+                + offsets.values().stream().mapToLong(GroupMemory::bytesOf).sum()
                 + pending.values().stream().mapToLong(PendingOffsets::bytes).sum());
     }
 
     /** See {@link GroupMemory.Account#usedBy}. */
     void usedBy(String host) {
         memory.usedBy(host);
+    }
+
+    /** Frees what only changes need. */
+    void compact() {
+        if (offsets.size() <= FEW) {
+            offsets = offsets.isEmpty() ? Map.of() : Map.copyOf(offsets);
+        }
+        if (pending.isEmpty()) {
+            pending = Map.of();
+        }
+    }
+
+    private Map<TopicPartition, CommittedOffset> writable() {
+        offsets = offsets instanceof HashMap ? offsets : new HashMap<>(offsets);
+        return offsets;
+    }
+
+    private Map<Long, PendingOffsets> writablePending() {
+        pending = pending instanceof HashMap ? pending : new HashMap<>(pending);
+        return pending;
+    }
+
+    /** The time of the latest commit; 0 if there is none. */
+    long lastCommitMs() {
+        long latest = 0;
+        for (Map.Entry<TopicPartition, CommittedOffset> entry : offsets.entrySet()) {
+            latest = Math.max(latest, entry.getValue().commitTimeMs());
+        }
+        return latest;
     }
 
     void close() {
@@ -138,7 +171,7 @@ final class GroupOffsets {
         context.write(renewed.entrySet().stream()
                 .map(entry -> GroupRecords.offset(groupId, entry.getKey(), entry.getValue()))
                 .toList());
-        offsets.putAll(renewed);
+        renewed.forEach((partition, committed) -> writable().put(partition, committed));
         return renewed.size();
     }
 
@@ -154,7 +187,7 @@ final class GroupOffsets {
         context.write(records);
         long bytes = memory.bytes();
         for (TopicPartition partition : partitions) {
-            CommittedOffset removed = offsets.remove(partition);
+            CommittedOffset removed = writable().remove(partition);
             bytes -= removed == null ? 0 : GroupMemory.bytesOf(removed);
         }
         memory.set(bytes);
@@ -174,7 +207,7 @@ final class GroupOffsets {
                 members,
                 element -> members.checkCommit(request, element),
                 first,
-                offsets,
+                writable(),
                 (partition, committed) -> GroupRecords.offset(groupId, partition, committed));
     }
 
@@ -206,7 +239,7 @@ final class GroupOffsets {
                 (partition, committed) ->
                         GroupRecords.pendingOffset(groupId, producerId, producerEpoch, partition, committed));
         if (!transaction.offsets().isEmpty()) {
-            pending.put(producerId, transaction);
+            writablePending().put(producerId, transaction);
         }
         return result;
     }
@@ -217,7 +250,7 @@ final class GroupOffsets {
      */
     int moveBackTo(Map<TopicPartition, Long> ends) {
         List<StateRecord> records = new ArrayList<>();
-        moveBack(offsets, ends, (partition, moved) -> records.add(GroupRecords.offset(groupId, partition, moved)));
+        moveBack(writable(), ends, (partition, moved) -> records.add(GroupRecords.offset(groupId, partition, moved)));
         pending.forEach((producerId, transaction) -> moveBack(
                 transaction.offsets(),
                 ends,
@@ -281,8 +314,8 @@ final class GroupOffsets {
             }
         }
         context.write(records);
-        pending.remove(producerId);
-        offsets.putAll(commits);
+        writablePending().remove(producerId);
+        writable().putAll(commits);
         memory.set(bytes);
     }
 
@@ -331,7 +364,7 @@ final class GroupOffsets {
                 }
                 newBytes = grown;
                 records.add(record.apply(element.partition, committed));
-                accepted.put(element.partition, committed);
+                accepted.put(before == null ? withSharedName(element.partition) : element.partition, committed);
             } catch (BrokerException e) {
                 refused = Optional.of(RpcError.of(e));
             }
@@ -345,6 +378,11 @@ final class GroupOffsets {
             memory.set(newBytes);
         }
         return new OffsetCommit.Result(answers);
+    }
+
+    /** Each request brings its own copy of a topic's name. */
+    private static TopicPartition withSharedName(TopicPartition partition) {
+        return new TopicPartition(partition.topic().intern(), partition.partition());
     }
 
     /**

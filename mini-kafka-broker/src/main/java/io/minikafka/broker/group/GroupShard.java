@@ -23,6 +23,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -47,6 +48,16 @@ final class GroupShard implements CoordinatorShard {
     private final OncePerMinute failures = new OncePerMinute();
     private final DeadlineTimer removal;
     private final OffsetsExpiry expiry;
+    private final Consumer<Group> afterEvent = this::settle; // one instance for all groups
+    private Group serving; // the group whose request is running; otherwise null
+
+    /** An idle group without offsets, in the queue of those that give way when memory is short. */
+    private record WithoutOffsets(GroupShard shard, Group group) implements EvictionQueue.Evictable {
+        @Override
+        public boolean evict() {
+            return shard.evict(group);
+        }
+    }
 
     /** @param topics those that exist now */
     GroupShard(GroupContext context, List<GroupKind<?>> kinds, Supplier<GroupTopics> topics) {
@@ -56,7 +67,7 @@ final class GroupShard implements CoordinatorShard {
         this.loader = new GroupLoader(
                 topicsBeforeLoad, context.memory(), kinds, context.clock().nanos());
         this.removal = new DeadlineTimer(context.clock());
-        this.expiry = new OffsetsExpiry(context, groups);
+        this.expiry = new OffsetsExpiry(context, groups, afterEvent);
     }
 
     @Override
@@ -68,8 +79,10 @@ final class GroupShard implements CoordinatorShard {
     @Override
     public void loaded() {
         SortedMap<String, LoadedGroup> all = loader.groups();
-        all.forEach(this::load);
-        all.clear();
+        while (!all.isEmpty()) { // each is freed at once, because it is larger than its group
+            String id = all.firstKey();
+            load(id, all.remove(id));
+        }
         if (topics.get() == topicsBeforeLoad) {
             removeObsolete();
         } else {
@@ -82,7 +95,7 @@ final class GroupShard implements CoordinatorShard {
     private void load(String id, LoadedGroup from) {
         from.release();
         try {
-            groups.put(id, Group.loaded(id, context, topics, from));
+            groups.put(id, Group.loaded(id, context, topics, from, afterEvent));
             from.pending().keySet().forEach(producerId -> inTransaction(producerId, id));
         } catch (RuntimeException e) {
             LOG.error("group {} cannot be loaded; its records are kept, and its requests are refused", id, e);
@@ -97,6 +110,7 @@ final class GroupShard implements CoordinatorShard {
         if (!context.logEnds().afterLoss().isEmpty()) {
             moveBackAfterLoss(groups.get(id));
         }
+        settle(groups.get(id));
     }
 
     /** If the offsets cannot be stored, the load fails. */
@@ -147,22 +161,67 @@ final class GroupShard implements CoordinatorShard {
                     ErrorCode.COORDINATOR_NOT_AVAILABLE,
                     "group " + groupId + " could not be loaded when the broker was started: " + notLoaded.get(groupId));
         }
-        return find(groupId).orElseGet(() -> Group.blank(groupId, context, topics));
+        return find(groupId).orElseGet(() -> Group.blank(groupId, context, topics, afterEvent));
     }
 
     /** Runs a request on a group, and keeps the group only if the request has left something of it. */
     <T> T change(String groupId, Function<Group, T> request) {
         Group group = findOrNew(groupId);
+        context.memory().groupsWithoutOffsets.remove(new WithoutOffsets(this, group));
+        groups.put(groupId, group);
+        serving = group;
         try {
+            group.activate();
             return request.apply(group);
         } finally {
-            if (group.exists()) {
-                groups.put(groupId, group);
-            } else {
-                group.close(ClassicMembers.rebalancing());
-                groups.remove(groupId);
+            serving = null;
+            settle(group);
+        }
+    }
+
+    /** Follows each change of a group. Forgets the group if nothing is left of it, and frees what an idle one does not need. */
+    private void settle(Group group) {
+        if (group == serving) {
+            return;
+        }
+        if (!group.exists()) {
+            close(group, ClassicMembers.rebalancing());
+            groups.remove(group.id(), group);
+        } else if (group.members().isUnused()) {
+            group.deactivate();
+            if (group.mayExpire() && group.offsets().size() == 0) {
+                context.memory()
+                        .groupsWithoutOffsets
+                        .put(
+                                new WithoutOffsets(this, group),
+                                GroupMemory.bytesOfGroup(group.id())
+                                        + group.members().bytes());
             }
         }
+        context.memory().settle();
+    }
+
+    private boolean evict(Group group) {
+        if (context.config().live().isDeletionPaused()) {
+            return false;
+        }
+        try {
+            group.endWithOffsets("has ended: it has neither members nor offsets, and other groups need its memory");
+        } catch (BrokerException e) {
+            failures.say(unsaid -> LOG.warn(
+                    "group {} could not be removed to make room: {}{}",
+                    group.id(),
+                    e.getMessage(),
+                    OncePerMinute.more(unsaid, "such groups")));
+            return false;
+        }
+        settle(group);
+        return true;
+    }
+
+    private void close(Group group, BrokerException reason) {
+        context.memory().groupsWithoutOffsets.remove(new WithoutOffsets(this, group));
+        group.close(reason);
     }
 
     /** The offsets count when the producer's transaction is committed. */
@@ -226,6 +285,7 @@ final class GroupShard implements CoordinatorShard {
             if (marker.ends(offsets.pending().get(marker.producerId()).producerEpoch())) {
                 offsets.end(marker.producerId(), marker.committed());
                 notInTransaction(marker.producerId(), groupId);
+                settle(groups.get(groupId));
                 hasWritten = true;
             }
         }
@@ -269,7 +329,14 @@ final class GroupShard implements CoordinatorShard {
 
     private void removeObsolete() {
         try {
-            groups.values().forEach(Group::removeObsolete);
+            for (Group group : List.copyOf(groups.values())) {
+                int before = group.offsets().size();
+                group.removeObsolete();
+                if (group.offsets().size() < before) {
+                    settle(group);
+                }
+            }
+            context.memory().settle();
         } catch (BrokerException e) {
             LOG.warn("offsets of deleted topics could not be removed and will be tried again: {}", e.getMessage());
             removal.setNoLaterThan(context.clock().nanos() + RETRY_NANOS, this::removeObsolete);
@@ -283,6 +350,7 @@ final class GroupShard implements CoordinatorShard {
         loader.close();
         List<Group> ended = List.copyOf(groups.values());
         groups.clear();
-        ended.forEach(group -> group.close(reason));
+        ended.forEach(group -> close(group, reason));
+        context.memory().settle();
     }
 }

@@ -9,20 +9,21 @@ import io.minikafka.common.error.BrokerException;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /**
  * Lets a consumer or a classic member take over an empty group of a {@link GroupKind.WithCommits}. The group keeps its kind and its records
  * until a join is accepted. On the coordinator's owner only.
  */
 final class KindTakeover {
-    private final GroupContext context;
     private final GroupJournal journal;
+    private final Function<ClassicMembers, ClassicGroupMembers> classic;
 
     /** Has only the member ids with which classic clients are to join again. It is null until one asks. */
     private ClassicGroupMembers pending;
 
-    KindTakeover(GroupContext context, GroupJournal journal) {
-        this.context = context;
+    KindTakeover(GroupJournal journal, Function<ClassicMembers, ClassicGroupMembers> classic) {
+        this.classic = classic;
         this.journal = journal;
     }
 
@@ -48,11 +49,7 @@ final class KindTakeover {
     CompletableFuture<JoinedGroup> joinClassic(
             StateRecord tombstone, JoinGroup request, MemberConnection from, Consumer<Members> onAccepted) {
         if (pending == null) {
-            pending = new ClassicGroupMembers(
-                    journal.groupId(),
-                    context,
-                    journal,
-                    ClassicMembers.empty(journal.metadata().epoch(), ""));
+            pending = classic.apply(ClassicMembers.empty(journal.metadata().epoch(), ""));
         }
         ClassicGroupMembers next = pending;
         CompletableFuture<JoinedGroup> answer = next.join(request, from);

@@ -7,6 +7,8 @@ import io.minikafka.common.acl.ResourceType;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.PriorityQueue;
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -16,12 +18,55 @@ record ListedGroups(CoordinatorRuntime<GroupShard> runtime) {
     /** A step lists about so many, or more if a single partition of {@code __consumer_offsets} has them. */
     private static final int STEP = 1_000;
 
+    /**
+     * The groups that a sample looks at, the most alive first.
+     *
+     * @param leftOut the number of the others
+     */
+    record Sample(List<Group> groups, int leftOut) {}
+
+    private record Idle(Group group, long lastUsedMs) {}
+
+    /**
+     * All groups with members in the order of their ids, and then the most recently used of the others. On the owner only.
+     *
+     * @param mostIdle the limit for those without members
+     */
+    Sample aliveFirst(Predicate<Group> which, int mostIdle) {
+        List<Group> chosen = new ArrayList<>();
+        Comparator<Idle> oldestFirst = Comparator.comparingLong(Idle::lastUsedMs)
+                .thenComparing(idle -> idle.group().id(), Comparator.reverseOrder());
+        Queue<Idle> recent = new PriorityQueue<>(oldestFirst);
+        int leftOut = 0;
+        for (GroupShard shard : runtime.shards()) {
+            for (Group group : shard.all()) {
+                if (!which.test(group)) {
+                    continue;
+                }
+                if (group.members().size() > 0) {
+                    chosen.add(group);
+                    continue;
+                }
+                recent.add(new Idle(
+                        group,
+                        Math.max(
+                                group.journal().metadata().emptySinceMs(),
+                                group.offsets().lastCommitMs())));
+                if (recent.size() > mostIdle) {
+                    recent.remove();
+                    leftOut++;
+                }
+            }
+        }
+        chosen.sort(Comparator.comparing(Group::id));
+        recent.stream().sorted(oldestFirst.reversed()).map(Idle::group).forEach(chosen::add);
+        return new Sample(chosen, leftOut);
+    }
+
     /** On the owner only. */
-    List<Group> all(Predicate<Group> which) {
-        return runtime.shards().stream()
-                .flatMap(shard -> shard.all().stream())
-                .filter(which)
-                .sorted(Comparator.comparing(Group::id))
+    List<String> idsOf(GroupType type) {
+        return aliveFirst(group -> group.members().type() == type, Integer.MAX_VALUE).groups.stream()
+                .map(Group::id)
                 .toList();
     }
 

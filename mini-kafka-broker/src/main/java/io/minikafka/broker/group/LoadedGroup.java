@@ -38,7 +38,7 @@ final class LoadedGroup {
     LoadedGroup(String id, GroupMemory memory) {
         this.id = id;
         this.offsetMemory = memory.account(id);
-        this.memberMemory = memory.account(id);
+        this.memberMemory = memory.accountOfMembers(id);
     }
 
     void put(TopicPartition partition, Optional<CommittedOffset> offset) {

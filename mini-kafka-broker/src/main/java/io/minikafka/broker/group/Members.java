@@ -49,6 +49,11 @@ public interface Members {
         return size() == 0;
     }
 
+    /** What the members of a group that commits offsets are charged while it is idle. */
+    default long bytes() {
+        return 0;
+    }
+
     /** The assignor; empty without members. */
     Optional<String> protocol();
 

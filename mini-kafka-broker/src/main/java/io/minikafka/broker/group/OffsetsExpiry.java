@@ -1,7 +1,11 @@
 package io.minikafka.broker.group;
 
+import io.minikafka.broker.clock.Lifetime;
 import io.minikafka.broker.coordinator.CoordinatorClock;
 import io.minikafka.broker.coordinator.DeadlineTimer;
+import io.minikafka.common.CopyGroup;
+import io.minikafka.common.Redrive;
+import io.minikafka.common.TopicPartition;
 import io.minikafka.common.error.BrokerException;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -9,6 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -22,13 +27,17 @@ final class OffsetsExpiry {
     /** The number of groups and commits that one step checks, and of commits of one group that it removes. */
     private static final int STEP = 1_000;
 
+    private final GroupContext context;
+    private final Consumer<Group> onChange;
     private final CoordinatorClock clock;
     private final long intervalNanos;
     private final SortedMap<String, Group> groups;
     private final DeadlineTimer alarm;
 
-    /** Removes groups that have ended from {@code groups}. */
-    OffsetsExpiry(GroupContext context, SortedMap<String, Group> groups) {
+    /** @param onChange gets each group that has lost offsets or has ended */
+    OffsetsExpiry(GroupContext context, SortedMap<String, Group> groups, Consumer<Group> onChange) {
+        this.context = context;
+        this.onChange = onChange;
         this.clock = context.clock().ofBroker();
         this.intervalNanos = TimeUnit.MILLISECONDS.toNanos(
                 context.config().expiry().checkInterval().toMillis());
@@ -65,7 +74,7 @@ final class OffsetsExpiry {
 
     /** Checks groups from {@code from} on. Returns the group to continue with; empty at the end. */
     private Optional<String> expire(String from) {
-        List<Group> ended = new ArrayList<>();
+        List<Group> changed = new ArrayList<>();
         try {
             int left = STEP;
             Iterator<Group> rest = groups.tailMap(from).values().iterator();
@@ -74,18 +83,50 @@ final class OffsetsExpiry {
                 if (left <= 0) {
                     return Optional.of(group.id());
                 }
-                left -= 1 + group.offsets().size();
-                boolean more = group.expire(STEP);
+                int before = group.offsets().size();
+                left -= 1 + before;
+                boolean more = expire(group);
+                if (!group.exists() || group.offsets().size() < before) {
+                    changed.add(group);
+                }
                 if (more) {
                     return Optional.of(group.id());
-                }
-                if (!group.exists()) {
-                    ended.add(group);
                 }
             }
             return Optional.empty();
         } finally {
-            ended.forEach(group -> groups.remove(group.id()));
+            changed.forEach(onChange);
         }
+    }
+
+    /** Removes expired commits of a group without members. With its last commit the group ends. Returns whether there may be more. */
+    private boolean expire(Group group) {
+        GroupOffsets offsets = group.offsets();
+        if (!group.mayExpire() || group.isEmptySinceUnknown()) {
+            return false;
+        }
+        if ((group.id().endsWith(Redrive.SUFFIX) || CopyGroup.isId(group.id())) && offsets.size() > 0) {
+            return false;
+        }
+        if (offsets.renewCopies(STEP) == STEP) {
+            return true;
+        }
+        if (context.config().live().isDeletionPaused()) {
+            return false;
+        }
+        long lastMs = context.clock().expiredUpToMs(Lifetime.COMMITTED_OFFSETS, context.offsetsRetentionMs());
+        if (group.journal().metadata().emptySinceMs() > lastMs) {
+            return false;
+        }
+        List<TopicPartition> expired = offsets.committedBy(lastMs, STEP);
+        if (expired.size() == offsets.size()) {
+            group.endWithOffsets("has ended: it is empty, and its last " + expired.size() + " offsets have expired");
+            return false;
+        }
+        if (!expired.isEmpty()) {
+            offsets.remove(expired, List.of());
+            group.journal().log().happened(expired.size() + " offsets have expired");
+        }
+        return expired.size() == STEP;
     }
 }

@@ -25,6 +25,12 @@ record Rebalance(
         List<Move> moves,
         Map<String, String> names,
         Map<String, Cause> departures) {
+    /** Rough sizes of the objects around a rebalance with its cause, a move, and a member's entry in a map. */
+    private static final int OWN_BYTES = 200;
+
+    private static final int MOVE_BYTES = 62;
+    private static final int MEMBER_BYTES = 60;
+
     Rebalance {
         moves = List.copyOf(moves);
         names = Map.copyOf(names);
@@ -33,6 +39,18 @@ record Rebalance(
 
     Rebalance(long timeMs, int epoch, Cause cause, List<Move> moves, Map<String, String> names) {
         this(timeMs, epoch, cause, moves, names, Map.of());
+    }
+
+    /** The estimated heap. */
+    long bytes() {
+        long bytes = OWN_BYTES + GroupMemory.textBytes(cause.detail()) + (long) MOVE_BYTES * moves.size();
+        for (Map.Entry<String, String> name : names.entrySet()) {
+            bytes += MEMBER_BYTES + GroupMemory.textBytes(name.getKey()) + GroupMemory.textBytes(name.getValue());
+        }
+        for (Cause departure : departures.values()) {
+            bytes += MEMBER_BYTES + GroupMemory.textBytes(departure.detail());
+        }
+        return bytes;
     }
 
     /** Why the former owner has lost this partition. */

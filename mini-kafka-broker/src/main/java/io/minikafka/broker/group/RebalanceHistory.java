@@ -15,17 +15,40 @@ final class RebalanceHistory {
     /** The largest number of partitions in all of them together. The latest rebalance is always kept. */
     static final int MAX_MOVES = 5_000;
 
-    private final Deque<Rebalance> latest = new ArrayDeque<>();
+    /** The size of this object with its collections. */
+    private static final int OWN_BYTES = 250;
+
+    private final Deque<Rebalance> latest = new ArrayDeque<>(2);
     private final Map<Cause.Kind, Long> counts = new EnumMap<>(Cause.Kind.class);
     private int moves;
+    private long bytes = OWN_BYTES;
 
     void add(Rebalance rebalance) {
         latest.addLast(rebalance);
         moves += rebalance.moves().size();
+        bytes += rebalance.bytes();
         counts.merge(rebalance.cause().kind(), 1L, Long::sum);
         while (latest.size() > MAX_CHANGES || (moves > MAX_MOVES && latest.size() > 1)) {
-            moves -= latest.removeFirst().moves().size();
+            removeOldest();
         }
+    }
+
+    private void removeOldest() {
+        Rebalance oldest = latest.removeFirst();
+        moves -= oldest.moves().size();
+        bytes -= oldest.bytes();
+    }
+
+    /** Keeps only the counts. */
+    void clear() {
+        while (!latest.isEmpty()) {
+            removeOldest();
+        }
+    }
+
+    /** The estimated heap. */
+    long bytes() {
+        return bytes;
     }
 
     /** Oldest first. */

@@ -8,6 +8,7 @@ import io.minikafka.common.api.OffsetFetch;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import java.util.Collection;
+import java.util.Optional;
 
 /** Protects the lists of settled dead letters in the commits of a group whose id ends with {@link Redrive#SUFFIX}. Pure. */
 public final class RedriveCommits {
@@ -64,5 +65,22 @@ public final class RedriveCommits {
         return RedrivePosition.parse(commit.offset(), commit.metadata())
                 .map(position -> commit.withMetadata(position.before(end).metadata()))
                 .orElse(commit);
+    }
+
+    /** The group of a redrive is always empty, so it looks like one that nobody needs. */
+    static void requireNoPosition(Group group) {
+        String id = group.id();
+        if (!id.endsWith(Redrive.SUFFIX)) {
+            return;
+        }
+        String queue = id.substring(0, id.length() - Redrive.SUFFIX.length());
+        Optional<String> topic = group.context().config().live().deadLetterTopic(queue);
+        if (group.offsets().partitions().stream().anyMatch(one -> topic.equals(Optional.of(one.topic())))) {
+            throw new BrokerException(
+                    ErrorCode.NON_EMPTY_GROUP,
+                    "group " + id + " has the position of the redrives of queue " + queue
+                            + ", without which the next one would repeat all dead letters in " + topic.orElseThrow()
+                            + "; it can be deleted after that queue, and its offsets can be reset");
+        }
     }
 }

@@ -17,7 +17,7 @@ import java.util.Map;
  * <p>Threads: one.
  */
 public final class Family {
-    /** The most meters of one metric. Beyond that, values are left out, so that many topics or groups cannot fill the heap. */
+    /** A scrape keeps so many values of one metric, the first that it sets, so that many topics or groups cannot fill the heap. */
     static final int MAX_METERS = 2_000;
 
     /** The type of the metric. */
@@ -41,6 +41,7 @@ public final class Family {
     private final List<String> labels;
     private final Map<List<String>, Row> rows = new HashMap<>();
     private long scrape;
+    private int kept; // by this scrape
     private int leftOut;
 
     /** @param unit the base unit, which is appended to the name; empty for plain numbers */
@@ -62,17 +63,25 @@ public final class Family {
     public void set(double value, String... labelValues) {
         List<String> key = List.of(labelValues);
         Row row = rows.get(key);
-        if (row == null) {
-            if (rows.size() >= MAX_METERS) {
+        if (row == null || row.scrape != scrape) {
+            if (kept == MAX_METERS) {
                 leftOut++;
                 return;
             }
+            kept++;
+        }
+        if (row == null) {
             row = new Row();
             row.meter = register(row, key);
             rows.put(key, row);
         }
         row.value = value;
         row.scrape = scrape;
+    }
+
+    /** Counts values that the caller has not even computed. */
+    public void leaveOut(int count) {
+        leftOut += count;
     }
 
     private Meter register(Row row, List<String> values) {
@@ -105,6 +114,7 @@ public final class Family {
             return gone;
         });
         scrape++;
+        kept = 0;
         int missing = leftOut;
         leftOut = 0;
         return missing;

@@ -1,12 +1,16 @@
 package io.minikafka.broker.metrics;
 
 import java.util.concurrent.CompletableFuture;
+import java.util.function.IntSupplier;
 
 /** The metrics of groups, which are as old as the latest sample. Threads: the one that scrapes. */
 public final class GroupMetrics implements MetricSet {
     private final Sampler sampler;
+    private final IntSupplier unobserved;
 
-    public GroupMetrics(Sampler sampler) {
+    /** @param unobserved the number of groups that are not in the sample */
+    public GroupMetrics(Sampler sampler, IntSupplier unobserved) {
+        this.unobserved = unobserved;
         this.sampler = sampler;
     }
 
@@ -16,7 +20,7 @@ public final class GroupMetrics implements MetricSet {
                 "minikafka.groups",
                 "",
                 "Consumer groups",
-                () -> sampler.groups().size());
+                () -> sampler.groups().size() + unobserved.getAsInt());
         Family members = meters.gauge("minikafka.group.members", "", "Members of the group", "group");
         Family rebalances =
                 meters.counter("minikafka.group.rebalances", "", "Rebalances of the group, by cause", "group", "cause");
@@ -38,6 +42,7 @@ public final class GroupMetrics implements MetricSet {
                 "1 for the group's current verdict, such as keeping_up or stalled",
                 "group",
                 "verdict");
+        meters.onScrape(() -> members.leaveOut(unobserved.getAsInt()));
         meters.onScrape(() -> sampler.groups().forEach(group -> {
             String id = group.groupId();
             members.set(group.members(), id);

@@ -33,6 +33,7 @@ import java.util.concurrent.CompletableFuture;
 /** A client of the classic group protocol that a test leads by the hand. */
 final class ClassicTestMember {
     private final GroupHarness harness;
+    String groupId = GroupHarness.GROUP;
     TestConnection connection = new TestConnection();
     String id = "";
     Optional<String> instanceId = Optional.empty();
@@ -73,7 +74,7 @@ final class ClassicTestMember {
         ClassicMember member =
                 new ClassicMember(identity, sessionTimeoutMs, rebalanceTimeoutMs, protocols, Bytes.EMPTY);
         joining = harness.coordinator.joinGroup(
-                new JoinGroup(GroupHarness.GROUP, member, protocolType, support, reason), connection);
+                new JoinGroup(groupId, member, protocolType, support, reason), connection);
     }
 
     /** The answer to its JoinGroup request, which has to be there. */
@@ -142,7 +143,7 @@ final class ClassicTestMember {
 
     Optional<ErrorCode> leave() {
         return harness.coordinator
-                .leaveGroup(Access.BROKER, GroupHarness.GROUP, List.of(new LeavingMember(id, instanceId, "closed")))
+                .leaveGroup(Access.BROKER, groupId, List.of(new LeavingMember(id, instanceId, "closed")))
                 .join()
                 .get(0)
                 .error();
@@ -150,7 +151,7 @@ final class ClassicTestMember {
 
     Optional<ErrorCode> commit(long offset, TopicPartition partition) {
         return harness.commit(new OffsetCommit.Request(
-                        GroupHarness.GROUP,
+                        groupId,
                         id,
                         generation,
                         instanceId,
@@ -159,7 +160,7 @@ final class ClassicTestMember {
     }
 
     MemberGeneration sender() {
-        return new MemberGeneration(GroupHarness.GROUP, id, instanceId, generation);
+        return new MemberGeneration(groupId, id, instanceId, generation);
     }
 
     private static <T> CompletableFuture<T> finished(CompletableFuture<T> future) {

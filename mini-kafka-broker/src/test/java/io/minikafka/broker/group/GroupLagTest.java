@@ -7,10 +7,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.minikafka.broker.security.Access;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.api.DescribeGroups;
+import io.minikafka.common.api.OffsetCommit;
 import io.minikafka.common.api.PartitionLag;
 import io.minikafka.common.error.BrokerException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
@@ -86,5 +88,22 @@ final class GroupLagTest {
                         .get("orders")
                         .records())
                 .isEqualTo(1);
+    }
+
+    @Test
+    void groupsWithMembersAndThenThoseWithRecentCommitsAreObservedFirst() {
+        List<OffsetCommit.Partition> offsets = List.of(new OffsetCommit.Partition(order(0), Optional.empty(), 1, ""));
+        for (int i = 0; i < 2_500; i++) {
+            harness.commit(new OffsetCommit.Request("abandoned-" + i, "", -1, offsets));
+        }
+        harness.joined("a");
+        harness.clock.advanceMs(1);
+        harness.commit(new OffsetCommit.Request("payments", "", -1, offsets));
+
+        assertThat(lag.observe().join())
+                .hasSize(1 + GroupLag.MAX_OBSERVED_IDLE)
+                .extracting(GroupObservation::groupId)
+                .startsWith(GroupHarness.GROUP, "payments");
+        assertThat(lag.unobserved()).isEqualTo(501);
     }
 }

@@ -106,9 +106,11 @@ final class GroupMemoryTest {
         }
         assertThat(flood).startsWith(Optional.empty()).endsWith(Optional.of(ErrorCode.INVALID_COMMIT_OFFSET_SIZE));
 
-        harness.joined("a");
+        Access ofMember = new Access("User:ann", harness.joined("a").connection.host, Authorizer.OFF);
 
-        assertThat(harness.commit("a", 1, 42, order(0))).containsExactly(Optional.empty());
+        OffsetCommit.Request commit = new OffsetCommit.Request(GroupHarness.GROUP, "a", 1, List.of(element));
+        assertThat(harness.coordinator.commit(ofMember, commit).join().firstError())
+                .isEmpty();
         assertThat(harness.commit(new OffsetCommit.Request("made-up-0", "", -1, List.of(element))))
                 .as("a commit that takes no more memory")
                 .containsExactly(Optional.empty());

@@ -21,7 +21,7 @@ final class GroupShardTest {
     private static final int PARTITION = CoordinatorRuntime.partitionOf(GROUP, MemoryTopic.PARTITIONS);
 
     private final GroupHarness harness = new GroupHarness();
-    private final GroupMemory memory = new GroupMemory(10_000); // for a few times what the group takes
+    private final GroupMemory memory = new GroupMemory(20_000); // for a few times what the group takes
     private GroupTopics topics = harness.topics();
     private final CoordinatorRuntime<GroupShard> runtime =
             new CoordinatorRuntime<>("group coordinator", harness.store, this::shard, ImmediateEventExecutor.INSTANCE);

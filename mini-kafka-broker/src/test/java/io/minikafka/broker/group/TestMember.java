@@ -13,6 +13,7 @@ import java.util.TreeSet;
 final class TestMember {
     private final GroupHarness harness;
     String id;
+    String groupId = GroupHarness.GROUP;
     TestConnection connection = new TestConnection();
     Optional<String> instanceId = Optional.empty();
     List<String> topics = List.of("orders");
@@ -62,7 +63,7 @@ final class TestMember {
 
     ConsumerGroupHeartbeat.Request request(int underEpoch, Collection<TopicPartition> saying) {
         return new ConsumerGroupHeartbeat.Request(
-                GroupHarness.GROUP,
+                groupId,
                 id,
                 underEpoch,
                 instanceId,

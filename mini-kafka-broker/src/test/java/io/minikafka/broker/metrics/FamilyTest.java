@@ -36,4 +36,23 @@ final class FamilyTest {
         assertThat(family.endScrape()).isZero();
         assertThat(registry.getMeters()).hasSize(1);
     }
+
+    @Test
+    void theFirstValuesOfAScrapeDisplaceThoseOfEarlierOnes() {
+        for (int scrape = 0; scrape < 2; scrape++) {
+            family.set(1, "first-" + scrape);
+            for (int i = 0; i < Family.MAX_METERS; i++) {
+                family.set(i, "t-" + i);
+            }
+            family.leaveOut(5);
+
+            assertThat(family.endScrape()).isEqualTo(6);
+            assertThat(registry.get("size")
+                            .tag("topic", "first-" + scrape)
+                            .gauge()
+                            .value())
+                    .isEqualTo(1);
+            assertThat(registry.getMeters()).hasSize(Family.MAX_METERS);
+        }
+    }
 }

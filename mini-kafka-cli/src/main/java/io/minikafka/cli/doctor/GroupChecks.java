@@ -8,6 +8,7 @@ import io.minikafka.cli.terminal.Amount;
 import io.minikafka.common.api.DescribeGroups;
 import io.minikafka.common.api.ListGroups;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -25,6 +26,7 @@ final class GroupChecks {
     static List<Finding> findings(Session session, CommonOptions common) {
         List<String> ids = session.call(new ListGroups.Request()).groups.stream()
                 .filter(group -> !group.type.equals("share"))
+                .sorted(Comparator.comparing(group -> group.state.equals("empty"))) // only the first problems are shown
                 .map(group -> group.groupId)
                 .toList();
         List<Finding> findings = new ArrayList<>();

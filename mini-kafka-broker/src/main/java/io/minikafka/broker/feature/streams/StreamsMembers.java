@@ -343,6 +343,11 @@ public final class StreamsMembers implements MembersOfKind {
     }
 
     @Override
+    public long bytes() {
+        return reconciler.bytes();
+    }
+
+    @Override
     public int size() {
         return reconciler.size();
     }

@@ -68,6 +68,7 @@ final class QueueMetrics {
         queues.set(all.size());
         for (DescribeQueues.Group queue : all) {
             if (queue.error.isPresent()) {
+                workers.leaveOut(1);
                 continue; // deleted meanwhile, or beyond what one description holds
             }
             workers.set(queue.members.size(), queue.groupId);

@@ -19,7 +19,7 @@ import java.util.TreeMap;
  * <p>Threads: the coordinator's owner.
  */
 public final class StoredQueue {
-    private static final int HEAD_BYTES = 400;
+    private static final int HEAD_BYTES = 330;
 
     private final NavigableMap<Integer, Page> pages = new TreeMap<>();
     private Head head = new Head(Position.NOT_BEGUN, -1, Head.NO_OWNER, 0);

@@ -41,8 +41,8 @@ import java.util.stream.Collectors;
  * and begins at its first record.
  */
 final class GroupQueues implements StartOffsets {
-    /** Share groups never expire, so even a group without state counts against the memory limit. */
-    private static final int GROUP_BYTES = 2_000;
+    /** What a share group without members and state takes more than an idle consumer group. */
+    private static final int GROUP_BYTES = 700;
 
     private final String groupId;
     private final GroupContext context;
@@ -64,15 +64,15 @@ final class GroupQueues implements StartOffsets {
         context.config().live().requireShareGroups();
         GroupQueues created = new GroupQueues(group, new HashMap<>());
         created.memory.usedBy(host);
-        created.memory.checkWithoutMembers(created.ownBytes(), ErrorCode.GROUP_MAX_SIZE_REACHED);
+        created.memory.checkWithoutMembers(GROUP_BYTES, ErrorCode.GROUP_MAX_SIZE_REACHED);
         context.write(List.of(QueueRecords.group(group.id(), context.clock().epochMillis())));
-        created.memory.set(created.ownBytes());
+        created.memory.set(GROUP_BYTES);
         return created;
     }
 
     static GroupQueues loaded(GroupParts group, QueueRecords.Replay from) {
         GroupQueues loaded = new GroupQueues(group, from.queues);
-        loaded.memory.set(loaded.ownBytes() + bytesOf(from.queues.values()));
+        loaded.memory.set(GROUP_BYTES + bytesOf(from.queues.values()));
         return loaded;
     }
 
@@ -89,10 +89,6 @@ final class GroupQueues implements StartOffsets {
     /** As {@link #position(TopicIdPartition)}, for a group of any type. */
     static Position positionOf(Group group, TopicIdPartition id) {
         return of(group).map(queues -> queues.position(id)).orElse(Position.NOT_BEGUN);
-    }
-
-    private long ownBytes() {
-        return GROUP_BYTES + 2L * groupId.length();
     }
 
     private static long bytesOf(Collection<GroupQueue> some) {

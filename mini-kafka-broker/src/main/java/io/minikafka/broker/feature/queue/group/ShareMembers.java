@@ -85,7 +85,7 @@ final class ShareMembers implements MembersOfKind {
         this.topics = group.topics();
         this.log = group.log();
         this.queues = queues;
-        this.memory = context.memory().account(groupId);
+        this.memory = context.memory().accountOfMembers(groupId);
         this.timer = new DeadlineTimer(context.clock());
     }
 
@@ -184,7 +184,7 @@ final class ShareMembers implements MembersOfKind {
                 + member.bytes()
                 - (before == null ? 0 : before.bytes());
         memory.usedBy(heartbeat.member().host());
-        memory.check(bytes, ErrorCode.GROUP_MAX_SIZE_REACHED);
+        memory.checkMembers(bytes, true);
 
         memory.set(bytes);
         subscriptions = next;

@@ -26,7 +26,7 @@ final class QueueMetricsTest {
     private final Sampler sampler =
             new Sampler(() -> completedFuture(List.of()), List::of, clock.clients(), ImmediateEventExecutor.INSTANCE);
     private final BrokerMetrics metrics = new BrokerMetrics(ImmediateEventExecutor.INSTANCE)
-            .with(new GroupMetrics(sampler.with(samples)))
+            .with(new GroupMetrics(sampler.with(samples), () -> 0))
             .with(samples);
 
     @AfterEach

@@ -455,7 +455,7 @@ final class QueueStoreTest {
     @Test
     void aGroupAboveItsMemoryHasItsWritesStoredAndItsLeadersTold() {
         harness = new GroupHarness(new GroupConfig(
-                1_000, 60_000, 45_000, 3_000, 0, new GroupConfig.Limits(10, 16, 20_000), GroupHarness.EXPIRY));
+                1_000, 60_000, 45_000, 3_000, 0, new GroupConfig.Limits(10, 16, 13_600), GroupHarness.EXPIRY));
         String owner = load(0).head().owner();
         Page large = new Page(0, List.of(), List.of(new DeadRun(1, 1, 1, "x".repeat(1_000))));
 

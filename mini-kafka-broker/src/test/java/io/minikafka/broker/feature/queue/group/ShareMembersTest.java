@@ -240,7 +240,7 @@ final class ShareMembersTest {
         assertFails(ErrorCode.GROUP_MAX_SIZE_REACHED, () -> beat("a", 0, many));
 
         assertFails(ErrorCode.GROUP_MAX_SIZE_REACHED, () -> {
-            for (int i = 0; i < 50; i++) {
+            for (int i = 0; i < 100; i++) {
                 beatIn("group" + i, "a", 0, "orders");
                 beatIn("group" + i, "a", -1);
             }

@@ -1,0 +1,52 @@
+package io.minikafka.broker.overload;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.minikafka.broker.group.ChargedGroups;
+import java.lang.management.ManagementFactory;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Named;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Compares what budgets charge with the live heap. Each kind of thing that clients or time can add has an element in {@link #kinds}. */
+@Tag("slow")
+final class HeapChargesTest {
+    private static final double FACTOR = 1.5;
+
+    /** The serial collector leaves some dead objects in place, except in every fourth full collection. */
+    private static final int COLLECTIONS = 4;
+
+    static Stream<Named<Supplier<Charged>>> kinds() {
+        return ChargedGroups.kinds();
+    }
+
+    @ParameterizedTest
+    @MethodSource("kinds")
+    void theChargeAgreesWithTheHeap(Supplier<Charged> kind) {
+        Charged things = kind.get();
+        long charge = things.bytes().getAsLong();
+        long withThings = liveBytes();
+
+        things.release().run();
+
+        long heap = withThings - liveBytes();
+        String sizes = "each takes " + heap / things.count() + " bytes, and is charged " + charge / things.count();
+        System.out.println(sizes);
+        assertThat((double) charge / heap).as(sizes).isBetween(1 / FACTOR, FACTOR);
+        assertThat(things.bytes().getAsLong()).as("the charge afterwards").isZero();
+    }
+
+    private static long liveBytes() {
+        long least = Long.MAX_VALUE;
+        for (int i = 0; i < COLLECTIONS; i++) {
+            ManagementFactory.getMemoryMXBean().gc();
+            least = Math.min(
+                    least,
+                    ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed());
+        }
+        return least;
+    }
+}
