@@ -59,6 +59,18 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: The broker has reached a connection limit.
+      - alert: MiniKafkaBudgetNearlyFull
+        expr: minikafka_budget_used_ratio >= 0.8
+        for: 10m
+        labels: { severity: warning }
+        annotations:
+          summary: The budget {{ $labels.budget }} is at least 80 % used. Delete what nobody needs, or raise the heap. The broker's log has details.
+      - alert: MiniKafkaMetricsLeftOut
+        expr: minikafka_metrics_left_out > 0
+        for: 15m
+        labels: { severity: warning }
+        annotations:
+          summary: Some topics or groups have no metrics, so their alerts cannot fire. Delete those that nobody needs.
       - alert: MiniKafkaCertificateExpiring
         expr: minikafka_certificate_remaining_seconds < 14 * 24 * 3600
         labels: { severity: warning }

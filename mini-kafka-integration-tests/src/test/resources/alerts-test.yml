@@ -13,6 +13,8 @@ tests:
       - { series: 'minikafka_log_repairs_total{job="mini-kafka"}', values: 7+0x20 8+0x40 }
       - { series: 'minikafka_cleaner_uncleanable_partitions{job="mini-kafka"}', values: 0+0x20 1+0x40 }
       - { series: 'minikafka_connections_refused_total{job="mini-kafka"}', values: 7+0x20 8+1x40 }
+      - { series: 'minikafka_budget_used_ratio{job="mini-kafka"}', values: 0.79+0x20 0.8+0x40 }
+      - { series: 'minikafka_metrics_left_out{job="mini-kafka"}', values: 0+0x20 1+0x40 }
       - { series: 'minikafka_certificate_remaining_seconds{job="mini-kafka"}', values: 1209600+0x20 1209599+0x40 }
       - { series: 'minikafka_group_lag_seconds{job="mini-kafka"}', values: 300+0x20 301+0x40 }
       - { series: 'minikafka_group_verdict{job="mini-kafka",group="a",verdict="idle"}', values: 1+0x60 }
@@ -56,6 +58,8 @@ tests:
           - { labels: '{alertname="MiniKafkaLogRepaired"}', value: 1 }
           - { labels: '{alertname="MiniKafkaCompactionFailing"}', value: 1 }
           - { labels: '{alertname="MiniKafkaConnectionsRefused"}', value: 1 }
+          - { labels: '{alertname="MiniKafkaBudgetNearlyFull"}', value: 1 }
+          - { labels: '{alertname="MiniKafkaMetricsLeftOut"}', value: 1 }
           - { labels: '{alertname="MiniKafkaCertificateExpiring"}', value: 1 }
           - { labels: '{alertname="MiniKafkaGroupLagging"}', value: 1 }
           - { labels: '{alertname="MiniKafkaGroupNotKeepingUp"}', value: 1 }

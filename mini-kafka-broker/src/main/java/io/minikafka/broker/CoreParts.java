@@ -10,6 +10,7 @@ import io.minikafka.broker.health.PeriodicTasks;
 import io.minikafka.broker.metadata.MetadataStore;
 import io.minikafka.broker.metrics.BrokerMetrics;
 import io.minikafka.broker.metrics.Sampler;
+import io.minikafka.broker.overload.BudgetWatch;
 import io.minikafka.broker.records.BatchWriter;
 import io.minikafka.broker.records.RecordHandlers;
 import io.minikafka.broker.request.Dispatcher;
@@ -137,6 +138,16 @@ final class CoreParts implements FeatureContext {
     @Override
     public Dispatcher dispatcher() {
         return context.dispatcher;
+    }
+
+    @Override
+    public BudgetWatch budgets() {
+        return context.features.budgets;
+    }
+
+    @Override
+    public EventExecutor viewThread() {
+        return context.view;
     }
 
     @Override

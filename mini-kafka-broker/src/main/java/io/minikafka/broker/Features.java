@@ -13,6 +13,7 @@ import io.minikafka.broker.group.GroupKind;
 import io.minikafka.broker.http.HttpApi;
 import io.minikafka.broker.http.Route;
 import io.minikafka.broker.kafka.KafkaHandlers;
+import io.minikafka.broker.overload.BudgetWatch;
 import io.minikafka.broker.rpc.JsonRpc;
 import java.util.List;
 
@@ -23,13 +24,20 @@ import java.util.List;
  */
 public final class Features {
 
+    final BudgetWatch budgets = new BudgetWatch();
     final SchemaFeature schemas = new SchemaFeature();
     final QueueFeature queues = new QueueFeature();
     final BucketFeature bucket = new BucketFeature();
 
     /** They start in this order, and stop in the opposite order. */
     private final List<Feature> all = List.of(
-            bucket, schemas, queues, new StreamsFeature(), new MirrorFeature(schemas.leader()), new RestProxyFeature());
+            bucket,
+            schemas,
+            queues,
+            new StreamsFeature(),
+            new MirrorFeature(schemas.leader()),
+            new RestProxyFeature(),
+            new BudgetStart(budgets));
 
     void start(FeatureContext broker) {
         for (Feature feature : all) {

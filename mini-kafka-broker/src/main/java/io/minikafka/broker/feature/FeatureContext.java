@@ -9,6 +9,7 @@ import io.minikafka.broker.health.PeriodicTasks;
 import io.minikafka.broker.metadata.MetadataStore;
 import io.minikafka.broker.metrics.BrokerMetrics;
 import io.minikafka.broker.metrics.Sampler;
+import io.minikafka.broker.overload.BudgetWatch;
 import io.minikafka.broker.records.BatchWriter;
 import io.minikafka.broker.records.RecordHandlers;
 import io.minikafka.broker.request.Dispatcher;
@@ -64,7 +65,12 @@ public interface FeatureContext {
 
     BrokerMetrics metrics();
 
+    BudgetWatch budgets();
+
     Sampler sampler();
+
+    /** Serves the metrics. It is for short tasks that only read memory. */
+    EventExecutor viewThread();
 
     PeriodicTasks periodic();
 

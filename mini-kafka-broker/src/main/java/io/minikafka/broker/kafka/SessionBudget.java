@@ -29,4 +29,8 @@ public final class SessionBudget {
     public boolean resized(int before, int now) {
         return partitions.add(now - before) <= partitions.limit() || now <= before;
     }
+
+    public Budget partitions() {
+        return partitions;
+    }
 }

@@ -9,7 +9,7 @@ package io.minikafka.broker.overload;
  * or more shares at once can exhaust the heap. A new share must come out of the others; {@code HeapBudgetsTest} checks that.
  */
 public enum HeapBudgets {
-    /** Members and offsets of all groups, unless {@code group.memory.max.bytes} is set. */
+    /** All that groups keep, unless {@code group.memory.max.bytes} is set. */
     GROUPS(4, Scope.BROKER),
 
     /** Requests that wait for records, for other members of a group or for the disk. */
@@ -74,6 +74,11 @@ public enum HeapBudgets {
     }
 
     public long bytes() {
-        return Runtime.getRuntime().maxMemory() / divisor;
+        return heapBytes() / divisor;
+    }
+
+    /** The whole heap. It is for messages and for the end of a process without memory; a limit must be one of the shares. */
+    public static long heapBytes() {
+        return Runtime.getRuntime().maxMemory();
     }
 }

@@ -156,6 +156,15 @@ public final class OpenFiles {
         segments.decrementAndGet();
     }
 
+    public int segmentCount() {
+        return segments.get();
+    }
+
+    /** The number of segments that fit their share of the heap. */
+    public long manySegments() {
+        return manySegments;
+    }
+
     /** Whether there are so many segments that small ones should not end. */
     public boolean needLargerSegments() {
         return segments.get() > manySegments;

@@ -1,0 +1,70 @@
+package io.minikafka.broker;
+
+import io.minikafka.broker.feature.Feature;
+import io.minikafka.broker.feature.FeatureContext;
+import io.minikafka.broker.group.GroupMemory;
+import io.minikafka.broker.kafka.KafkaHandlers;
+import io.minikafka.broker.metadata.GroupConfigs;
+import io.minikafka.broker.metrics.BudgetMetrics;
+import io.minikafka.broker.overload.Budget;
+import io.minikafka.broker.overload.BudgetWatch;
+import io.minikafka.broker.overload.BudgetWatch.Size;
+import io.minikafka.broker.overload.BudgetWatch.Watched;
+import io.minikafka.broker.overload.HeapBudgets;
+import io.minikafka.broker.storage.OpenFiles;
+import java.time.Duration;
+
+/** Watches the budgets of the broker's core. Features add their own. Threads: as for a {@link Feature}. */
+record BudgetStart(BudgetWatch budgets) implements Feature {
+    private static final Duration INTERVAL = Duration.ofSeconds(5);
+
+    @Override
+    public void start(FeatureContext broker) {
+        GroupMemory groups = broker.groups().memory();
+        boolean isOfHeap = groups.limitBytes() == HeapBudgets.GROUPS.bytes();
+        budgets.add(new Watched(
+                "groups",
+                "bytes",
+                groups::keptBytes,
+                groups.refusalBytes(),
+                isOfHeap ? Size.OF_HEAP : Size.FIXED,
+                "delete unused groups with mini-kafka groups delete, lower offsets.retention.minutes"
+                        + (isOfHeap ? "" : ", or raise group.memory.max.bytes")));
+        budgets.add(new Watched(
+                "group_configs",
+                "groups with configs",
+                () -> broker.metadata().image().groupConfigs().byGroup().size(),
+                GroupConfigs.MAX_GROUPS,
+                Size.FIXED,
+                "remove the configs of deleted groups with mini-kafka groups prune-configs"));
+        OpenFiles files = broker.folder().files().openFiles();
+        budgets.add(new Watched(
+                "segments",
+                "segments",
+                files::segmentCount,
+                files.manySegments(),
+                Size.OF_HEAP,
+                "raise segment.bytes and segment.ms of topics with many segments, shorten their retention"));
+        budgets.add(new Watched(
+                "partitions",
+                "partitions",
+                () -> broker.registry().partitions().size(),
+                files.maxPartitions(),
+                Size.OF_HEAP,
+                "delete unused topics"));
+        broker.metrics().with(new BudgetMetrics(budgets));
+        broker.periodic().schedule("check of the budgets", budgets::look, broker.viewThread(), INTERVAL, INTERVAL);
+    }
+
+    @Override
+    public void addKafkaApis(KafkaHandlers kafka) {
+        Budget sessions = kafka.sessionBudget().partitions();
+        budgets.add(new Watched(
+                "fetch_sessions",
+                "partitions in sessions",
+                sessions::used,
+                sessions.limit(),
+                Size.OF_HEAP,
+                "stop unused consumers"));
+    }
+}
