@@ -108,18 +108,20 @@ public final class ClientTls {
     public static final List<Key<?>> INLINE_KEYS =
             List.of(SECURITY_PROTOCOL, TRUSTED, KEY, CHAIN, KEY_PASSWORD, IDENTIFICATION);
 
-    private final Supplier<ClientContext> contexts;
+    private final Supplier<ClientContext> current; // looks for renewed files
+    private final Supplier<ClientContext> last;
     private final String identification;
 
-    private ClientTls(Supplier<ClientContext> contexts, String identification) {
-        this.contexts = contexts;
+    private ClientTls(Supplier<ClientContext> current, Supplier<ClientContext> last, String identification) {
+        this.current = current;
+        this.last = last;
         this.identification = identification;
     }
 
     /** For connections whose {@code context} alone decides whom to trust, whatever his host is called. No refusal is final. */
     public static ClientTls of(SslContext context) {
         ClientContext fixed = ClientContext.amongBrokers(context);
-        return new ClientTls(() -> fixed, "");
+        return new ClientTls(() -> fixed, () -> fixed, "");
     }
 
     /**
@@ -136,7 +138,8 @@ public final class ClientTls {
             return Optional.empty();
         }
         try {
-            return Optional.of(new ClientTls(RenewedContext.of(settings)::current, settings.get(IDENTIFICATION)));
+            RenewedContext renewed = RenewedContext.of(settings);
+            return Optional.of(new ClientTls(renewed::current, renewed::last, settings.get(IDENTIFICATION)));
         } catch (IOException | GeneralSecurityException e) {
             throw new ConfigException("TLS cannot be used: " + e.getMessage(), e);
         }
@@ -155,7 +158,7 @@ public final class ClientTls {
         }
         try {
             ClientContext fixed = ClientContext.ofInline(settings);
-            return Optional.of(new ClientTls(() -> fixed, settings.get(IDENTIFICATION)));
+            return Optional.of(new ClientTls(() -> fixed, () -> fixed, settings.get(IDENTIFICATION)));
         } catch (IOException | GeneralSecurityException e) {
             throw new ConfigException("TLS cannot be used: " + e.getMessage(), e);
         }
@@ -176,10 +179,10 @@ public final class ClientTls {
         return settings.get(SECURITY_PROTOCOL).startsWith(SASL);
     }
 
-    /** The first handler of a connection to {@code broker}. It reads the files to see whether they were renewed. */
+    /** The first handler of a connection to {@code broker}. It looks for renewed files. */
     public SslHandler handler(Channel channel, InetSocketAddress broker, Duration handshakeTimeout) {
         SslHandler handler = TlsRecords.fill(
-                contexts.get().netty.newHandler(channel.alloc(), broker.getHostString(), broker.getPort()));
+                current.get().netty.newHandler(channel.alloc(), broker.getHostString(), broker.getPort()));
         handler.setHandshakeTimeoutMillis(handshakeTimeout.toMillis());
         SSLParameters parameters = handler.engine().getSSLParameters();
         parameters.setEndpointIdentificationAlgorithm(identification);
@@ -192,7 +195,7 @@ public final class ClientTls {
      * TLS 1.3, the broker's refusal comes after the handshake.
      */
     public Optional<BrokerException> refusal(InetSocketAddress broker, Throwable failure) {
-        if (!TlsRefusal.isOne(failure) || contexts.get().isAmongBrokers) {
+        if (!TlsRefusal.isOne(failure) || last.get().isAmongBrokers) {
             return Optional.empty();
         }
         String reason = refusedBecause(failure)
@@ -206,7 +209,7 @@ public final class ClientTls {
 
     /** Why the server has refused this client: its alert in parentheses, and the cause. Empty if it has not. */
     public Optional<String> refusedBecause(Throwable failure) {
-        return TlsRefusal.alert(failure).map(alert -> TlsRefusal.explain(alert, contexts.get().keys));
+        return TlsRefusal.alert(failure).map(alert -> TlsRefusal.explain(alert, last.get().keys));
     }
 
     /** For connections of Java's own, such as those with HTTPS, through {@link RestrictedSockets}. Empty without TLS. */

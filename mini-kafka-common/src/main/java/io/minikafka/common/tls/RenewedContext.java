@@ -6,9 +6,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.time.Instant;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import javax.net.ssl.TrustManagerFactory;
 import org.slf4j.Logger;
@@ -27,14 +25,10 @@ final class RenewedContext {
     private final TlsAlgorithms algorithms;
     private final ClientStores stores;
     private final Object lock = new Object(); // guards the fields below
-    private final Map<String, List<String>> digests = new HashMap<>(); // of the files in use, by setting
-    private final Map<String, String> loggedFailures = new HashMap<>();
+    private Optional<WatchedFile> truststore;
+    private Optional<WatchedFile> keystore;
     private TrustManagerFactory trust;
-    private ClientContext context;
-
-    private interface Change {
-        void apply() throws IOException, GeneralSecurityException;
-    }
+    private volatile ClientContext context; // may be read without the lock
 
     private RenewedContext(Settings settings) {
         this.settings = settings;
@@ -46,9 +40,8 @@ final class RenewedContext {
     static RenewedContext of(Settings settings) throws IOException, GeneralSecurityException {
         RenewedContext made = new RenewedContext(settings);
         synchronized (made.lock) {
-            for (Key<String> file : List.of(ClientTls.TRUSTSTORE, ClientTls.KEYSTORE)) {
-                made.digests.put(file.name(), made.digestsOf(file));
-            }
+            made.truststore = made.watch(ClientTls.TRUSTSTORE);
+            made.keystore = made.watch(ClientTls.KEYSTORE);
             TrustManagerFactory trust = made.stores.trustManagers();
             made.use(made.stores.keys(), trust);
             problem(made.context.keys)
@@ -58,30 +51,18 @@ final class RenewedContext {
         return made;
     }
 
+    /** Looks for renewed files. */
     ClientContext current() {
         synchronized (lock) {
-            renew(ClientTls.TRUSTSTORE, () -> use(context.keys, stores.trustManagers()));
-            renew(ClientTls.KEYSTORE, () -> use(notWorse(stores.keys()), trust));
+            truststore.ifPresent(file -> file.renew(() -> use(context.keys, stores.trustManagers())));
+            keystore.ifPresent(file -> file.renew(() -> use(notWorse(stores.keys()), trust)));
             return context;
         }
     }
 
-    /** Tries again at each call: a certificate may become valid, or a file complete. */
-    private void renew(Key<String> file, Change change) {
-        try {
-            List<String> found = digestsOf(file);
-            if (!found.equals(digests.get(file.name()))) {
-                change.apply();
-                digests.put(file.name(), found);
-                LOG.info("New connections use the new {}", settings.get(file));
-            }
-            loggedFailures.remove(file.name());
-        } catch (IOException | GeneralSecurityException | IllegalArgumentException e) {
-            String failure = String.valueOf(e.getMessage());
-            if (!failure.equals(loggedFailures.put(file.name(), failure))) {
-                LOG.warn("{}. New connections still use what {} had before", failure, file.name());
-            }
-        }
+    /** That of the latest connection. */
+    ClientContext last() {
+        return context;
     }
 
     private List<OwnKey> notWorse(List<OwnKey> next) throws IOException {
@@ -101,8 +82,8 @@ final class RenewedContext {
         trust = trusted;
     }
 
-    private List<String> digestsOf(Key<String> file) throws IOException, GeneralSecurityException {
+    private Optional<WatchedFile> watch(Key<String> file) throws IOException, GeneralSecurityException {
         String name = settings.get(file);
-        return name.isEmpty() ? List.of() : FileDigests.of(List.of(Path.of(name)));
+        return name.isEmpty() ? Optional.empty() : Optional.of(WatchedFile.of(Path.of(name), System::nanoTime));
     }
 }
