@@ -4,6 +4,7 @@ import io.minikafka.broker.overload.ClientKey;
 import io.minikafka.broker.security.Audit;
 import io.minikafka.broker.security.CertificateLogins;
 import io.minikafka.common.tls.CertificateUse;
+import io.minikafka.common.tls.Chains;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
@@ -119,16 +120,16 @@ final class ClientCertificates {
         }
     }
 
-    private static String reason(X509Certificate[] chain, CertificateException failure) {
-        boolean hasNoPath = failure.getCause() instanceof CertPathBuilderException;
+    /** A client may send certificates that have nothing to do with its own. */
+    private static String reason(X509Certificate[] sent, CertificateException failure) {
+        Instant now = Instant.now();
+        List<X509Certificate> chain = Chains.of(sent[0], List.of(sent), now);
+        String issuer = chain.get(chain.size() - 1).getIssuerX500Principal().getName();
         return CertificateUse.CLIENT
-                .problem(List.of(chain), Instant.now())
+                .problem(chain, now)
                 .orElse(
-                        hasNoPath
-                                ? "the issuer \""
-                                        + chain[chain.length - 1]
-                                                .getIssuerX500Principal()
-                                                .getName()
+                        failure.getCause() instanceof CertPathBuilderException
+                                ? "the issuer \"" + issuer
                                         + "\" is not in the truststore, or the client has not sent an intermediate certificate"
                                 : String.valueOf(failure.getMessage()));
     }

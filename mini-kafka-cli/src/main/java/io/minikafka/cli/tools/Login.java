@@ -18,6 +18,7 @@ import io.minikafka.common.acl.UserNames;
 import io.minikafka.common.error.ErrorCode;
 import io.minikafka.common.text.UserText;
 import io.minikafka.common.tls.Chains;
+import io.minikafka.common.tls.TlsRefusal;
 import io.minikafka.common.tls.TrustStore;
 import java.io.Console;
 import java.io.IOException;
@@ -219,7 +220,9 @@ public final class Login implements Callable<Integer> {
                 advice += "; --data-dir gives the first password of admin, which a listener's JAAS line or a later"
                         + " change overrides: leave out --data-dir to type the password";
             }
-            if (caFile != null && Failures.isAboutTls(refusal)) {
+            if (TlsRefusal.isByServer(refusal)) {
+                advice = "; login saves no client certificate, but mini-kafka context add --command-config FILE does";
+            } else if (caFile != null && Failures.isAboutTls(refusal)) {
                 advice = "; check that --ca-file has the authority of this broker";
             }
             throw new CliException(refusal.exitCode(), refusal.getMessage(), "nothing was saved" + advice, refusal);

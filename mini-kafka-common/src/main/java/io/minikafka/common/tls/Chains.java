@@ -17,7 +17,7 @@ public final class Chains {
     private Chains() {}
 
     /** Begins with {@code own}. Each further certificate has signed the one before it. */
-    static List<X509Certificate> of(X509Certificate own, List<X509Certificate> all, Instant now) {
+    public static List<X509Certificate> of(X509Certificate own, List<X509Certificate> all, Instant now) {
         List<X509Certificate> chain = new ArrayList<>(List.of(own));
         Optional<X509Certificate> next = next(chain, all, now);
         while (next.isPresent() && chain.size() < MAX_LENGTH) {

@@ -1,7 +1,6 @@
 package io.minikafka.common.tls;
 
 import java.security.cert.CertificateException;
-import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
@@ -32,6 +31,9 @@ public final class TlsRefusal {
             "unknown_ca",
             "access_denied",
             "decrypt_error");
+
+    /** What Java and BoringSSL answer if the client shows no certificate. */
+    private static final Set<String> NONE_SHOWN = Set.of("bad_certificate", "certificate_required");
 
     /** Others, such as internal_error and bad_record_mac, may not happen again. */
     private static final Set<String> ABOUT_OFFER =
@@ -67,7 +69,7 @@ public final class TlsRefusal {
         Optional<OwnKey> own = keys.stream().findFirst();
         String cause;
         if (ABOUT_CERTIFICATE.contains(alert)) {
-            cause = own.map(TlsRefusal::whyRefused).orElse("it " + NO_KEY);
+            cause = own.map(key -> whyRefused(key, alert)).orElse("it " + NO_KEY);
         } else if (alert.equals("protocol_version")) {
             cause = "it allows none of the client's TLS versions (ssl.enabled.protocols)";
         } else {
@@ -79,14 +81,20 @@ public final class TlsRefusal {
         return "(" + alert + "): " + cause;
     }
 
-    private static String whyRefused(OwnKey key) {
-        X509Certificate certificate = key.certificate();
+    private static String whyRefused(OwnKey key, String alert) {
+        String name = CertificateUse.name(key.certificate());
+        String issuer =
+                "the issuer \"" + key.certificate().getIssuerX500Principal().getName() + "\"";
         return key.problem(CertificateUse.CLIENT, Instant.now())
-                .orElse("it does not accept " + CertificateUse.name(certificate)
-                        + ". Either it does not trust the issuer \""
-                        + certificate.getIssuerX500Principal().getName()
-                        + "\", or an intermediate certificate is missing, or ssl.principal.mapping.rules gives it no"
-                        + " user name; its log says which");
+                .orElse(
+                        NONE_SHOWN.contains(alert)
+                                ? "it probably does not list " + issuer + " as trusted, so the client has withheld "
+                                        + name
+                                        + "; add the issuer to the broker's truststore, or the missing intermediate certificate"
+                                        + " to the client's keystore"
+                                : "it does not accept " + name + ". Either it does not trust " + issuer
+                                        + ", or an intermediate certificate is missing, or ssl.principal.mapping.rules gives it no"
+                                        + " user name; its log says which");
     }
 
     /** For a server that the client does not trust. */

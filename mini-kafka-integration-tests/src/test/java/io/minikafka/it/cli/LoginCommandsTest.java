@@ -178,17 +178,29 @@ password=${file:data/broker-1/admin-password}
         assertThat(List.of(asBefore, saved, renewed)).allMatch(ended -> ended.status == 0);
     }
 
+    @Test
+    void aMissingClientCertificateIsNotBlamedOnTheMechanism() throws Exception {
+        TestCertificate root = TestCertificate.root();
+        Path trusted = Files.writeString(folder.resolve("ca.pem"), root.certificate());
+        restartWith(root.server(-1, 30, "127.0.0.1"), "ssl.client.auth=required", "ssl.truststore.location=" + trusted);
+
+        assertThat(run(folder, "secret of admin\n", "login", "--ca-file", "ca.pem").output)
+                .contains("requires a client certificate", "context add")
+                .doesNotContain("--mechanism");
+    }
+
     /** On the same port, with a certificate that comes without its issuer. */
-    private void restartWith(TestCertificate own) throws IOException {
-        int port = broker.address().getPort();
-        broker.close();
-        broker = TestBroker.start(
-                folder.resolve("signed"),
-                "port=" + port,
+    private void restartWith(TestCertificate own, String... more) throws IOException {
+        List<String> settings = new ArrayList<>(List.of(more));
+        settings.addAll(List.of(
+                "port=" + broker.address().getPort(),
                 "authentication=required",
                 "admin.password=secret of admin",
                 "tls=on",
-                "ssl.keystore.location=" + Files.writeString(folder.resolve("own.pem"), own.certificate() + own.key()));
+                "ssl.keystore.location="
+                        + Files.writeString(folder.resolve("own.pem"), own.certificate() + own.key())));
+        broker.close();
+        broker = TestBroker.start(folder.resolve("signed"), settings.toArray(String[]::new));
     }
 
     @Test

@@ -8,6 +8,8 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.AppenderBase;
 import io.minikafka.broker.Broker;
+import io.minikafka.common.tls.KeyStoreFile;
+import io.minikafka.common.tls.TrustStore;
 import io.minikafka.it.TestBroker;
 import io.minikafka.it.cli.CliTestBase;
 import io.netty.util.LeakPresenceDetector;
@@ -18,12 +20,17 @@ import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
+import java.security.KeyStore;
+import java.security.PrivateKey;
+import java.security.cert.Certificate;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
+import javax.net.ssl.KeyManagerFactory;
+import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -62,7 +69,7 @@ final class RefusedCertificateTest {
         EARLY("\"CN=EARLY\" is not valid before", "is not valid before"),
         USAGE("\"CN=USAGE\" lacks clientAuth", "lacks clientAuth"),
         KEY("the key does not belong to the certificate \"CN=KEY\"", "key does not belong to the certificate"),
-        STRANGER("does not trust the issuer \"CN=stranger\"", "none from an issuer in the truststore"),
+        STRANGER("does not list the issuer \"CN=stranger\"", "none from an issuer in the truststore"),
         FORGED("does not trust the issuer \"CN=root\"", "signature check failed"),
         NAMELESS("ssl.principal.mapping.rules", "gives it no user name");
 
@@ -161,6 +168,37 @@ final class RefusedCertificateTest {
                         .doesNotContain("io.netty", "javax.net"))
                 .anySatisfy(line -> assertThat(line)
                         .contains("\"subject\":\"" + mistake.subject() + "\"", mistake.logged, "\"refused\"")));
+    }
+
+    /** Mini Kafka's clients would leave the foreign certificate out, so this one is Java's own. */
+    @Test
+    void theLogNamesTheIssuerOfTheClientAndNotThatOfAnAppendedCertificate() throws Exception {
+        TestCertificate own = TestCertificate.root("elsewhere").client("mixed", -1, 9);
+        Certificate[] sent = TrustStore.certificates(
+                        "sent", own.certificate() + root.intermediate(9).certificate())
+                .toArray(Certificate[]::new);
+        PrivateKey key = KeyStoreFile.read(own.writeTo(folder.resolve("mixed.pem")), "PEM", "", "")
+                .get(0)
+                .getPrivateKey();
+        char[] password = {};
+        KeyStore store = KeyStore.getInstance("JKS");
+        store.load(null, null);
+        store.setKeyEntry("own", key, password, sent);
+        KeyManagerFactory keys = KeyManagerFactory.getInstance("SunX509");
+        keys.init(store, password);
+        SSLContext context = SSLContext.getInstance("TLS");
+        context.init(
+                keys.getKeyManagers(),
+                TrustStore.inline("root", root.certificate()).trustManagers().getTrustManagers(),
+                null);
+
+        try (Socket socket = context.getSocketFactory()
+                .createSocket("127.0.0.1", broker.address().getPort())) {
+            assertThatThrownBy(() -> socket.getInputStream().read()).hasMessageContaining("alert");
+        }
+
+        await().untilAsserted(() -> assertThat(LINES)
+                .anyMatch(line -> line.contains("\"CN=mixed\" is refused: the issuer \"CN=elsewhere\" is not in")));
     }
 
     @Test
