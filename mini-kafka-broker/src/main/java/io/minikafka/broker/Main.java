@@ -7,6 +7,7 @@ import io.minikafka.broker.config.LogFormat;
 import io.minikafka.broker.config.ValueOrigins;
 import io.minikafka.broker.feature.bucket.restore.RestoreCommand;
 import io.minikafka.broker.feature.bucket.restore.VerifyCommand;
+import io.minikafka.broker.health.HeapGuard;
 import io.minikafka.broker.log.LogRepair;
 import io.minikafka.broker.tls.TlsConfig;
 import io.minikafka.broker.tool.AcceptLoss;
@@ -128,6 +129,7 @@ public final class Main {
     }
 
     private static void start(BrokerConfig config) throws IOException {
+        new HeapGuard(ExitStatus.FAILED).start();
         Broker broker = Broker.start(config);
         Runtime.getRuntime().addShutdownHook(new Thread(broker::close, "mini-kafka-shutdown"));
         broker.watch()

@@ -1,0 +1,102 @@
+package io.minikafka.broker.health;
+
+import io.minikafka.broker.overload.HeapBudgets;
+import java.io.FileDescriptor;
+import java.io.FileOutputStream;
+import java.io.IOException;
+import java.lang.ref.Reference;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+
+/**
+ * Ends the process when its heap stays full. Such a JVM does little else than collect garbage, often without an {@link OutOfMemoryError}.
+ * A single allocation that is too large fails only its request, which {@code -XX:+ExitOnOutOfMemoryError} would not allow.
+ *
+ * <p>Only the broker's own program starts it. An embedded broker must never end the JVM of its host.
+ *
+ * <p>Threads: it has a plain thread of its own, which needs no memory to end the process.
+ */
+public final class HeapGuard {
+    private static final Duration INTERVAL = Duration.ofSeconds(2);
+
+    /** The number of looks in a row at which the heap has to be full. */
+    private static final int LOOKS = 5;
+
+    /** The heap is full if this part of it cannot be allocated. */
+    private static final int NEEDED_PART = 32;
+
+    private static final int CHUNK_BYTES = 64 * 1024;
+
+    private final FileOutputStream err = new FileOutputStream(FileDescriptor.err);
+    private final Runtime runtime = Runtime.getRuntime();
+    private final long heapBytes = HeapBudgets.heapBytes();
+    private final long intervalMs;
+    private final int exitStatus;
+    private final byte[] message = ("mini-kafka cannot go on and ends: it is out of memory. Its heap of "
+                    + (heapBytes >> 20)
+                    + " MB stays full. Start it with more, such as -Xmx" + (heapBytes >> 19)
+                    + "m in MINI_KAFKA_OPTS; the log names any budget that was nearly full."
+                    + System.lineSeparator())
+            .getBytes(StandardCharsets.US_ASCII);
+
+    public HeapGuard(int exitStatus) {
+        this(exitStatus, INTERVAL);
+    }
+
+    HeapGuard(int exitStatus, Duration interval) {
+        this.exitStatus = exitStatus;
+        this.intervalMs = interval.toMillis();
+    }
+
+    public void start() {
+        Thread thread = new Thread(this::run, "mini-kafka-heap-guard");
+        thread.setDaemon(true);
+        runtime.removeShutdownHook(thread); // loads the classes that halt needs, while there is memory for them
+        thread.start();
+    }
+
+    private void run() {
+        int fullLooks = 0;
+        write(0); // links the call, which takes memory
+        while (fullLooks < LOOKS) {
+            try {
+                Thread.sleep(intervalMs);
+                requireRoom();
+                fullLooks = 0;
+            } catch (OutOfMemoryError e) {
+                fullLooks++;
+            } catch (InterruptedException e) {
+                return;
+            }
+        }
+        try {
+            write(message.length);
+        } finally { // without a clean stop, which needs memory; the next start recovers the logs
+            runtime.halt(exitStatus);
+        }
+    }
+
+    private void write(int bytes) {
+        try {
+            err.write(message, 0, bytes);
+        } catch (IOException e) {
+            // nobody reads it
+        }
+    }
+
+    /** What is in use may be garbage, so only an allocation can tell. */
+    private void requireRoom() {
+        long neededBytes = heapBytes / NEEDED_PART;
+        if (heapBytes - (runtime.totalMemory() - runtime.freeMemory()) > 3 * neededBytes) {
+            return;
+        }
+        byte[][] chunks = new byte[(int) (neededBytes / CHUNK_BYTES)][];
+        try {
+            for (int i = 0; i < chunks.length; i++) {
+                chunks[i] = new byte[CHUNK_BYTES];
+            }
+        } finally {
+            Reference.reachabilityFence(chunks);
+        }
+    }
+}
