@@ -20,7 +20,7 @@ final class AbortableTlsSockets extends SSLSocketFactory {
 
     private static Socket abortable(Socket socket) throws IOException {
         socket.setSoLinger(true, 0);
-        TcpKeepAlive.OUTGOING.enable(socket);
+        TcpKeepAlive.OUTGOING.enableOnSocket(socket);
         return socket;
     }
 

@@ -26,8 +26,8 @@ final class LoginComparisonTest {
     @Test
     void apacheKafkaAdmitsTheSameClientsAndThoseWithoutAUsableName(@TempDir Path folder) throws Exception {
         List<Listener> listeners = Listener.all(true).stream()
-                .filter(listener -> !listener.security().hasLogins()
-                        || listener.mechanism().isPresent()) // its default is Kerberos
+                .filter(listener ->
+                        !listener.security().hasLogins() || listener.mechanism().isPresent()) // its default is Kerberos
                 .toList();
         List<LoginCase> cases = listeners.stream()
                 .flatMap(listener -> listener.cases().stream())
@@ -59,7 +59,8 @@ final class LoginComparisonTest {
             LoginCase ofAnn = new LoginCase(client.listener(), client.protocol(), client.certificate(), Credential.JWT);
             return ofAnn.expected().equals(LoginCase.REFUSED) ? LoginCase.REFUSED : LoginCase.ANONYMOUS;
         }
-        if (client.credential() == Credential.NONE && !client.listener().security().hasLogins()) {
+        if (client.credential() == Credential.NONE
+                && !client.listener().security().hasLogins()) {
             if (client.certificate() == Certificate.EMPTY_SUBJECT) {
                 return LoginSetup.SOMEBODY_ELSE;
             }

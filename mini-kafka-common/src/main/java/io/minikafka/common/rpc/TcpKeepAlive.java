@@ -45,7 +45,8 @@ public final class TcpKeepAlive {
         }
     }
 
-    public void enable(Socket socket) {
+    /** It has a name of its own, so that a caller needs no Netty to compile. */
+    public void enableOnSocket(Socket socket) {
         enable(socket.supportedOptions(), socket::setOption);
     }
 

@@ -42,7 +42,8 @@ final class CompactionBenchmark implements Benchmark {
 
     @Override
     public String what() {
-        return "the compaction of one partition in which each of " + millions + " million keys was written twice, with the"
+        return "the compaction of one partition in which each of " + millions
+                + " million keys was written twice, with the"
                 + " default heap and buffer; growth is the ratio to a tenth of the keys";
     }
 
@@ -97,9 +98,12 @@ final class CompactionBenchmark implements Benchmark {
                 Pause.millis(10);
             }
             figures = Map.of(
-                    TIME, (System.nanoTime() - startNanos) / 1e9,
-                    Work.BROKER_CPU, server.figures().cpuSeconds() - cpuSeconds,
-                    IO, (bytesMoved(server) - bytes) / 1e6);
+                    TIME,
+                    (System.nanoTime() - startNanos) / 1e9,
+                    Work.BROKER_CPU,
+                    server.figures().cpuSeconds() - cpuSeconds,
+                    IO,
+                    (bytesMoved(server) - bytes) / 1e6);
         }
         Folders.delete(folder);
         return figures;
@@ -107,7 +111,11 @@ final class CompactionBenchmark implements Benchmark {
 
     /** Leaves each key twice in closed segments. With a dirty ratio of 0, a broker that needs several passes makes all of them. */
     private static void fill(Stand stand, Server server, int keys) {
-        call(stand, server, "createTopic", Map.of("partitions", 1, "configs", Map.of("min.cleanable.dirty.ratio", "0")));
+        call(
+                stand,
+                server,
+                "createTopic",
+                Map.of("partitions", 1, "configs", Map.of("min.cleanable.dirty.ratio", "0")));
         call(stand, server, "writeKeys", Map.of("keys", keys));
         call(stand, server, "writeKeys", Map.of("keys", keys));
         call(stand, server, "setConfig", Map.of("name", "segment.ms", "value", SEGMENT_MS));

@@ -41,9 +41,9 @@ final class CompactionTasks {
         ConfigResource topic = new ConfigResource(ConfigResource.Type.TOPIC, parameters.topic());
         ConfigEntry entry = new ConfigEntry(parameters.text("name"), parameters.text("value"));
         try (Admin admin = Admin.create(KafkaClients.settings(parameters.address(), Map.of()))) {
-            KafkaClients.await(
-                    admin.incrementalAlterConfigs(Map.of(topic, List.of(new AlterConfigOp(entry, AlterConfigOp.OpType.SET))))
-                            .all());
+            KafkaClients.await(admin.incrementalAlterConfigs(
+                            Map.of(topic, List.of(new AlterConfigOp(entry, AlterConfigOp.OpType.SET))))
+                    .all());
         }
         return Map.of();
     }
