@@ -53,7 +53,7 @@ record BudgetStart(BudgetWatch budgets) implements Feature {
                 Size.OF_HEAP,
                 "delete unused topics"));
         broker.metrics().with(new BudgetMetrics(budgets));
-        broker.periodic().schedule("check of the budgets", budgets::look, broker.viewThread(), INTERVAL, INTERVAL);
+        broker.periodic().schedule("check of the budgets", budgets::look, broker.metadataThread(), INTERVAL, INTERVAL);
     }
 
     @Override

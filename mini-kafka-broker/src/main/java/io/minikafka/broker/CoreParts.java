@@ -146,11 +146,6 @@ final class CoreParts implements FeatureContext {
     }
 
     @Override
-    public EventExecutor viewThread() {
-        return context.view;
-    }
-
-    @Override
     public BrokerMetrics metrics() {
         return context.metrics;
     }

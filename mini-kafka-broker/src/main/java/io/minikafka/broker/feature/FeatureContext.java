@@ -69,9 +69,6 @@ public interface FeatureContext {
 
     Sampler sampler();
 
-    /** Serves the metrics. It is for short tasks that only read memory. */
-    EventExecutor viewThread();
-
     PeriodicTasks periodic();
 
     /** The thread that applies changes of the metadata and calls its listeners. */

@@ -54,6 +54,7 @@ public final class GroupMemory {
     final EvictionQueue historyOfLiveGroups = new EvictionQueue();
     final EvictionQueue groupsWithoutOffsets = new EvictionQueue();
     private long usedBytes; // of all accounts, which do not include the history
+    private long movedLimitBytes; // 0 unless the stored groups exceed the limit
     private long memberBytes; // the part of usedBytes that members take
     private volatile long keptBytes; // written by the owner
 
@@ -100,7 +101,7 @@ public final class GroupMemory {
          * @throws BrokerException with this code if not
          */
         public void check(long newBytes, ErrorCode code) {
-            check(newBytes, code, allowedBytes());
+            check(newBytes, code, allowedForLiveGroups());
         }
 
         /**
@@ -114,7 +115,8 @@ public final class GroupMemory {
 
         /** Whether {@link #check} would refuse any growth. */
         public boolean isFull() {
-            return bytes >= limitBytes / GROUP_PART || usedBytes - groupsWithoutOffsets.bytes() >= allowedBytes();
+            return bytes >= limitBytes / GROUP_PART
+                    || usedBytes - groupsWithoutOffsets.bytes() >= allowedForLiveGroups();
         }
 
         private boolean hasMost() {
@@ -123,6 +125,16 @@ public final class GroupMemory {
 
         private long allowedBytes() {
             return hasMost() ? refusalBytes() : limitBytes;
+        }
+
+        /** If the stored groups take more than the limit, as they may after an upgrade, the reserve lies beyond them. */
+        private long allowedForLiveGroups() {
+            if (usedBytes <= limitBytes) {
+                movedLimitBytes = 0;
+            } else if (movedLimitBytes == 0) {
+                movedLimitBytes = usedBytes + limitBytes / LAST_PART;
+            }
+            return hasMost() ? refusalBytes() : Math.max(limitBytes, movedLimitBytes);
         }
 
         /** As {@link #check}, for a group without members: it gets nothing of the reserve. */

@@ -4,9 +4,11 @@ import io.minikafka.broker.overload.HeapBudgets;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;
-import java.lang.ref.Reference;
+import java.lang.ref.SoftReference;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 
 /**
  * Ends the process when its heap stays full. Such a JVM does little else than collect garbage, often without an {@link OutOfMemoryError}.
@@ -24,6 +26,8 @@ public final class HeapGuard {
 
     /** The heap is full if this part of it cannot be allocated. */
     private static final int NEEDED_PART = 32;
+
+    private static final long MAX_NEEDED_BYTES = 16 << 20;
 
     private static final int CHUNK_BYTES = 64 * 1024;
 
@@ -61,8 +65,7 @@ public final class HeapGuard {
         while (fullLooks < LOOKS) {
             try {
                 Thread.sleep(intervalMs);
-                requireRoom();
-                fullLooks = 0;
+                fullLooks = hasRoom() ? 0 : fullLooks + 1;
             } catch (OutOfMemoryError e) {
                 fullLooks++;
             } catch (InterruptedException e) {
@@ -84,19 +87,20 @@ public final class HeapGuard {
         }
     }
 
-    /** What is in use may be garbage, so only an allocation can tell. */
-    private void requireRoom() {
-        long neededBytes = heapBytes / NEEDED_PART;
+    /** What is in use may be garbage, so only an allocation can tell. Its references are soft, so that no other thread fails because of it. */
+    private boolean hasRoom() {
+        long neededBytes = Math.min(MAX_NEEDED_BYTES, heapBytes / NEEDED_PART);
         if (heapBytes - (runtime.totalMemory() - runtime.freeMemory()) > 3 * neededBytes) {
-            return;
+            return true;
         }
-        byte[][] chunks = new byte[(int) (neededBytes / CHUNK_BYTES)][];
-        try {
-            for (int i = 0; i < chunks.length; i++) {
-                chunks[i] = new byte[CHUNK_BYTES];
-            }
-        } finally {
-            Reference.reachabilityFence(chunks);
+        List<SoftReference<byte[]>> chunks = new ArrayList<>();
+        for (long bytes = 0; bytes < neededBytes; bytes += CHUNK_BYTES) {
+            chunks.add(new SoftReference<>(new byte[CHUNK_BYTES]));
         }
+        boolean hasAll = true;
+        for (SoftReference<byte[]> chunk : chunks) {
+            hasAll &= !chunk.refersTo(null);
+        }
+        return hasAll;
     }
 }

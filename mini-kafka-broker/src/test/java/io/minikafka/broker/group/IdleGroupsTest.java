@@ -7,9 +7,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.minikafka.broker.security.Access;
+import io.minikafka.broker.security.Authorizer;
+import io.minikafka.common.TopicPartition;
+import io.minikafka.common.api.OffsetCommit;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -134,7 +138,16 @@ final class IdleGroupsTest {
 
         assertThat(ids(harness)).hasSize(1_001);
         assertThat(harness.described().members).hasSize(1);
-        assertThat(groups.consumer("idle-1").assigned).isNotEmpty();
+        TestMember member = groups.consumer("idle-1");
+        assertThat(member.assigned).isNotEmpty();
+        OffsetCommit.Partition first =
+                new OffsetCommit.Partition(new TopicPartition("orders", 1), Optional.empty(), 1, "");
+        Access ofMember = new Access("User:ann", member.connection.host, Authorizer.OFF);
+        assertThat(harness.coordinator
+                        .commit(ofMember, new OffsetCommit.Request("idle-1", member.id, member.epoch, List.of(first)))
+                        .join()
+                        .firstError())
+                .isEmpty();
         assertThat(groups.tryCommit("idle-2", 1, "")).isTrue();
         assertThatThrownBy(() -> groups.consumer("new")).hasMessageContaining("group.memory.max.bytes");
     }
