@@ -116,7 +116,7 @@ final class DueLogs {
             long stableOffset = lastStableOffset.applyAsLong(log.partition());
             if (how.maxLagMs() != Long.MAX_VALUE) {
                 anyMaxLag = true;
-                rollIfOverdue(log);
+                rollIfOverdue(log, how.maxLagMs());
             }
             long safeOffset = Math.min(stableOffset, log.storedRecoveryPoint());
             long cleanedUpTo = logs.cleanerOffsets().cleanedUpTo(log.partition());
@@ -130,11 +130,11 @@ final class DueLogs {
     }
 
     /** Without further appends, the records of the active segment would wait for the next retention check. */
-    private void rollIfOverdue(PartitionLog log) {
+    private void rollIfOverdue(PartitionLog log, long maxLagMs) {
         long nowMs = log.nowMs();
         try {
             if (mayBeTried(log)) {
-                log.rollIf(active -> active.isTooOld(nowMs), nowMs);
+                log.rollIf(active -> active.isOlderThan(maxLagMs, nowMs), nowMs);
             }
         } catch (IOException | BrokerException e) { // the retention check tries it too, and reports the failure
             LOG.debug("{} cannot begin a new segment now", log.partition(), e);

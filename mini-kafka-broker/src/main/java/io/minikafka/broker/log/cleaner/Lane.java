@@ -11,6 +11,7 @@ enum Lane {
     LARGE,
     HUGE;
 
+    private static final int MAX_URGENT_MAP_BYTES = 2 << 20;
     private static final long SMALL_BYTES = 16L << 20;
     private static final long MEDIUM_BYTES = 256L << 20;
     private static final long LARGE_BYTES = 4L << 30;
@@ -23,8 +24,10 @@ enum Lane {
         return bytes <= LARGE_BYTES ? LARGE : HUGE;
     }
 
-    /** The memory for the keys of a pass. The lanes for urgent logs together take as much as the main lane. */
+    /** The memory for the keys of a pass. The lanes for urgent logs together take at most as much as the main lane by default. */
     int mapBytes(CleanerConfig config) {
-        return this == MAIN ? config.dedupeBufferBytes() : config.dedupeBufferBytes() / (values().length - 1);
+        return this == MAIN
+                ? config.dedupeBufferBytes()
+                : Math.min(MAX_URGENT_MAP_BYTES, config.dedupeBufferBytes() / (values().length - 1));
     }
 }

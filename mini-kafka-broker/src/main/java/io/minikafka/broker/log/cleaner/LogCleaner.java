@@ -175,14 +175,15 @@ public final class LogCleaner {
 
     private void lookForWork() {
         hasPassEnded = false;
+        boolean wasIdle = passes.isEmpty();
         try {
             List<Due> due = dueLogs.find();
             if (isFree(Lane.MAIN)) {
-                nextForMainLane(due).ifPresent(log -> begin(log, Lane.MAIN));
+                nextForMainLane(due).ifPresent(log -> begin(log, Lane.MAIN, wasIdle));
             }
             for (Due log : due) {
                 if (log.isUrgent() && isWaiting(log) && isFree(Lane.ofUrgent(log.range()))) {
-                    begin(log, Lane.ofUrgent(log.range()));
+                    begin(log, Lane.ofUrgent(log.range()), wasIdle);
                 }
             }
         } catch (RuntimeException e) { // compaction has to go on
@@ -216,7 +217,7 @@ public final class LogCleaner {
     }
 
     @SuppressWarnings("FutureReturnValueIgnored") // no exception gets there
-    private void begin(Due due, Lane lane) {
+    private void begin(Due due, Lane lane, boolean wasIdle) {
         OffsetMap map = lane == Lane.MAIN && mainMap != null ? mainMap : new OffsetMap(lane.mapBytes(config));
         if (lane == Lane.MAIN) {
             mainMap = map;
@@ -226,7 +227,9 @@ public final class LogCleaner {
                 others.haveCompacted(due.log().partition(), due.range().firstOffset());
         Compaction compaction = new Compaction(due.log(), due.how(), due.range(), map, removesExpired::join);
         Pass pass = new Pass(lane, compaction, removesExpired);
-        if (due.isUrgent()) {
+        // It overtakes only a pass that has not begun, or a steady supply of small urgent logs would starve the running
+        // ones.
+        if (due.isUrgent() && wasIdle) {
             passes.addFirst(pass);
         } else {
             passes.addLast(pass);

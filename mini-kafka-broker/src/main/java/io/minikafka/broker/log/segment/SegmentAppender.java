@@ -113,7 +113,12 @@ public final class SegmentAppender {
 
     /** Whether a new segment has to begin even without an append. */
     public boolean isTooOld(long nowMs) {
-        return sizeInBytes > 0 && nowMs - createdMs > config.rollMs();
+        return isOlderThan(config.rollMs(), nowMs);
+    }
+
+    /** False for an empty segment. */
+    public boolean isOlderThan(long ageMs, long nowMs) {
+        return sizeInBytes > 0 && nowMs - createdMs > ageMs;
     }
 
     /** The maximum timestamp; {@link RecordBatch#NO_TIMESTAMP} if no record has one. */
