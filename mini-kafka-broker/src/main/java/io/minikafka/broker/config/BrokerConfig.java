@@ -222,7 +222,7 @@ public record BrokerConfig(
             "log.cleaner.dedupe.buffer.size",
             "8388608",
             Parser.int64(1024, Long.MAX_VALUE),
-            "Memory for deduplicating keys during compaction, in bytes; at most 2 GiB are used. Further keys go into a temporary file. Overdue logs and internal topics can take as much again");
+            "Memory for deduplicating keys during compaction, in bytes; at most 2 GiB are used. Further keys go into a temporary file. Overdue logs and internal topics take up to 8 MiB more");
     static final Key<Double> CLEANER_IO_BYTES = new Key<>(
             "log.cleaner.io.max.bytes.per.second",
             "1.7976931348623157E308",

@@ -43,6 +43,9 @@ import java.util.function.UnaryOperator;
  * copy into the page cache, never for an fsync.
  */
 final class LogWriter {
+    /** Waiting so long for the append of another producer costs less than a hand-off. */
+    private static final long BRIEF_LOCK_NANOS = 1_000_000;
+
     /** What a flush has to write, as it was at one moment. */
     record Unflushed(LogView view, List<ProducerSnapshots.Taken> snapshots, List<Segment> transactionIndexes) {}
 
@@ -60,6 +63,7 @@ final class LogWriter {
     private final LogProducers producers;
     private final LeaderEpochs epochs;
     private volatile SegmentAppender appender;
+    private volatile long lastAppendNanos = System.nanoTime(); // when it began
     private volatile LogConfig config;
     private volatile LogView view;
     private volatile boolean closed;
@@ -120,8 +124,9 @@ final class LogWriter {
     /** See {@link LogAppends#mayWait}. It takes no lock, so another append may change the answer. */
     boolean mayWait(ByteBuffer batches) {
         long timestamp = batches.getLong(batches.position() + RecordBatch.MAX_TIMESTAMP_AT);
-        return appendLock.isLocked()
-                || recent.mayWait(System.nanoTime())
+        long nowNanos = System.nanoTime();
+        return (appendLock.isLocked() && nowNanos - lastAppendNanos > BRIEF_LOCK_NANOS)
+                || recent.mayWait(nowNanos)
                 || appender.mustRollBefore(
                         batches.remaining(),
                         view.logEndOffset(),
@@ -212,6 +217,7 @@ final class LogWriter {
     private void appendAssigned(ByteBuffer batches, long nextOffset, long maxTimestamp, long nowMs) {
         assert appendLock.isHeldByCurrentThread();
         long startNanos = System.nanoTime();
+        lastAppendNanos = startNanos;
         try {
             context.files().requireRoom(useOf(batches), batches.remaining());
             appender.truncateTail();
@@ -228,7 +234,12 @@ final class LogWriter {
                             + " in " + folder,
                     e);
         }
-        recent.added(view.logEndOffset(), batches.remaining(), startNanos, System.nanoTime());
+        recent.added(
+                view.logEndOffset(),
+                batches.remaining(),
+                config.diskUse() != DiskUse.STATE,
+                startNanos,
+                System.nanoTime());
         publish(batches, nextOffset, nowMs);
     }
 

@@ -19,8 +19,8 @@ final class RecentAppends {
 
     private static final int GENERATION_BYTES = 16 << 20;
 
-    /** A longer append has hardly just copied into the page cache. */
-    private static final long SLOW_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
+    /** A longer append has hardly just copied into the page cache. A busy processor or a garbage collection causes shorter ones. */
+    private static final long SLOW_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
 
     /** Appends count as slow for so many times the duration of a slow one, which bounds the share of a thread that the next ones take. */
     private static final int SLOW_FACTOR = 200;
@@ -46,6 +46,7 @@ final class RecentAppends {
     private volatile Generation previous;
     private volatile Generation current;
     private long bytes; // of the current generation
+    private long firstAppendNanos; // the same
     private volatile long slowUntilNanos;
 
     /** @param isEmpty if so, the log has just been created, or there is nothing to read */
@@ -57,8 +58,12 @@ final class RecentAppends {
         slowUntilNanos = nowNanos;
     }
 
-    /** An append at {@code offset} has run between these times. */
-    void added(long offset, int appendedBytes, long startNanos, long endNanos) {
+    /**
+     * An append at {@code offset} has run between these times.
+     *
+     * @param isOfClients false for an internal topic, for whose sake no producer is slowed down
+     */
+    void added(long offset, int appendedBytes, boolean isOfClients, long startNanos, long endNanos) {
         if (bytes >= GENERATION_BYTES || endNanos - current.startNanos >= GENERATION_NANOS) {
             if (endNanos - current.startNanos < FLOOD_NANOS) {
                 floodedUntilNanos = endNanos + 4 * FLOOD_NANOS;
@@ -69,9 +74,10 @@ final class RecentAppends {
             current = new Generation(offset, endNanos);
             bytes = 0;
         }
+        firstAppendNanos = bytes == 0 ? endNanos : firstAppendNanos;
         bytes += appendedBytes;
         unpacedBytes.addAndGet(appendedBytes);
-        if (bytes < LIGHT_BYTES && endNanos - current.startNanos >= LIGHT_NANOS) {
+        if (isOfClients && bytes < LIGHT_BYTES && endNanos - firstAppendNanos >= LIGHT_NANOS) {
             pacing.lightAppend(endNanos);
         }
         if (endNanos - startNanos >= SLOW_NANOS) {

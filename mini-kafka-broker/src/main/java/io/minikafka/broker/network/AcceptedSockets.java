@@ -24,13 +24,13 @@ final class AcceptedSockets {
     private final Set<Channel> channels = new LinkedHashSet<>();
     private boolean refuses;
 
-    /** While connections are refused, it is for the {@linkplain UnblockedLoops spare loop}. Returns whether it is new. */
-    boolean add(Channel channel) {
+    /** While connections are refused, it is for the {@linkplain UnblockedLoops spare loop}.  */
+    void add(Channel channel) {
         synchronized (channels) {
             if (refuses) {
                 channel.attr(UnblockedLoops.SPARE).set(true);
             }
-            return channels.add(channel);
+            channels.add(channel);
         }
     }
 

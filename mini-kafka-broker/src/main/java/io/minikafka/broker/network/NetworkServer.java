@@ -150,7 +150,7 @@ public final class NetworkServer implements AutoCloseable {
                 .reduce((first, second) -> first + "; " + second);
     }
 
-    /** With true, ends all connections, even those of blocked event loops, and closes new ones at once. On any thread. */
+    /** With true, ends all connections, even those of blocked event loops, and serves only HTTP on new ones. On any thread. */
     public void refuseConnections(boolean refuses) {
         sockets.refuse(refuses);
     }
@@ -196,10 +196,8 @@ public final class NetworkServer implements AutoCloseable {
             } else if (SocketState.isReset(channel)) { // thousands of them would delay others with what they have sent
                 channel.unsafe().closeForcibly();
                 limiter.release(channel);
-            } else if (!sockets.add(channel)) {
-                channel.unsafe().closeForcibly();
-                limiter.release(channel);
             } else {
+                sockets.add(channel);
                 channel.attr(DOOR).set(this);
                 acceptQueue.add(channel);
             }

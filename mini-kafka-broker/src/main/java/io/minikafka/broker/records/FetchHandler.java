@@ -336,7 +336,9 @@ final class FetchHandler implements Handler<Fetch.Request, Fetch.Result> {
         int bytes = 0;
         boolean more = left > 0 || fetched.bytes() == 0;
         while (more) {
-            int cached = partition.records().cachedBytes(offset, Math.min(asked.maxBytes, left), isolation);
+            int wanted = Math.min(asked.maxBytes, left);
+            // A retry would skip the same batches again, so only the first read is left to a reader thread.
+            int cached = offset == asked.offset ? partition.records().cachedBytes(offset, wanted, isolation) : wanted;
             try (LogRegion region = partition.readWithTransactions(offset, cached, isolation)) {
                 more = !region.isEmpty() && (region.sizeInBytes() <= left || fetched.bytes() == 0);
                 if (more) {

@@ -43,7 +43,7 @@ public final class PartitionWrites {
 
     private record Write(int index, CompletableFuture<Void> safe) {}
 
-    private record HandedOff(int index, CompletableFuture<BatchWriter.Written> written) {
+    private record HandedOff(int index, Partition partition, CompletableFuture<BatchWriter.Written> written) {
         BatchWriter.Written result() {
             try {
                 return written.join(); // it is done
@@ -83,6 +83,14 @@ public final class PartitionWrites {
         this.acksAll = acksAll;
         this.format = format;
         this.partitions = partitions;
+    }
+
+    /**
+     * The partition to which an appender thread has written for this index. A repeated call has to use it: a new lookup could fail, and the
+     * client would be told that nothing was written.
+     */
+    public Optional<Partition> handedOff(int index) {
+        return handedOff != null && handedOff.index == index ? Optional.of(handedOff.partition) : Optional.empty();
     }
 
     /**
@@ -127,9 +135,16 @@ public final class PartitionWrites {
         BatchWriter.Checked detached = checked.detached(batches);
         handedOff = new HandedOff(
                 index,
-                CompletableFuture.supplyAsync(
-                        () -> append(index, detached, role, Runnable::run), log.appends.appenders()));
+                partition,
+                CompletableFuture.supplyAsync(() -> appendLater(index, detached), log.appends.appenders()));
         throw new SlowWriteException(handedOff.written);
+    }
+
+    /** The broker may have lost the partition or its lease while this waited for a thread. */
+    private BatchWriter.Written appendLater(int index, BatchWriter.Checked checked) {
+        PartitionRole role = checked.partition().role();
+        role.requireWritable(acksAll);
+        return append(index, checked, role, Runnable::run);
     }
 
     private BatchWriter.Written append(int index, BatchWriter.Checked checked, PartitionRole role, Executor waker) {

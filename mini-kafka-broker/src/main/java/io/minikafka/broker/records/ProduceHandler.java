@@ -234,7 +234,8 @@ final class ProduceHandler implements Handler<Produce.Request, Produce.Result> {
         private void append(TopicPartition id, Produce.Partition element, ByteBuffer batches, WorkBudget work)
                 throws SlowWriteException {
             try {
-                Partition partition = registry.partition(access, AclOperation.WRITE, id, element.topicId);
+                Partition partition = writes.handedOff(written.size())
+                        .orElseGet(() -> registry.partition(access, AclOperation.WRITE, id, element.topicId));
                 BatchWriter.Written batch = writes.append(written.size(), partition, batches, work);
                 AppendResult appended = batch.appended();
                 written.add(new Produce.Written(

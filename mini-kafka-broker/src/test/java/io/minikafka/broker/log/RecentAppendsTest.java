@@ -30,11 +30,11 @@ final class RecentAppendsTest {
         assertThat(log.mayWait(nowNanos)).isFalse();
 
         long startNanos = nowNanos;
-        pass(10);
-        log.added(0, 100, startNanos, nowNanos);
+        pass(20);
+        log.added(0, 100, true, startNanos, nowNanos);
 
         assertThat(log.mayWait(nowNanos)).isTrue();
-        pass(2_000);
+        pass(4_000);
         assertThat(log.mayWait(nowNanos)).isFalse();
         pass(20_000);
         assertThat(log.mayWait(nowNanos)).isTrue();
@@ -59,9 +59,19 @@ final class RecentAppendsTest {
         assertThat(flood(116, 1)).isOne();
     }
 
-    private void lightTraffic() {
+    @Test
+    void neitherAnInternalTopicNorAFirstRecordSlowsAFloodDown() {
+        other.added(0, 100, false, nowNanos, nowNanos);
         pass(2_000);
-        other.added(0, 100, nowNanos, nowNanos);
+        other.added(1, 100, false, nowNanos, nowNanos);
+
+        assertThat(flood(116, 8)).isZero();
+    }
+
+    private void lightTraffic() {
+        other.added(0, 100, true, nowNanos, nowNanos);
+        pass(2_000);
+        other.added(1, 100, true, nowNanos, nowNanos);
     }
 
     /** Appends a megabyte each millisecond, and returns how often it had to wait for a sync. */
@@ -76,7 +86,7 @@ final class RecentAppendsTest {
                 unsynced = 0;
                 sync.complete(null);
             }
-            log.added(offset++, MEGABYTE, nowNanos, nowNanos);
+            log.added(offset++, MEGABYTE, true, nowNanos, nowNanos);
             unsynced++;
             pass(1);
         }

@@ -262,9 +262,10 @@ public final class ProduceApi {
                 throws SlowWriteException {
             Partition partition = null;
             try {
-                partition = call.version() >= TOPIC_IDS
-                        ? topics.partition(access, AclOperation.WRITE, topic.topicId, data.index)
-                        : topics.partition(access, AclOperation.WRITE, topic.name, data.index);
+                partition = writes.handedOff(written.size())
+                        .orElseGet(() -> call.version() >= TOPIC_IDS
+                                ? topics.partition(access, AclOperation.WRITE, topic.topicId, data.index)
+                                : topics.partition(access, AclOperation.WRITE, topic.name, data.index));
                 TopicNames.checkNotInternal(partition.id().topic(), partition.topicId(), "write");
                 ByteBuffer batches = data.records == null ? ByteBuffer.allocate(0) : data.records.nioBuffer();
                 AppendResult appended =
