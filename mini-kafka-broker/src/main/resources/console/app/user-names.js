@@ -8,7 +8,7 @@ const MISTAKES = [
     [/^$/, 'the name is empty'],
     [/^User:/, 'User: is a part of the name itself'],
     [/^Group:/, 'there are no groups of users'],
-    [/^(user|group):/i, 'only User: with this spelling may stand before a name'],
+    [/^(user|group):[^:/]*$/i, 'only User: with this spelling may stand before a name'],
     [/[,;\s]User:/, 'a name is no list of users'],
     [/.\*|\*./, 'a * within a name is no wildcard'],
     [/^\s|\s$/, 'the name begins or ends with a space'],

@@ -42,9 +42,9 @@ final class ClusterChecks {
         int brokers = ids(cluster, NodeRole::hasPartitions).size();
         boolean hasRoles = !ids(cluster, role -> role != NodeRole.COMBINED).isEmpty();
         String voter = hasRoles ? "controller" : "broker";
-        if (cluster.controller == DescribeCluster.Result.NO_CONTROLLER && !network.hasController()) {
+        if (cluster.controller == DescribeCluster.Result.NO_CONTROLLER && !network.hasHiddenController()) {
             List<Integer> running =
-                    cluster.voters.stream().filter(network::runs).toList();
+                    cluster.voters.stream().filter(network::hasAnswered).toList();
             findings.add(Finding.fail(
                     CHECK,
                     "there is no controller, so topics and leaders cannot change",

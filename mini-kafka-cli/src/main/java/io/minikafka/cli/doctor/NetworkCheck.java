@@ -72,12 +72,17 @@ final class NetworkCheck {
             DescribeLinks.Result first = session.call(new DescribeLinks.Request());
             List<DescribeCluster.Broker> nodes = session.call(new DescribeCluster.Request()).brokers;
             List<DescribeLinks.Result> answers = new ArrayList<>(List.of(first));
-            if (first.reports.stream().anyMatch(report -> !report.unreachable.isEmpty())) {
-                answers.addAll(askAll(nodes, common));
-                answers.set(
-                        0,
-                        session.call(
-                                new DescribeLinks.Request())); // by now all have noticed a node that has just ended
+            if (first.reports.stream().anyMatch(report -> !report.unreachable.isEmpty() || !hasController(report))) {
+                // The first round finds out who answers. After its wait, all have noticed a node that has just ended.
+                List<Integer> answering = askAll(nodes, common).stream()
+                        .map(answer -> answer.reports.get(0).brokerId)
+                        .toList();
+                answers.set(0, session.call(new DescribeLinks.Request()));
+                answers.addAll(askAll(
+                        nodes.stream()
+                                .filter(node -> answering.contains(node.id))
+                                .toList(),
+                        common));
             }
             return new NetworkCheck(first.reports.get(0).brokerId, nodes, answers);
         } catch (CliException e) {
@@ -111,7 +116,7 @@ final class NetworkCheck {
     }
 
     /** Whether the node has answered, still reports, or is reached by one that has answered. An older report may be from before its end. */
-    boolean runs(int id) {
+    private boolean runs(int id) {
         return reports.containsKey(id)
                 && (answered.contains(id)
                         || reports.get(id).steppedAside
@@ -120,6 +125,11 @@ final class NetworkCheck {
                                 .map(reports::get)
                                 .anyMatch(report -> report != null
                                         && report.unreachable.stream().noneMatch(link -> link.brokerId == id)));
+    }
+
+    /** Whether the node has answered this command. Without a sign of trouble, only one is asked. */
+    boolean hasAnswered(int id) {
+        return answered.contains(id);
     }
 
     /** Whether the node runs, and a broken link explains why it may be out of the cluster. */
@@ -131,9 +141,10 @@ final class NetworkCheck {
                                         brokenFrom(other).anyMatch(link -> other == id || link.brokerId == id)));
     }
 
-    /** Whether a controller answers the heartbeats of any node. */
-    boolean hasController() {
-        return reports.values().stream().anyMatch(report -> runs(report.brokerId) && hasController(report));
+    /** Whether there is a controller that a broken link hides from the broker that was asked. */
+    boolean hasHiddenController() {
+        return isSeparated(asked)
+                && reports.values().stream().anyMatch(report -> runs(report.brokerId) && hasController(report));
     }
 
     private static boolean hasController(LinkReport report) {

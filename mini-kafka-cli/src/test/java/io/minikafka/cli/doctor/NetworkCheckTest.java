@@ -112,8 +112,10 @@ final class NetworkCheckTest {
 
     @Test
     void nobodyIsToldToStartBrokersWhileAMajorityRuns() {
-        NetworkCheck network =
-                new NetworkCheck(1, nodes(3), List.of(answer(5, List.of(), report(1, NONE, 3), report(2, NONE, 3))));
+        NetworkCheck network = new NetworkCheck(
+                1,
+                nodes(3),
+                List.of(answer(5, List.of(), report(1, NONE, 3)), answer(5, List.of(), report(2, NONE, 3))));
 
         assertThat(ofCluster(NONE, 3, network).get(0).todo()).startsWith("the voters [1, 2] run");
     }

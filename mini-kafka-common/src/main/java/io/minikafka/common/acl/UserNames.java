@@ -9,7 +9,8 @@ import java.util.regex.Pattern;
  */
 public final class UserNames {
     private static final String GROUP = "Group:";
-    private static final Pattern MISSPELT_TYPE = Pattern.compile("(?i)(user|group):");
+    private static final Pattern MISSPELT_TYPE =
+            Pattern.compile("(?i)(user|group):[^:/]*"); // providers have names such as user:default/ann
     private static final Pattern LIST = Pattern.compile("[,;\\s]User:");
 
     /** As {@code keytool} and {@code openssl} print a subject: with a space after a comma, or before an equals sign. */
@@ -41,7 +42,7 @@ public final class UserNames {
         if (name.startsWith(GROUP)) {
             return Optional.of("there are no groups of users");
         }
-        if (MISSPELT_TYPE.matcher(name).lookingAt()) {
+        if (MISSPELT_TYPE.matcher(name).matches()) {
             return Optional.of("only User: with this spelling may stand before a name");
         }
         if (LIST.matcher(name).find()) {

@@ -75,6 +75,7 @@ final class FullOutputTest extends CliTestBase {
             groups list
             groups describe billing
             groups delete billing --yes
+            groups prune-configs --dry-run
             queues create workers jobs
             silent produce jobs
             queues list
