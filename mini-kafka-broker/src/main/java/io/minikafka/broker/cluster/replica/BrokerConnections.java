@@ -10,20 +10,23 @@ import io.minikafka.common.rpc.Connection;
 import io.minikafka.common.tls.ClientTls;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.EventLoop;
+import io.netty.util.concurrent.Future;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Opens connections to other brokers.
  *
  * @param tls with which they know each other; empty if the cluster has no key
- * @param failedAddresses to which a connection could not be opened lately; for any thread
+ * @param failedAddresses to which a connection could not be opened in time lately; for any thread
  */
 public record BrokerConnections(Optional<ClientTls> tls, Set<InetSocketAddress> failedAddresses) {
+    private static final long LATE_SECONDS = 1;
     private static final ApiVersions.Request NAME = new ApiVersions.Request(
             Optional.of(ClientName.BROKER), Optional.of(SoftwareVersion.CURRENT), /* keepAlive= */ true);
 
@@ -41,8 +44,11 @@ public record BrokerConnections(Optional<ClientTls> tls, Set<InetSocketAddress> 
     /** Opens a connection, and tells the other broker that this is one. See {@link Connection#open}. */
     public CompletableFuture<Connection> open(
             EventLoop loop, InetSocketAddress address, Duration timeout, int maxAnswerBytes) {
+        // The caller may be willing to wait for long, but the link should be checked soon.
+        Future<?> late = loop.schedule(() -> failedAddresses.add(address), LATE_SECONDS, TimeUnit.SECONDS);
         return Connection.open(loop, address, timeout, maxAnswerBytes, tls, (method, params) -> {})
                 .whenComplete((connection, failure) -> {
+                    late.cancel(false);
                     if (failure != null) {
                         failedAddresses.add(address);
                     }
