@@ -4,6 +4,7 @@ import io.minikafka.broker.cluster.forward.Forwarder;
 import io.minikafka.broker.feature.Feature;
 import io.minikafka.broker.feature.FeatureContext;
 import io.minikafka.broker.feature.bucket.BucketFeature;
+import io.minikafka.broker.feature.loss.LossFeature;
 import io.minikafka.broker.feature.mirror.MirrorFeature;
 import io.minikafka.broker.feature.queue.QueueFeature;
 import io.minikafka.broker.feature.restproxy.RestProxyFeature;
@@ -37,6 +38,7 @@ public final class Features {
             new StreamsFeature(),
             new MirrorFeature(schemas.leader()),
             new RestProxyFeature(),
+            new LossFeature(),
             new BudgetStart(budgets));
 
     void start(FeatureContext broker) {

@@ -97,6 +97,7 @@ final class ArchitectureTest {
                     "feature.queue",
                     "feature.schema",
                     "feature.restproxy",
+                    "feature.loss",
                     "feature.mirror.source",
                     "feature.bucket",
                     "feature.streams"),

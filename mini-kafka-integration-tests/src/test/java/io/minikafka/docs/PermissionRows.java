@@ -275,6 +275,22 @@ final class PermissionRows {
                     "DESCRIBE cluster",
                     "{principal:'User:ann',operation:'read',type:'topic',name:'NAME'}"),
             json("checkAccessChange", "", "DESCRIBE cluster", "{createAcls:[" + ACL + "]}"),
+            json("checkLoss", "", "DESCRIBE topic", "{deleteTopics:['NAME']}"),
+            json(
+                    "checkLoss",
+                    "of a topic's configs",
+                    "DESCRIBE_CONFIGS topic",
+                    "{topics:[{name:'NAME',set:{'retention.ms':'1'}}]}"),
+            json(
+                    "checkLoss",
+                    "of a group's configs",
+                    "DESCRIBE_CONFIGS group",
+                    "{groups:[{name:'NAME',unset:['share.delay.enable']}]}"),
+            json(
+                    "checkLoss",
+                    "of topic defaults",
+                    "DESCRIBE_CONFIGS cluster",
+                    "{brokers:[{set:{'log.retention.ms':'-1'}}]}"),
             json("describeRefusals", "", "DESCRIBE cluster", "{}"),
             json("describeQuotas", "", "DESCRIBE_CONFIGS cluster", "{}"),
             json("alterQuotas", "", "ALTER_CONFIGS cluster", "{changes:[{user:'NAME',set:{producer_byte_rate:5}}]}"),

@@ -164,7 +164,7 @@ public record MethodPolicy(
             case DELETE_SHARE_GROUP_OFFSETS -> row(NONE, OTHER, AUDITED, LOGGED_IN, BY_TIME);
             case CREATE_QUEUE, SETTLE_DEAD_LETTERS -> row(NONE, OTHER, AUDITED, LOGGED_IN, BY_TIME);
             // It waits for a thread of its own, and would hold up the listings of other clients meanwhile.
-            case COUNT_DEAD_LETTERS -> row(NONE, OTHER, READ_ONLY, LOGGED_IN, BY_TIME);
+            case COUNT_DEAD_LETTERS, CHECK_LOSS -> row(NONE, OTHER, READ_ONLY, LOGGED_IN, BY_TIME);
             case COUNT_JOBS -> row(CLUSTER_ACTION, OTHER, READ_ONLY, LOGGED_IN, BY_TIME);
             case LOAD_QUEUE -> row(CLUSTER_ACTION, WAITING, UNAUDITED, LOGGED_IN, BY_TIME);
             case WRITE_QUEUE -> row(CLUSTER_ACTION, WAITING, UNAUDITED, LOGGED_IN, BY_TIME);

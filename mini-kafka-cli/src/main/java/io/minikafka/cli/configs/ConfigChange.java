@@ -4,6 +4,7 @@ import io.minikafka.admin.ConfigChanges;
 import io.minikafka.admin.ConfigEntry;
 import io.minikafka.admin.Execution;
 import io.minikafka.cli.connection.CommonOptions;
+import io.minikafka.cli.connection.LossWarnings;
 import io.minikafka.cli.connection.Session;
 import io.minikafka.cli.failure.CliException;
 import io.minikafka.cli.failure.ExitCode;
@@ -16,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /** Changes configs of a topic, a group or brokers, and shows their values before and after. */
@@ -23,11 +25,14 @@ public final class ConfigChange {
     private final Streams streams;
     private final CommonOptions common;
     private final boolean dryRun;
+    private final Consumer<String> ask;
 
-    public ConfigChange(Streams streams, CommonOptions common, boolean dryRun) {
+    /** @param ask gets a question before a change that needs consent, and throws unless the user agrees */
+    public ConfigChange(Streams streams, CommonOptions common, boolean dryRun, Consumer<String> ask) {
         this.streams = streams;
         this.common = common;
         this.dryRun = dryRun;
+        this.ask = ask;
     }
 
     /** Reads words of the form KEY=VALUE. */
@@ -67,12 +72,30 @@ public final class ConfigChange {
             }
             Map<String, String> old = values(before);
             TieringGuard.requireConsent(names, old, planned(before, changes));
+            confirm(session, target, changes);
             target.alter(session, changes, dryRun ? Execution.DRY_RUN : Execution.APPLY);
             Map<String, String> now = dryRun ? planned(before, changes) : values(target.changeable(session));
             report(target, names, old, now);
             TieringGuard.warning(names, now).ifPresent(text -> streams.err().println("warning: " + text));
         }
         return ExitCode.OK;
+    }
+
+    private void confirm(Session session, ConfigTarget target, ConfigChanges changes) {
+        LossWarnings losses = new LossWarnings(session, streams);
+        List<String> warnings = losses.of(target.lossCheck(changes));
+        if (!warnings.isEmpty()) {
+            target.alter(session, changes, Execution.DRY_RUN); // a change that is refused needs no warning
+            losses.print(warnings);
+        }
+        if (dryRun) {
+            return;
+        }
+        if (!changes.toUnset().isEmpty()) {
+            ask.accept("Unset " + String.join(", ", changes.toUnset()) + " of " + target.described() + "?");
+        } else if (!warnings.isEmpty()) {
+            ask.accept("Change " + target.described() + " anyway?");
+        }
     }
 
     private static Map<String, String> values(List<ConfigEntry> configs) {

@@ -8,12 +8,15 @@ import io.minikafka.admin.Execution;
 import io.minikafka.cli.connection.Session;
 import io.minikafka.cli.failure.CliException;
 import io.minikafka.cli.failure.ExitCode;
+import io.minikafka.common.api.AlterConfigs;
+import io.minikafka.common.api.CheckLoss;
 import io.minikafka.common.api.Metadata;
 import io.minikafka.common.config.Nearest;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 
 /** What a {@code configs} command is about: a topic, a group, the settings of brokers, or the loggers of one. */
 final class ConfigTarget {
@@ -101,6 +104,27 @@ final class ConfigTarget {
                             .alterConfigs(Map.of(topic, changes), execution)
                             .value(topic));
         }
+    }
+
+    CheckLoss.Request lossCheck(ConfigChanges changes) {
+        List<String> unset = List.copyOf(changes.toUnset());
+        List<AlterConfigs.Topic> named = isBroker()
+                ? List.of()
+                : List.of(new AlterConfigs.Topic(isTopic() ? topic : brokers.group, changes.toSet(), unset));
+        List<AlterConfigs.Broker> settings = isBroker()
+                ? List.of(new AlterConfigs.Broker(
+                        brokers.id == null ? OptionalInt.empty() : OptionalInt.of(brokers.id),
+                        brokers.loggers,
+                        changes.toSet(),
+                        unset))
+                : List.of();
+        return new CheckLoss.Request(
+                isTopic() ? named : List.of(),
+                isTopic() ? List.of() : named,
+                settings,
+                List.of(),
+                List.of(),
+                List.of());
     }
 
     private boolean isAllBrokers() {

@@ -3,19 +3,20 @@ package io.minikafka.cli.configs;
 import io.minikafka.admin.ConfigChanges;
 import io.minikafka.cli.connection.CommonOptions;
 import io.minikafka.cli.failure.CliException;
+import io.minikafka.cli.terminal.Confirmation;
 import io.minikafka.cli.terminal.Streams;
 import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code configs set}. */
 @Command(
         name = "set",
-        description = "Sets configs of a topic or group. For brokers, sets topic defaults, throttles and log "
-                + "levels. Changes apply immediately, without a restart.")
+        description =
+                "Sets configs of a topic or group. For brokers, sets topic defaults, throttles and log "
+                        + "levels. Changes apply immediately, without a restart. If they can delete records, it warns, and asks on a terminal.")
 public final class ConfigsSet implements Callable<Integer> {
     private final Streams streams;
 
@@ -25,8 +26,8 @@ public final class ConfigsSet implements Callable<Integer> {
     @Mixin
     private BrokerOptions brokers;
 
-    @Option(names = "--dry-run", description = "Lets the broker validate the change without applying it.")
-    private boolean dryRun;
+    @Mixin
+    private Confirmation confirmation;
 
     @Parameters(
             arity = "1..*",
@@ -45,6 +46,11 @@ public final class ConfigsSet implements Callable<Integer> {
         if (changes.toSet().isEmpty()) {
             throw CliException.usage("no config to set", "add KEY=VALUE after the topic");
         }
-        return new ConfigChange(streams, common, dryRun).apply(target, changes);
+        return new ConfigChange(
+                        streams,
+                        common,
+                        confirmation.isDryRun(),
+                        question -> confirmation.askIfTerminal(streams, question))
+                .apply(target, changes);
     }
 }

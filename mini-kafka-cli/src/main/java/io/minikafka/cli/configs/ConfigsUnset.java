@@ -44,10 +44,12 @@ public final class ConfigsUnset implements Callable<Integer> {
         if (changes.toUnset().isEmpty()) {
             throw CliException.usage("no config to remove", "add its name after the topic");
         }
-        if (!confirmation.isDryRun()) {
-            confirmation.askIfTerminal(
-                    streams, "Unset " + String.join(", ", target.rest()) + " of " + target.described() + "?");
-        }
-        return new ConfigChange(streams, common, confirmation.isDryRun()).apply(target, changes);
+
+        return new ConfigChange(
+                        streams,
+                        common,
+                        confirmation.isDryRun(),
+                        question -> confirmation.askIfTerminal(streams, question))
+                .apply(target, changes);
     }
 }

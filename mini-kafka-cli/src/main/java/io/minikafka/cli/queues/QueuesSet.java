@@ -5,6 +5,7 @@ import io.minikafka.cli.configs.ConfigChange;
 import io.minikafka.cli.connection.CommonOptions;
 import io.minikafka.cli.connection.Session;
 import io.minikafka.cli.failure.CliException;
+import io.minikafka.cli.terminal.Confirmation;
 import io.minikafka.cli.terminal.Streams;
 import io.minikafka.common.queue.QueueCreation;
 import java.util.ArrayList;
@@ -15,6 +16,7 @@ import java.util.Set;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code queues set}. */
@@ -31,6 +33,11 @@ public final class QueuesSet implements Callable<Integer> {
 
     @Mixin
     private QueueOptions options;
+
+    @Option(
+            names = {"-y", "--yes"},
+            description = "Does not ask before the queue stops keeping its dead records.")
+    private boolean yes;
 
     @Parameters(index = "0", paramLabel = "GROUP", description = "Id of the share group.")
     private String groupId;
@@ -61,6 +68,12 @@ public final class QueuesSet implements Callable<Integer> {
             });
         }
         options.deadLetterTopic().ifPresent(name -> configs.put(QueueQuery.DEAD_LETTER_TOPIC, name));
-        return new ConfigChange(streams, common, false).applyToGroup(groupId, QueueOptions.setting(configs));
+        return new ConfigChange(streams, common, false, this::ask).applyToGroup(groupId, QueueOptions.setting(configs));
+    }
+
+    private void ask(String question) {
+        if (!yes) {
+            Confirmation.askOnTerminal(streams, question);
+        }
     }
 }

@@ -2,6 +2,7 @@ package io.minikafka.cli.setup;
 
 import io.minikafka.cli.acls.KnownUsers;
 import io.minikafka.cli.connection.CommonOptions;
+import io.minikafka.cli.connection.LossWarnings;
 import io.minikafka.cli.connection.Session;
 import io.minikafka.cli.failure.CliException;
 import io.minikafka.cli.failure.ExitCode;
@@ -11,6 +12,7 @@ import io.minikafka.cli.terminal.Streams;
 import io.minikafka.common.acl.AclOperation;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
+import io.minikafka.common.loss.Losses;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
@@ -49,7 +51,7 @@ final class Plan {
     record Need(Stage stage, AclOperation operation, Resource resource) {}
 
     final Session session;
-    final Contents contents;
+    final Losses losses;
     final ClusterState cluster;
     final KnownUsers knownUsers;
     final Setup setup;
@@ -63,7 +65,10 @@ final class Plan {
     Plan(Session session, CommonOptions common, Setup setup, Problems problems, Streams streams, Options options) {
         this.session = session;
         this.cluster = new ClusterState(session, common);
-        this.contents = new Contents(session, queue -> ReadyJobs.counted(session, common, queue));
+        this.losses = new Losses(
+                new LossWarnings(session, streams),
+                System.currentTimeMillis(),
+                queue -> ReadyJobs.counted(session, common, queue));
         this.knownUsers = new KnownUsers(session);
         this.setup = setup;
         this.problems = problems;

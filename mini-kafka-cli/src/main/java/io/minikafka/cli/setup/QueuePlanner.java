@@ -106,7 +106,10 @@ final class QueuePlanner {
                     : Change.update(KIND, id, fields, requests)
                             .withRisk(
                                     Change.Risk.DATA,
-                                    RecordLoss.ofQueue(diff).stream().toList());
+                                    plan.losses
+                                            .ofQueueConfigs(id, diff.before(), diff.after())
+                                            .map(loss -> loss.effects)
+                                            .orElse(List.of()));
             plan.add(Plan.Stage.QUEUES, change.withRisk(Change.Risk.EXPIRY, expiry));
         }
     }
@@ -189,7 +192,10 @@ final class QueuePlanner {
     }
 
     private String abandoned(String id, List<String> dropped) {
-        return "this abandons " + plan.contents.jobs(cluster.queues().get(id), dropped);
+        return plan.losses
+                .ofAbandonedJobs(cluster.queues().get(id), dropped)
+                .effects
+                .get(0);
     }
 
     private void delete(String id, List<String> dropped) {

@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -138,34 +139,18 @@ final class TopicPlanner {
     }
 
     private List<String> loss(TopicListing topic, ConfigDiff diff) {
-        List<String> effects = new ArrayList<>();
-        RecordLoss.ofTopic(diff).ifPresent(cause -> {
-            effects.add(cause);
-            effects.add("the topic has " + records(plan.contents.records(topic)) + expired(topic, diff));
-            effects.addAll(plan.contents.readers(topic.name()));
-        });
-        return effects;
-    }
-
-    private String expired(TopicListing topic, ConfigDiff diff) {
-        String retention = diff.after().get("retention.ms");
-        long retentionMs = Long.parseLong(retention);
-        if (retentionMs < 0 || !hasPolicy(diff, "delete")) {
-            return "";
-        }
-        return plan.contents
-                .recordsBefore(topic, Math.max(0, System.currentTimeMillis() - retentionMs))
-                .map(count -> ", and " + Amount.count(count) + " of them " + (count == 1 ? "is" : "are")
-                        + " older than " + ConfigDiff.withUnits("retention.ms", retention))
-                .orElse("");
+        return plan.losses
+                .ofTopicConfigs(topic.name(), diff.before(), diff.after())
+                .map(loss -> loss.effects)
+                .orElse(List.of());
     }
 
     private static boolean hasPolicy(ConfigDiff diff, String policy) {
         return diff.after().get("cleanup.policy").toLowerCase(Locale.ROOT).contains(policy);
     }
 
-    private static String records(Optional<Long> count) {
-        return count.map(known -> Amount.count(known, "record")).orElse("an unknown number of records");
+    private static String records(OptionalLong count) {
+        return count.isPresent() ? Amount.count(count.getAsLong(), "record") : "an unknown number of records";
     }
 
     private void grow(TopicListing topic, Setup.Count wanted, ConfigDiff diff) {
@@ -197,8 +182,8 @@ final class TopicPlanner {
     }
 
     private List<String> movedKeys(TopicListing topic) {
-        Optional<Long> count = plan.contents.records(topic);
-        return count.equals(Optional.of(0L))
+        OptionalLong count = plan.losses.records(topic.name());
+        return count.equals(OptionalLong.of(0))
                 ? List.of()
                 : List.of("the topic is compacted and has " + records(count) + "; " + TopicsGrow.KEYS_MOVE);
     }
@@ -208,12 +193,11 @@ final class TopicPlanner {
         plan.requireComplete(Setup.TOPICS);
         plan.validate(Problems.NO_LINE, () -> TopicsDelete.validate(session, List.of(name)));
         plan.need(Plan.Stage.DELETE_TOPICS, Resource.topic(name), AclOperation.DELETE, AclOperation.DESCRIBE);
-        String count = plan.contents.records(topic).map(Amount::count).orElse("an unknown number");
+
         plan.add(
                 Plan.Stage.DELETE_TOPICS,
                 Change.delete(KIND, name, Change.Risk.DATA, () -> deleteIfSame(topic))
-                        .withEffects(List.of("this deletes all its records (" + count + ")"))
-                        .withEffects(plan.contents.readers(name)));
+                        .withEffects(plan.losses.ofDeletedTopic(name).effects));
     }
 
     private void deleteIfSame(TopicListing topic) {

@@ -4,6 +4,7 @@ import io.minikafka.admin.AdminResults;
 import io.minikafka.admin.LogDirDescription;
 import io.minikafka.admin.TopicDescription;
 import io.minikafka.cli.connection.CommonOptions;
+import io.minikafka.cli.connection.LossWarnings;
 import io.minikafka.cli.connection.NameSelection;
 import io.minikafka.cli.connection.Session;
 import io.minikafka.cli.failure.ExitCode;
@@ -63,6 +64,7 @@ public final class TopicsDelete implements Callable<Integer> {
                 show(found, logs);
                 names.stream().filter(tiered.topics()::contains).forEach(name -> showTiered(name, tiered));
             }
+            new LossWarnings(session, streams).printGroups(List.copyOf(names), List.of());
             RestoreHint hint = RestoreHint.NONE;
             if (consent.isDryRun()) {
                 validate(session, List.copyOf(names));

@@ -2,6 +2,7 @@ package io.minikafka.cli.topics;
 
 import io.minikafka.admin.AdminResults;
 import io.minikafka.cli.connection.CommonOptions;
+import io.minikafka.cli.connection.LossWarnings;
 import io.minikafka.cli.connection.NameSelection;
 import io.minikafka.cli.connection.Session;
 import io.minikafka.cli.connection.StartPlace;
@@ -13,6 +14,7 @@ import io.minikafka.cli.terminal.TextTable;
 import io.minikafka.cli.topics.TrimPlan.Cut;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.acl.AclOperation;
+import io.minikafka.common.api.DeleteRecords;
 import io.minikafka.common.error.BrokerException;
 import java.time.InstantSource;
 import java.time.ZoneId;
@@ -74,6 +76,14 @@ public final class TopicsTrim implements Callable<Integer> {
                 show(cuts);
             }
             long records = cuts.stream().mapToLong(Cut::records).sum();
+            if (records > 0) {
+                new LossWarnings(session, streams)
+                        .printGroups(
+                                List.of(),
+                                cuts.stream()
+                                        .map(cut -> new DeleteRecords.Partition(cut.partition(), cut.newStart()))
+                                        .toList());
+            }
             if (!consent.isDryRun() && records > 0) {
                 consent.ask(streams, "Delete " + Amount.count(records, "record") + "?");
                 session.get(delete(session, cuts).all());

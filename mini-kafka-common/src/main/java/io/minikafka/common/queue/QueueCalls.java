@@ -5,10 +5,11 @@ import io.minikafka.common.acl.AclOperation;
 import io.minikafka.common.acl.ResourceType;
 import io.minikafka.common.api.ApiMessage;
 import io.minikafka.common.api.ApiRequest;
+import io.minikafka.common.api.Calls;
 import java.nio.ByteBuffer;
 
-/** Sends requests with the permissions of one user, and waits for their results. Failures are {@code BrokerException}s. */
-public interface QueueCalls {
+/** What the rules of queues need besides plain calls. */
+public interface QueueCalls extends Calls {
     /** A result with its attachment. */
     final class Response<R> {
         public final R result;
@@ -19,9 +20,6 @@ public interface QueueCalls {
             this.batches = batches;
         }
     }
-
-    /** Sends a request once, to the brokers that have to serve it. */
-    <R extends ApiMessage> R call(ApiRequest<R> request);
 
     /** Sends a request with record batches, or for them, once to the leader of the partition. */
     <R extends ApiMessage> Response<R> callLeader(TopicPartition partition, ApiRequest<R> request, ByteBuffer batches);

@@ -184,6 +184,7 @@ public final class Forwarder implements Forwarding {
                     DELETE_ACLS,
                     EXPLAIN_ACCESS,
                     CHECK_ACCESS_CHANGE,
+                    CHECK_LOSS,
                     DESCRIBE_REFUSALS,
                     DESCRIBE_QUOTAS,
                     ALTER_QUOTAS,

@@ -1,8 +1,8 @@
 package io.minikafka.broker.feature.queue.api;
 
 import io.minikafka.broker.cluster.forward.Forwarder;
+import io.minikafka.broker.feature.CallsOfClient;
 import io.minikafka.broker.feature.FeatureContext;
-import io.minikafka.broker.request.Client;
 import io.minikafka.broker.request.Dispatcher;
 import io.minikafka.broker.request.Handler;
 import io.minikafka.broker.request.HandlerSet;
@@ -12,16 +12,12 @@ import io.minikafka.common.api.ApiRequest;
 import io.minikafka.common.api.CountDeadLetters;
 import io.minikafka.common.api.CreateQueue;
 import io.minikafka.common.api.SettleDeadLetters;
-import io.minikafka.common.error.BrokerException;
-import io.minikafka.common.error.ErrorCode;
 import io.minikafka.common.queue.LetterCounts;
 import io.minikafka.common.queue.QueueCalls;
 import io.minikafka.common.queue.QueueCreation;
 import io.minikafka.common.queue.SettlementStep;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
 
@@ -67,26 +63,10 @@ public final class QueueRuleHandlers implements HandlerSet {
     private <Q extends ApiRequest<R>, R extends ApiMessage> Handler<Q, R> on(
             Executor thread, BiFunction<QueueCalls, Q, R> rule) {
         return (request, exchange) -> {
-            Client client = exchange.client();
-            QueueCalls calls = new CallsOfClient(
-                    client,
-                    broker.dispatcher(),
-                    forwarder.get(),
-                    broker.config().groups().limits().offsetMetadataMaxBytes());
-            Supplier<R> work = () -> {
-                if (!client.isOpen()) {
-                    throw new BrokerException(ErrorCode.NETWORK_EXCEPTION, "the client has disconnected");
-                }
-                return rule.apply(calls, request);
-            };
-            try {
-                exchange.replyWith(CompletableFuture.supplyAsync(work, thread));
-            } catch (RejectedExecutionException e) {
-                throw new BrokerException(
-                        ErrorCode.COORDINATOR_NOT_AVAILABLE,
-                        "too many requests for queues at once, or the broker stops",
-                        e);
-            }
+            CallsOfClient calls = new CallsOfClient(exchange.client(), broker.dispatcher(), forwarder.get());
+            QueueCalls ofQueues = new QueueCallsOfClient(
+                    calls, broker.config().groups().limits().offsetMetadataMaxBytes());
+            exchange.replyWith(calls.runOn(thread, () -> rule.apply(ofQueues, request)));
         };
     }
 }

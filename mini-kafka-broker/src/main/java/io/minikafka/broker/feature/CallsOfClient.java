@@ -1,4 +1,4 @@
-package io.minikafka.broker.feature.queue.api;
+package io.minikafka.broker.feature;
 
 import io.minikafka.broker.cluster.forward.Brokers;
 import io.minikafka.broker.cluster.forward.Forwarder;
@@ -7,14 +7,11 @@ import io.minikafka.broker.request.Client;
 import io.minikafka.broker.request.Dispatcher;
 import io.minikafka.broker.request.Forwarding;
 import io.minikafka.broker.request.Responder;
-import io.minikafka.common.TopicPartition;
-import io.minikafka.common.acl.AclOperation;
-import io.minikafka.common.acl.ResourceType;
 import io.minikafka.common.api.ApiMessage;
 import io.minikafka.common.api.ApiRequest;
+import io.minikafka.common.api.Calls;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
-import io.minikafka.common.queue.QueueCalls;
 import io.netty.buffer.Unpooled;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -23,66 +20,74 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
 
 /**
- * Sends the requests of the queue rules as if a client had sent them. This broker serves its own part, and forwards the rest.
+ * Sends requests as if a client had sent them. This broker serves its own part, and forwards the rest.
  *
- * <p>Threads: one that may wait, and so no event loop.
+ * <p>Threads: any, but {@link #call} and {@link #await} wait, and so are not for an event loop.
  *
  * @param forwarder empty on a single broker
  */
-record CallsOfClient(Client client, Dispatcher dispatcher, Optional<Forwarder> forwarder, int maxMetadataBytes)
-        implements QueueCalls {
+public record CallsOfClient(Client client, Dispatcher dispatcher, Optional<Forwarder> forwarder) implements Calls {
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
     private static final Forwarding.Origin FOR_THE_CLUSTER = new Forwarding.Origin(true, OptionalInt.empty());
 
+    /** A result of this broker. The receiver has to close the regions. */
+    public record Served(ApiMessage result, List<LogRegion> regions) {}
+
+    /** Runs {@code rule}, which makes calls, on a thread that may wait. It does not begin if the client has disconnected. */
+    public <R> CompletableFuture<R> runOn(Executor thread, Supplier<R> rule) {
+        Supplier<R> work = () -> {
+            if (!client.isOpen()) {
+                throw new BrokerException(ErrorCode.NETWORK_EXCEPTION, "the client has disconnected");
+            }
+            return rule.get();
+        };
+        try {
+            return CompletableFuture.supplyAsync(work, thread);
+        } catch (RejectedExecutionException e) {
+            throw new BrokerException(
+                    ErrorCode.COORDINATOR_NOT_AVAILABLE, "too many requests for this at once, or the broker stops", e);
+        }
+    }
+
     @Override
     public <R extends ApiMessage> R call(ApiRequest<R> request) {
-        if (forwarder.isPresent()) {
-            Optional<Forwarding.Forwarded> elsewhere =
-                    forwarder.get().route(request.method(), Brokers.read(request), FOR_THE_CLUSTER);
-            if (elsewhere.isPresent()) {
-                CompletableFuture<ApiMessage> result = CompletableFuture.completedFuture(elsewhere.get())
-                        .thenComposeAsync(
-                                asking -> asking.ask(client, () -> {}).thenApply(ApiMessage.class::cast),
-                                client::later);
-                return request.readResult(Brokers.read(await(request, result)));
-            }
-        }
-        return callHere(request, ByteBuffer.allocate(0)).result;
+        return await(request, calling(request));
     }
 
-    @Override
-    public <R extends ApiMessage> Response<R> callLeader(
-            TopicPartition partition, ApiRequest<R> request, ByteBuffer batches) {
-        OptionalInt leader = forwarder.isPresent() ? forwarder.get().leaders().of(partition) : OptionalInt.empty();
-        if (leader.isEmpty() || leader.getAsInt() == forwarder.get().brokers().self()) {
-            return callHere(request, batches); // this broker can say why there is no leader
-        }
-        return await(
-                request,
-                forwarder.get().brokers().exchange(client, leader.getAsInt(), request, batches, Response::new));
-    }
-
+    /** As {@link #call}, without waiting. */
     @SuppressWarnings("unchecked") // the method table ties each request to the class of its result
-    private <R extends ApiMessage> Response<R> callHere(ApiRequest<R> request, ByteBuffer batches) {
+    public <R extends ApiMessage> CompletableFuture<R> calling(ApiRequest<R> request) {
+        Optional<Forwarding.Forwarded> elsewhere = forwarder.isPresent()
+                ? forwarder.get().route(request.method(), Brokers.read(request), FOR_THE_CLUSTER)
+                : Optional.empty();
+        if (elsewhere.isPresent()) {
+            return CompletableFuture.completedFuture(elsewhere.get())
+                    .thenComposeAsync(
+                            asking -> asking.ask(client, () -> {}).thenApply(ApiMessage.class::cast), client::later)
+                    .thenApply(result -> request.readResult(Brokers.read(result)));
+        }
+        return callingHere(request, ByteBuffer.allocate(0)).thenApply(served -> {
+            served.regions.forEach(LogRegion::close);
+            return (R) served.result;
+        });
+    }
+
+    /** Has this broker serve a request with these record batches. */
+    public CompletableFuture<Served> callingHere(ApiRequest<?> request, ByteBuffer batches) {
         OwnResponse own = new OwnResponse(new CompletableFuture<>());
         client.later(
                 () -> dispatcher.dispatchPart(client, request.method(), request, Unpooled.wrappedBuffer(batches), own));
-        Served served = await(request, own.served);
-        try {
-            ByteBuffer all = ByteBuffer.allocate(
-                    served.regions.stream().mapToInt(LogRegion::sizeInBytes).sum());
-            served.regions.forEach(region -> all.put(region.readFully()));
-            return new Response<>((R) served.result, all.flip());
-        } finally {
-            served.regions.forEach(LogRegion::close);
-        }
+        return own.served;
     }
 
-    private static <T> T await(ApiRequest<?> request, CompletableFuture<T> result) {
+    public static <T> T await(ApiRequest<?> request, CompletableFuture<T> result) {
         try {
             try {
                 return result.get(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
@@ -100,23 +105,6 @@ record CallsOfClient(Client client, Dispatcher dispatcher, Optional<Forwarder> f
             throw new BrokerException(ErrorCode.COORDINATOR_NOT_AVAILABLE, "this broker stops", e);
         }
     }
-
-    @Override
-    public String user() {
-        return client.access().principal();
-    }
-
-    @Override
-    public boolean allows(AclOperation operation, ResourceType type, String name) {
-        return client.access().allows(operation, type, name);
-    }
-
-    @Override
-    public void require(AclOperation operation, ResourceType type, String name) {
-        client.access().require(operation, type, name);
-    }
-
-    private record Served(ApiMessage result, List<LogRegion> regions) {}
 
     private record OwnResponse(CompletableFuture<Served> served) implements Responder<ApiMessage> {
         @Override

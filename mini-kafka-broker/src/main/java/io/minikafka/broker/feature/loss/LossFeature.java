@@ -1,0 +1,45 @@
+package io.minikafka.broker.feature.loss;
+
+import io.minikafka.broker.cluster.forward.Forwarder;
+import io.minikafka.broker.feature.CallsOfClient;
+import io.minikafka.broker.feature.Feature;
+import io.minikafka.broker.feature.FeatureContext;
+import io.minikafka.broker.request.Handler;
+import io.minikafka.broker.request.HandlerSet;
+import io.minikafka.common.api.ApiMethod;
+import io.minikafka.common.api.CheckLoss;
+import io.minikafka.common.loss.LossCheck;
+import io.minikafka.common.loss.Losses;
+import java.util.Optional;
+import java.util.concurrent.Executor;
+
+/**
+ * Adds {@code checkLoss}, which any broker serves for its whole cluster.
+ *
+ * <p>Threads: the rules wait for other requests, so they have a thread of their own, which serves one request at a time.
+ */
+public final class LossFeature implements Feature {
+    private volatile Forwarder cluster; // null on a single broker; set before the first request
+
+    @Override
+    public void addRouting(Forwarder forwarder) {
+        cluster = forwarder;
+    }
+
+    @Override
+    public void start(FeatureContext broker) {
+        Executor thread = broker.thread("mini-kafka-loss-checks");
+        broker.dispatcher().withOnDemand(() -> handlers(broker, thread), ApiMethod.CHECK_LOSS);
+    }
+
+    private HandlerSet handlers(FeatureContext broker, Executor thread) {
+        Handler<CheckLoss.Request, CheckLoss.Result> handler = (request, exchange) -> {
+            CallsOfClient calls =
+                    new CallsOfClient(exchange.client(), broker.dispatcher(), Optional.ofNullable(cluster));
+            LossCheck rules =
+                    new LossCheck(calls, new Losses(calls, broker.clock().millis(), queue -> queue));
+            exchange.replyWith(calls.runOn(thread, () -> rules.check(request)));
+        };
+        return dispatcher -> dispatcher.with(ApiMethod.CHECK_LOSS, handler);
+    }
+}

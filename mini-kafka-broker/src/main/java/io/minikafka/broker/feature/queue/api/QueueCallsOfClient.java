@@ -1,0 +1,67 @@
+package io.minikafka.broker.feature.queue.api;
+
+import io.minikafka.broker.cluster.forward.Forwarder;
+import io.minikafka.broker.feature.CallsOfClient;
+import io.minikafka.broker.log.LogRegion;
+import io.minikafka.common.TopicPartition;
+import io.minikafka.common.acl.AclOperation;
+import io.minikafka.common.acl.ResourceType;
+import io.minikafka.common.api.ApiMessage;
+import io.minikafka.common.api.ApiRequest;
+import io.minikafka.common.queue.QueueCalls;
+import java.nio.ByteBuffer;
+import java.util.Optional;
+import java.util.OptionalInt;
+
+/**
+ * Sends the requests of the queue rules as if a client had sent them.
+ *
+ * <p>Threads: one that may wait, and so no event loop.
+ */
+record QueueCallsOfClient(CallsOfClient calls, int maxMetadataBytes) implements QueueCalls {
+    @Override
+    public <R extends ApiMessage> R call(ApiRequest<R> request) {
+        return calls.call(request);
+    }
+
+    @Override
+    public <R extends ApiMessage> Response<R> callLeader(
+            TopicPartition partition, ApiRequest<R> request, ByteBuffer batches) {
+        Optional<Forwarder> forwarder = calls.forwarder();
+        OptionalInt leader = forwarder.isPresent() ? forwarder.get().leaders().of(partition) : OptionalInt.empty();
+        if (leader.isEmpty() || leader.getAsInt() == forwarder.get().brokers().self()) {
+            return callHere(request, batches); // this broker can say why there is no leader
+        }
+        return CallsOfClient.await(
+                request,
+                forwarder.get().brokers().exchange(calls.client(), leader.getAsInt(), request, batches, Response::new));
+    }
+
+    @SuppressWarnings("unchecked") // the method table ties each request to the class of its result
+    private <R extends ApiMessage> Response<R> callHere(ApiRequest<R> request, ByteBuffer batches) {
+        CallsOfClient.Served served = CallsOfClient.await(request, calls.callingHere(request, batches));
+        try {
+            ByteBuffer all = ByteBuffer.allocate(
+                    served.regions().stream().mapToInt(LogRegion::sizeInBytes).sum());
+            served.regions().forEach(region -> all.put(region.readFully()));
+            return new Response<>((R) served.result(), all.flip());
+        } finally {
+            served.regions().forEach(LogRegion::close);
+        }
+    }
+
+    @Override
+    public String user() {
+        return calls.client().access().principal();
+    }
+
+    @Override
+    public boolean allows(AclOperation operation, ResourceType type, String name) {
+        return calls.client().access().allows(operation, type, name);
+    }
+
+    @Override
+    public void require(AclOperation operation, ResourceType type, String name) {
+        calls.client().access().require(operation, type, name);
+    }
+}

@@ -1,0 +1,105 @@
+package io.minikafka.common.loss;
+
+import io.minikafka.common.config.SettingText;
+import io.minikafka.common.queue.QueueDefaults;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.stream.Collectors;
+
+/** Finds the config changes after which the broker deletes records that it keeps now. An invalid number is no such change. */
+final class LossCauses {
+    /** The topic configs that matter here, by the broker setting that is their default. */
+    static final Map<String, String> DEFAULTS = Map.of(
+            "log.cleanup.policy", "cleanup.policy",
+            "log.retention.ms", "retention.ms",
+            "log.retention.bytes", "retention.bytes",
+            "log.cleaner.delete.retention.ms", "delete.retention.ms",
+            "log.cleaner.min.compaction.lag.ms", "min.compaction.lag.ms");
+
+    private final Map<String, String> before;
+    private final Map<String, String> after;
+
+    /** Both maps include the defaults. */
+    LossCauses(Map<String, String> before, Map<String, String> after) {
+        this.before = before;
+        this.after = after;
+    }
+
+    Optional<String> ofTopic() {
+        List<String> causes = new ArrayList<>();
+        List<String> policy = list(after, "cleanup.policy");
+        if (!list(before, "cleanup.policy").containsAll(policy)) {
+            causes.add("cleanup.policy");
+        }
+        if (policy.contains("delete")) {
+            causes.addAll(lowered("retention.ms", "retention.bytes"));
+        }
+        if (policy.contains("compact")) {
+            causes.addAll(lowered("delete.retention.ms", "min.compaction.lag.ms"));
+            if (isTurnedOff(QueueDefaults.TAKES_DEAD_LETTERS)) {
+                causes.add(QueueDefaults.TAKES_DEAD_LETTERS);
+            }
+        }
+        List<String> awaited = list(before, QueueDefaults.CONSUMED_BY);
+        List<String> awaitedAfter = list(after, QueueDefaults.CONSUMED_BY);
+        if (!awaitedAfter.isEmpty() && (awaited.isEmpty() || !awaitedAfter.containsAll(awaited))) {
+            causes.add(QueueDefaults.CONSUMED_BY);
+        }
+        if (isTurnedOff("remote.storage.enable")) {
+            causes.add("remote.storage.enable");
+        }
+        return causes.isEmpty()
+                ? Optional.empty()
+                : Optional.of("the new " + String.join(" and ", causes) + " can delete records");
+    }
+
+    Optional<String> ofQueue() {
+        boolean drops = list(after, QueueDefaults.DEAD_LETTER_TOPIC).isEmpty()
+                || isTurnedOff("errors.deadletterqueue.copy.record.enable");
+        return drops && !list(before, QueueDefaults.DEAD_LETTER_TOPIC).isEmpty()
+                ? Optional.of("the queue no longer keeps its dead records")
+                : Optional.empty();
+    }
+
+    /** The age at which records are deleted after the change; empty if there is none. */
+    OptionalLong retentionMs() {
+        long limit = limit(after, "retention.ms");
+        return limit < Long.MAX_VALUE && list(after, "cleanup.policy").contains("delete")
+                ? OptionalLong.of(limit)
+                : OptionalLong.empty();
+    }
+
+    private List<String> lowered(String... names) {
+        return Arrays.stream(names)
+                .filter(name -> limit(after, name) < limit(before, name))
+                .collect(Collectors.toList());
+    }
+
+    private static long limit(Map<String, String> configs, String name) {
+        try {
+            long limit = Long.parseLong(
+                    SettingText.toNumber(name, configs.getOrDefault(name, "")).strip());
+            return limit < 0 ? Long.MAX_VALUE : limit;
+        } catch (NumberFormatException invalid) {
+            return Long.MAX_VALUE;
+        }
+    }
+
+    private boolean isTurnedOff(String name) {
+        return Boolean.parseBoolean(before.get(name))
+                && !Boolean.parseBoolean(after.getOrDefault(name, "").strip());
+    }
+
+    private static List<String> list(Map<String, String> configs, String name) {
+        String value = configs.getOrDefault(name, "");
+        return Arrays.stream((name.equals("cleanup.policy") ? value.toLowerCase(Locale.ROOT) : value).split(",", -1))
+                .map(String::strip)
+                .filter(element -> !element.isEmpty())
+                .collect(Collectors.toList());
+    }
+}

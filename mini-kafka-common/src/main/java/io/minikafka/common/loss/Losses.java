@@ -1,0 +1,172 @@
+package io.minikafka.common.loss;
+
+import io.minikafka.common.IsolationLevel;
+import io.minikafka.common.TopicPartition;
+import io.minikafka.common.api.Calls;
+import io.minikafka.common.api.CheckLoss.Loss;
+import io.minikafka.common.api.DeleteRecords;
+import io.minikafka.common.api.DescribeQueues;
+import io.minikafka.common.api.ListOffsets;
+import io.minikafka.common.api.Metadata;
+import io.minikafka.common.config.SettingText;
+import io.minikafka.common.error.BrokerException;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.ToLongFunction;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+
+/**
+ * Counts the records and jobs that one change endangers, and names the affected groups. What cannot be found out is called unknown.
+ * Each offset counts as a record.
+ *
+ * <p>Threads: one that may wait.
+ */
+public final class Losses {
+
+    private final Calls calls;
+    private final long nowMs;
+    private final UnaryOperator<DescribeQueues.Group> counted;
+    private final Readers readers;
+
+    /** @param counted corrects the counts of an older broker */
+    public Losses(Calls calls, long nowMs, UnaryOperator<DescribeQueues.Group> counted) {
+        this.calls = calls;
+        this.nowMs = nowMs;
+        this.counted = counted;
+        this.readers = new Readers(calls, counted);
+    }
+
+    /** Both maps include the defaults. Empty if the topic keeps all that it keeps now. */
+    public Optional<Loss> ofTopicConfigs(String topic, Map<String, String> before, Map<String, String> after) {
+        LossCauses change = new LossCauses(before, after);
+        return change.ofTopic().map(cause -> {
+            OptionalLong records = records(topic);
+            String expired = change.retentionMs().isPresent()
+                    ? expired(topic, change.retentionMs().getAsLong())
+                    : "";
+            return ofTopic(
+                    topic, records, Losses::all, cause, "the topic has " + Counts.of(records, "record") + expired);
+        });
+    }
+
+    /** As {@link #ofTopicConfigs}. */
+    public Optional<Loss> ofQueueConfigs(String groupId, Map<String, String> before, Map<String, String> after) {
+        return new LossCauses(before, after).ofQueue().map(cause -> ofQueue(groupId, OptionalLong.empty(), cause));
+    }
+
+    public Loss ofDeletedTopic(String topic) {
+        OptionalLong records = records(topic);
+        String count = records.isPresent() ? Counts.of(records.getAsLong()) : "an unknown number";
+        return ofTopic(topic, records, Losses::all, "this deletes all its records (" + count + ")");
+    }
+
+    /** The cuts are all of this topic. */
+    Loss ofTrim(String topic, List<DeleteRecords.Partition> cuts) {
+        Map<TopicPartition, Long> newStarts = new HashMap<>();
+        cuts.forEach(cut ->
+                newStarts.put(cut.partition, cut.offset == DeleteRecords.HIGH_WATERMARK ? Long.MAX_VALUE : cut.offset));
+        ToLongFunction<TopicPartition> newStart = partition -> newStarts.getOrDefault(partition, 0L);
+        OptionalLong records = recordsBefore(List.copyOf(newStarts.keySet()), newStart);
+        return ofTopic(topic, records, newStart, "this deletes " + Counts.of(records, "record"));
+    }
+
+    /** The queue stops reading these topics. */
+    public Loss ofAbandonedJobs(DescribeQueues.Group queue, Collection<String> topics) {
+        OptionalLong jobs = queue.error.isPresent()
+                ? OptionalLong.empty()
+                : Counts.unfinished(counted.apply(queue).partitions.stream()
+                        .filter(one -> topics.contains(one.partition.topic()))
+                        .collect(Collectors.toList()));
+        return ofQueue(queue.groupId, jobs, "this abandons " + Counts.of(jobs, "unfinished job"));
+    }
+
+    /** Empty if the number is unknown. */
+    public OptionalLong records(String topic) {
+        return partitions(topic)
+                .map(partitions -> recordsBefore(partitions, Losses::all))
+                .orElse(OptionalLong.empty());
+    }
+
+    /** The new start of a partition in which no record is safe. */
+    private static long all(TopicPartition partition) {
+        return Long.MAX_VALUE;
+    }
+
+    private static Loss ofQueue(String groupId, OptionalLong jobs, String effect) {
+        return new Loss(Loss.QUEUE, groupId, jobs, List.of(groupId), List.of(effect));
+    }
+
+    private Loss ofTopic(String topic, OptionalLong records, ToLongFunction<TopicPartition> newStart, String... first) {
+        List<String> effects = new ArrayList<>(List.of(first));
+        List<String> groups = new ArrayList<>();
+        for (Readers.Reader reader : readers.of(topic)) {
+            if (effects.addAll(reader.effects(newStart))) {
+                groups.add(reader.groupId);
+            }
+        }
+        readers.failure().ifPresent(why -> effects.add("its consumers are unknown: " + why));
+        return new Loss(Loss.TOPIC, topic, records, groups, effects);
+    }
+
+    private String expired(String topic, long retentionMs) {
+        String age = SettingText.shortest("retention.ms", Long.toString(retentionMs));
+        String withUnit = age.equals(Long.toString(retentionMs)) ? age + " ms" : age;
+        return partitions(topic)
+                .flatMap(partitions -> offsets(partitions, Math.max(0, nowMs - retentionMs))
+                        .map(kept -> recordsBefore(partitions, kept::get)))
+                .filter(OptionalLong::isPresent)
+                .map(OptionalLong::getAsLong)
+                .map(count -> ", and " + Counts.of(count) + " of them " + (count == 1 ? "is" : "are") + " older than "
+                        + withUnit)
+                .orElse("");
+    }
+
+    private OptionalLong recordsBefore(List<TopicPartition> partitions, ToLongFunction<TopicPartition> newStart) {
+        return offsets(partitions, ListOffsets.EARLIEST)
+                .flatMap(starts -> offsets(partitions, ListOffsets.LATEST)
+                        .map(ends -> partitions.stream()
+                                .mapToLong(one -> Math.max(
+                                        0, Math.min(ends.get(one), newStart.applyAsLong(one)) - starts.get(one)))
+                                .sum()))
+                .map(OptionalLong::of)
+                .orElse(OptionalLong.empty());
+    }
+
+    private Optional<List<TopicPartition>> partitions(String name) {
+        try {
+            Metadata.Topic topic = calls.call(new Metadata.Request(Optional.of(List.of(name)), false))
+                    .topics
+                    .get(0);
+            return topic.error.isPresent()
+                    ? Optional.empty()
+                    : Optional.of(topic.partitions.stream()
+                            .map(one -> new TopicPartition(name, one.partition))
+                            .collect(Collectors.toList()));
+        } catch (BrokerException unavailable) {
+            return Optional.empty();
+        }
+    }
+
+    /** A partition whose records are all older than the timestamp gets the largest offset. */
+    private Optional<Map<TopicPartition, Long>> offsets(List<TopicPartition> partitions, long timestamp) {
+        List<ListOffsets.Partition> asked = partitions.stream()
+                .map(one -> new ListOffsets.Partition(one, Optional.empty(), timestamp))
+                .collect(Collectors.toList());
+        try {
+            ListOffsets.Result found = calls.call(new ListOffsets.Request(IsolationLevel.READ_UNCOMMITTED, asked));
+            return found.firstError().isPresent()
+                    ? Optional.empty()
+                    : Optional.of(found.partitions.stream()
+                            .collect(Collectors.toMap(
+                                    one -> one.partition, one -> one.offset < 0 ? Long.MAX_VALUE : one.offset)));
+        } catch (BrokerException unavailable) {
+            return Optional.empty();
+        }
+    }
+}
