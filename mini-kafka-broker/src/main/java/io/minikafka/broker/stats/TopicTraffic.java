@@ -8,6 +8,7 @@ public final class TopicTraffic {
     private final LongAdder recordsIn = new LongAdder();
     private final LongAdder bytesOut = new LongAdder();
     private final LongAdder recordsOut = new LongAdder();
+    private final LongAdder recordsMirrored = new LongAdder();
 
     /** Records a write. {@code bytes} is the stored size. */
     public void in(long records, long bytes) {
@@ -19,6 +20,15 @@ public final class TopicTraffic {
     public void out(long records, long bytes) {
         recordsOut.add(records);
         bytesOut.add(bytes);
+    }
+
+    /** Records that the mirror of another cluster has read. They count for {@link #out} too. */
+    public void mirrored(long records) {
+        recordsMirrored.add(records);
+    }
+
+    public long recordsMirrored() {
+        return recordsMirrored.sum();
     }
 
     public long bytesIn() {
