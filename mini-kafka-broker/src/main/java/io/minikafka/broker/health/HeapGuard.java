@@ -29,6 +29,9 @@ public final class HeapGuard {
 
     private static final long MAX_NEEDED_BYTES = 16 << 20;
 
+    /** With this part unused, no allocation is tried. It is large, because G1 also counts the unusable ends of its regions as free. */
+    private static final int AMPLE_PART = 4;
+
     private static final int CHUNK_BYTES = 64 * 1024;
 
     private final FileOutputStream err = new FileOutputStream(FileDescriptor.err);
@@ -56,12 +59,12 @@ public final class HeapGuard {
         Thread thread = new Thread(this::run, "mini-kafka-heap-guard");
         thread.setDaemon(true);
         runtime.removeShutdownHook(thread); // loads the classes that halt needs, while there is memory for them
+        write(0); // links the call, for the same reason
         thread.start();
     }
 
     private void run() {
         int fullLooks = 0;
-        write(0); // links the call, which takes memory
         while (fullLooks < LOOKS) {
             try {
                 Thread.sleep(intervalMs);
@@ -89,10 +92,10 @@ public final class HeapGuard {
 
     /** What is in use may be garbage, so only an allocation can tell. Its references are soft, so that no other thread fails because of it. */
     private boolean hasRoom() {
-        long neededBytes = Math.min(MAX_NEEDED_BYTES, heapBytes / NEEDED_PART);
-        if (heapBytes - (runtime.totalMemory() - runtime.freeMemory()) > 3 * neededBytes) {
+        if (heapBytes - (runtime.totalMemory() - runtime.freeMemory()) > heapBytes / AMPLE_PART) {
             return true;
         }
+        long neededBytes = Math.min(MAX_NEEDED_BYTES, heapBytes / NEEDED_PART);
         List<SoftReference<byte[]>> chunks = new ArrayList<>();
         for (long bytes = 0; bytes < neededBytes; bytes += CHUNK_BYTES) {
             chunks.add(new SoftReference<>(new byte[CHUNK_BYTES]));
