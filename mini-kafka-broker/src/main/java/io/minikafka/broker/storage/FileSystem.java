@@ -5,6 +5,7 @@ import java.io.File;
 import java.io.IOException;
 import java.io.SyncFailedException;
 import java.nio.ByteBuffer;
+import java.nio.channels.ClosedChannelException;
 import java.nio.channels.FileChannel;
 import java.nio.file.FileStore;
 import java.nio.file.Files;
@@ -198,6 +199,11 @@ public interface FileSystem {
         SyncFailedException failure = new SyncFailedException("fsync of " + path + " failed: " + e.getMessage());
         failure.initCause(e);
         return failure;
+    }
+
+    /** The same for an fsync of an open file, or for a read that it depends on. It is no failure of the disk if this process closed the file. */
+    static IOException asSyncFailure(Path path, IOException e) {
+        return e instanceof ClosedChannelException ? e : syncFailed(path, e);
     }
 
     static FileSystem local() {

@@ -1,7 +1,9 @@
 package io.minikafka.broker.log.segment;
 
+import io.minikafka.broker.storage.FileSystem;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
 
 /**
  * The last bytes that a segment had at some moment. If something else cuts the file, the next write leaves a hole there and
@@ -35,12 +37,20 @@ final class WrittenEnd {
         }
         int endBytes = Math.min(MOST_BYTES, sizeInBytes);
         return new WrittenEnd(
-                sizeInBytes, read(segment, sizeInBytes - endBytes, endBytes).array());
+                sizeInBytes,
+                read(segment.channel(), sizeInBytes - endBytes, endBytes).array());
     }
 
-    /** Fails if the segment has other bytes there now. */
+    /** Fails if the segment has other bytes there now. If they cannot be read, the sync that asks has failed. */
     void requireIn(Segment segment) throws IOException {
-        if (!read(segment, position - bytes.length, bytes.length).flip().equals(ByteBuffer.wrap(bytes))) {
+        FileChannel channel = segment.channel();
+        ByteBuffer found;
+        try {
+            found = read(channel, position - bytes.length, bytes.length);
+        } catch (IOException e) {
+            throw FileSystem.asSyncFailure(segment.path(), e);
+        }
+        if (!found.flip().equals(ByteBuffer.wrap(bytes))) {
             throw SegmentChangedException.content(segment.path(), position);
         }
     }
@@ -55,9 +65,9 @@ final class WrittenEnd {
         }
     }
 
-    private static ByteBuffer read(Segment segment, int from, int bytes) throws IOException {
+    private static ByteBuffer read(FileChannel channel, int from, int bytes) throws IOException {
         ByteBuffer buffer = ByteBuffer.allocate(bytes);
-        segment.channel().read(buffer, from);
+        channel.read(buffer, from);
         return buffer;
     }
 }

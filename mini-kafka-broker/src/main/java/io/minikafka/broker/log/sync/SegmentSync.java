@@ -11,7 +11,6 @@ import io.minikafka.broker.storage.FileSystem;
 import io.minikafka.common.TopicPartition;
 import java.io.IOException;
 import java.io.SyncFailedException;
-import java.nio.channels.ClosedChannelException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.time.InstantSource;
@@ -255,31 +254,30 @@ final class SegmentSync {
      * page, too.
      */
     private void requireWritten(Segment segment, long fromOffset, int bytes) throws IOException {
-        int start = segment.batches().endBefore(fromOffset, bytes).position();
-        // A new scanner accepts a falling leader epoch, as recovery does after it has repaired a header.
-        while (start < bytes) {
-            BatchScanner scanner =
-                    new BatchScanner(segment.channel(), start, bytes, segment.baseOffset(), Long.MAX_VALUE);
-            if (scanner.next().isEmpty()) {
-                throw notWritten(segment, scanner.damage() + " at position " + start);
+        FileChannel channel = segment.channel();
+        try {
+            int start = segment.batches().endBefore(fromOffset, bytes).position();
+            // A new scanner accepts a falling leader epoch, as recovery does after it has repaired a header.
+            while (start < bytes) {
+                BatchScanner scanner = new BatchScanner(channel, start, bytes, segment.baseOffset(), Long.MAX_VALUE);
+                if (scanner.next().isEmpty()) {
+                    throw new IOException(
+                            "it does not have what was written: " + scanner.damage() + " at position " + start);
+                }
+                do {
+                    start = scanner.position();
+                } while (scanner.next().isPresent());
             }
-            do {
-                start = scanner.position();
-            } while (scanner.next().isPresent());
+        } catch (IOException e) {
+            throw FileSystem.asSyncFailure(segment.path(), e);
         }
-    }
-
-    private static SyncFailedException notWritten(Segment segment, String damage) {
-        return FileSystem.syncFailed(segment.path(), new IOException("it does not have what was written: " + damage));
     }
 
     private static void force(FileChannel channel, Path path) throws IOException {
         try {
             channel.force(false);
-        } catch (ClosedChannelException e) {
-            throw e; // closed by this process: no failure of the disk
         } catch (IOException e) {
-            throw FileSystem.syncFailed(path, e);
+            throw FileSystem.asSyncFailure(path, e);
         }
     }
 
