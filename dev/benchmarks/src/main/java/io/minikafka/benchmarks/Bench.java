@@ -79,8 +79,11 @@ public final class Bench implements Callable<Integer> {
             names = "--baseline",
             paramLabel = "FOLDER",
             description =
-                    "Another checkout or unpacked archive of Mini Kafka. scale and scale-cluster also measure its brokers.")
+                    "Another checkout or unpacked archive of Mini Kafka. The benchmarks of scale, consuming and the slow disk also measure its brokers.")
     private Path baseline;
+
+    @Option(names = "--no-peers", description = "Measures no other system, except --baseline. Implies --no-report.")
+    private boolean noPeers;
 
     @Option(
             names = "--report-only",
@@ -155,8 +158,8 @@ public final class Bench implements Callable<Integer> {
                 System.out.println("  skipped: " + missing.get());
                 continue;
             }
-            List<BrokerSystem> peers = installedPeers(benchmark);
-            if (peers.isEmpty() && !benchmark.peers().isEmpty()) {
+            List<BrokerSystem> peers = noPeers ? new ArrayList<>() : installedPeers(benchmark);
+            if (peers.isEmpty() && !noPeers && !benchmark.peers().isEmpty()) {
                 continue;
             }
             Duration limit = timeLimit();
@@ -211,7 +214,7 @@ public final class Bench implements Callable<Integer> {
 
     /** Called after each benchmark, so that a later failure loses no results. */
     private void store(Results results, String benchmark, Results.Entry entry) throws IOException {
-        if (noReport) {
+        if (noReport || noPeers) {
             return;
         }
         if (Benchmarks.set().stream().noneMatch(each -> each.name().equals(benchmark))) {

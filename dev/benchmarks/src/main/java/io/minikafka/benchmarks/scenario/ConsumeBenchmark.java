@@ -2,6 +2,7 @@ package io.minikafka.benchmarks.scenario;
 
 import io.minikafka.benchmarks.result.Goal;
 import io.minikafka.benchmarks.result.Metric;
+import io.minikafka.benchmarks.system.MiniKafka;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -55,6 +56,12 @@ final class ConsumeBenchmark implements Benchmark {
                 Metric.higher(name, Work.RATE, "records/s", kafkaClients ? Goal.NONE : Goal.factor(1.5)),
                 Metric.lower(name, Work.BROKER_CPU, "s/M", brokerCpu),
                 Metric.lower(name, Work.CLIENT_CPU, "s/M", Goal.NONE));
+    }
+
+    /** The records soon count as old, and the broker has to find out that they are cached. That may cost a tenth more. */
+    @Override
+    public Map<String, Goal> baselineGoals() {
+        return Map.of(Work.BROKER_CPU, Goal.factor(1 / 1.1).against(MiniKafka.BASELINE_NAME));
     }
 
     @Override

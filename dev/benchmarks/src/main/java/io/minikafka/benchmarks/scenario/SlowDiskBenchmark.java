@@ -13,6 +13,7 @@ import static io.minikafka.benchmarks.scenario.DiskLoad.RESTART;
 
 import io.minikafka.benchmarks.result.Goal;
 import io.minikafka.benchmarks.result.Metric;
+import io.minikafka.benchmarks.system.MiniKafka;
 import io.minikafka.benchmarks.system.SlowDisk;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -20,6 +21,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
  * The delay of live traffic while something else keeps a slow disk busy. Each run begins with new brokers, because the disks take memory.
@@ -81,6 +83,15 @@ record SlowDiskBenchmark(
             }
         }
         return metrics;
+    }
+
+    /** Live traffic must not be bought with much of the rate of a replay or a copy. */
+    @Override
+    public Map<String, Goal> baselineGoals() {
+        return loads.stream()
+                .filter(load -> load == REPLAY || load == COPY)
+                .collect(Collectors.toMap(
+                        load -> "rate of " + load.text, load -> Goal.factor(0.9).against(MiniKafka.BASELINE_NAME)));
     }
 
     @Override

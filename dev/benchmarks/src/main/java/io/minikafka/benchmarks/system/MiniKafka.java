@@ -21,6 +21,8 @@ public final class MiniKafka implements BrokerSystem {
     /** The id of another build. */
     public static final String BASELINE = "baseline";
 
+    public static final String BASELINE_NAME = "baseline build";
+
     private final String id;
     private final String name;
     private final Build build;
@@ -37,7 +39,7 @@ public final class MiniKafka implements BrokerSystem {
 
     /** Another build, as a peer. */
     public static MiniKafka baseline(Build build) {
-        return new MiniKafka(BASELINE, "baseline build", build);
+        return new MiniKafka(BASELINE, BASELINE_NAME, build);
     }
 
     /** The native executable that {@code scripts/build-native.sh} has built, as a peer. */
