@@ -1,6 +1,6 @@
 package io.minikafka.broker.log;
 
-import io.minikafka.broker.log.LogWriter.Unflushed;
+import io.minikafka.broker.log.producer.ProducerSnapshots;
 import io.minikafka.broker.log.segment.LogFiles;
 import io.minikafka.broker.log.segment.LogView;
 import io.minikafka.broker.log.segment.Segment;
@@ -38,6 +38,9 @@ final class LogFlusher {
     private int flushedBytes; // of that segment; 0 if that is not known
     private volatile FlushProgress progress;
     private volatile LogView flushedView; // of the last flush; null if that has failed
+
+    /** What a flush has to write, as it was at one moment. */
+    private record Unflushed(LogView view, List<ProducerSnapshots.Taken> snapshots, List<Segment> transactionIndexes) {}
 
     LogFlusher(
             TopicPartition partition,
@@ -131,7 +134,7 @@ final class LogFlusher {
     void flush() throws IOException {
         flushedView = null;
         try {
-            Optional<Unflushed> unflushed = writer.takeUnflushed(recoveryPoint());
+            Optional<Unflushed> unflushed = writer.whenSettled(this::takeUnflushed);
             if (unflushed.isPresent()) {
                 syncTransactionIndexes(unflushed.get().transactionIndexes()); // a snapshot says that they are complete
                 producers.write(unflushed.get().snapshots());
@@ -143,6 +146,28 @@ final class LogFlusher {
         }
     }
 
+    /**
+     * Writes the index entries that are only in memory, without fsync, and takes a snapshot of the producers if there is anything new. Under
+     * the append lock.
+     */
+    private Unflushed takeUnflushed(LogView view) throws IOException {
+        List<ProducerSnapshots.Taken> snapshots = producers.take(view);
+        for (int i = firstToFlush(view); i < view.segmentCount(); i++) {
+            if (view.segment(i).isIndexUsable()) { // otherwise the storage thread rebuilds it
+                view.segment(i).flushIndexes();
+            }
+        }
+        return new Unflushed(view, snapshots, TransactionIndex.flush(view));
+    }
+
+    /**
+     * The first segment that may have something to flush. If the recovery point is the end of a segment, the last entries of that segment's
+     * indexes may be missing on the disk.
+     */
+    private int firstToFlush(LogView view) {
+        return view.indexOf(recoveryPoint() - 1);
+    }
+
     private void syncTransactionIndexes(List<Segment> segments) throws IOException {
         if (!segments.isEmpty()) {
             TransactionIndex.sync(segments);
@@ -152,7 +177,7 @@ final class LogFlusher {
 
     /** Fsyncs all batches and moves the synced offset. Recovery can rebuild the rest. Fails as {@link #flush} does. */
     void syncBatches() throws IOException {
-        Optional<LogView> view = writer.settledView();
+        Optional<LogView> view = writer.whenSettled(settled -> settled);
         if (view.isPresent()) {
             syncBatches(view.get());
         }
@@ -216,7 +241,7 @@ final class LogFlusher {
     /** Indexes can be rebuilt from the batches. So a failed fsync is tried again, and has no other consequence. */
     private void forceIndexes(LogView view) throws IOException {
         assert flushLock.isHeldByCurrentThread();
-        for (int i = LogWriter.firstToFlush(view, recoveryPoint()); i < view.segmentCount(); i++) {
+        for (int i = firstToFlush(view); i < view.segmentCount(); i++) {
             Segment segment = view.segment(i);
             if (segment.tryRetain()) {
                 try {

@@ -1,7 +1,6 @@
 package io.minikafka.broker.log;
 
 import io.minikafka.broker.log.producer.AppendResult;
-import io.minikafka.broker.log.producer.ProducerSnapshots;
 import io.minikafka.broker.log.producer.ProducerStates;
 import io.minikafka.broker.log.producer.TransactionGuard;
 import io.minikafka.broker.log.producer.TransactionMarker;
@@ -14,12 +13,10 @@ import io.minikafka.broker.log.segment.Segment;
 import io.minikafka.broker.log.segment.SegmentAppender;
 import io.minikafka.broker.log.segment.SegmentChangedException;
 import io.minikafka.broker.log.segment.SegmentFiles;
-import io.minikafka.broker.log.segment.TransactionIndex;
 import io.minikafka.broker.log.sync.LogDurability;
 import io.minikafka.broker.storage.DiskUse;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.error.BrokerException;
-import io.minikafka.common.error.ErrorCode;
 import io.minikafka.common.record.RecordBatch;
 import io.minikafka.common.record.RecordBatches;
 import io.minikafka.common.record.TimestampType;
@@ -46,8 +43,9 @@ final class LogWriter {
     /** Waiting so long for the append of another producer costs less than a hand-off. */
     private static final long BRIEF_LOCK_NANOS = 1_000_000;
 
-    /** What a flush has to write, as it was at one moment. */
-    record Unflushed(LogView view, List<ProducerSnapshots.Taken> snapshots, List<Segment> transactionIndexes) {}
+    interface ViewUse<T> {
+        T of(LogView view) throws IOException;
+    }
 
     interface Change<E extends Exception> {
         void run() throws E;
@@ -62,15 +60,14 @@ final class LogWriter {
     private final ReentrantLock appendLock = new ReentrantLock(); // guards all fields below
     private final LogProducers producers;
     private final LeaderEpochs epochs;
+    private final LogSource source;
     private volatile SegmentAppender appender;
     private volatile long lastAppendNanos = System.nanoTime(); // when it began
     private volatile LogConfig config;
     private volatile LogView view;
     private volatile boolean closed;
     private boolean released; // the segments, by close
-    private boolean follows; // only the batches of another broker are appended
     private LongSupplier highWatermark; // null without a cluster
-    private Supplier<BrokerException> mirrored; // the refusal for clients; null unless a mirror writes the log
 
     /** @param onRoll runs under the lock after each roll, and must not wait */
     LogWriter(
@@ -87,6 +84,7 @@ final class LogWriter {
         this.context = context;
         this.producers = opened.producers();
         this.epochs = opened.epochs();
+        this.source = new LogSource(partition);
         this.appender = opened.appender();
         this.durability = durability;
         this.onRoll = onRoll;
@@ -112,13 +110,10 @@ final class LogWriter {
     }
 
     void reconfigure(LogConfig next) {
-        appendLock.lock();
-        try {
+        locked(() -> {
             config = next;
             appender.reconfigure(next);
-        } finally {
-            appendLock.unlock();
-        }
+        });
     }
 
     /** See {@link LogAppends#mayWait}. It takes no lock, so another append may change the answer. */
@@ -138,10 +133,8 @@ final class LogWriter {
     AppendResult append(ByteBuffer batches, int leaderEpoch, List<TransactionGuard> guards) {
         appendLock.lock();
         try {
-            requireLeader();
-            if (mirrored != null) {
-                throw mirrored.get();
-            }
+            requireOpen();
+            source.requireClients();
             publishRest();
             long nowMs = context.ageClock().millis();
             Optional<AppendResult> earlier = producers.states().check(batches, guards, nowMs);
@@ -157,7 +150,8 @@ final class LogWriter {
     Optional<AppendResult> append(TransactionMarker marker, int leaderEpoch) {
         appendLock.lock();
         try {
-            requireLeader();
+            requireOpen();
+            source.requireLeader();
             publishRest();
             long nowMs = context.ageClock().millis();
             int epoch = Math.max(leaderEpoch, epochs.latest());
@@ -219,7 +213,7 @@ final class LogWriter {
         long startNanos = System.nanoTime();
         lastAppendNanos = startNanos;
         try {
-            context.files().requireRoom(useOf(batches), batches.remaining());
+            context.files().requireRoom(source.diskUse(batches, config), batches.remaining());
             appender.truncateTail();
             appender.requireUnchanged(nowMs);
             if (appender.mustRollBefore(batches.remaining(), nextOffset - 1, maxTimestamp, nowMs)) {
@@ -241,15 +235,6 @@ final class LogWriter {
                 startNanos,
                 System.nanoTime());
         publish(batches, nextOffset, nowMs);
-    }
-
-    private DiskUse useOf(ByteBuffer batches) {
-        for (RecordBatch batch : RecordBatches.in(batches)) {
-            if (!batch.isControl()) {
-                return follows ? config.diskUse().replicated() : mirrored == null ? config.diskUse() : DiskUse.RECORDS;
-            }
-        }
-        return DiskUse.STATE;
     }
 
     /** Takes the log out of service if something else changed a segment. Does not wait for that, nor for an fsync. */
@@ -323,38 +308,27 @@ final class LogWriter {
 
     /** Begins a new segment if the last one is not empty and {@code due} accepts it. */
     void rollIf(Predicate<SegmentAppender> due, long nowMs) throws IOException {
-        appendLock.lock();
-        try {
+        locked(() -> {
             requireOpen();
             publishRest();
             if (appender.sizeInBytes() > 0 && due.test(appender)) {
                 appender.truncateTail();
                 roll(nowMs);
             }
-        } finally {
-            appendLock.unlock();
-        }
+        });
     }
 
     /** Replaces the view, for a change of its closed segments or its start offset. */
     void publish(UnaryOperator<LogView> change) {
-        appendLock.lock();
-        try {
+        locked(() -> {
             requireOpen();
             view = change.apply(view);
-        } finally {
-            appendLock.unlock();
-        }
+        });
     }
 
     /** The latest timestamp in the last segment. */
     long activeTimestamp() {
-        appendLock.lock();
-        try {
-            return appender.maxTimestamp();
-        } finally {
-            appendLock.unlock();
-        }
+        return askLocked(() -> appender.maxTimestamp());
     }
 
     /** Reads from the log what no snapshot says about its producers; in the background if that takes long. */
@@ -369,60 +343,38 @@ final class LogWriter {
 
     /** What {@code question} finds in the states of the producers. */
     <T> T inProducers(Function<ProducerStates, T> question) {
-        appendLock.lock();
-        try {
-            return question.apply(producers.states());
-        } finally {
-            appendLock.unlock();
-        }
+        return askLocked(() -> question.apply(producers.states()));
     }
 
     /** See {@link ReplicatedLog#lead}. */
     void lead(int epoch) {
-        appendLock.lock();
-        try {
-            follows = false;
+        locked(() -> {
+            source.lead();
             epochs.begin(epoch, view.logEndOffset());
-        } finally {
-            appendLock.unlock();
-        }
+        });
     }
 
     /** See {@link ReplicatedLog#follow}. */
     void follow() {
-        appendLock.lock();
-        try {
-            follows = true;
+        locked(() -> {
+            source.follow();
             epochs.truncate(view.logEndOffset()); // one without records would look like that of the last batch
-        } finally {
-            appendLock.unlock();
-        }
+        });
     }
 
     /** See {@link PartitionLog#refuseClients}. */
     void refuseClients(Optional<Supplier<BrokerException>> refusal) {
-        appendLock.lock();
-        try {
-            mirrored = refusal.orElse(null);
-        } finally {
-            appendLock.unlock();
-        }
+        locked(() -> source.refuseClients(refusal));
     }
 
     /** Makes a change under the lock, if the log is mirrored and this broker still leads it in {@code leaderEpoch}. */
     <E extends Exception> void asMirror(int leaderEpoch, Change<E> change) throws E {
-        appendLock.lock();
-        try {
-            requireLeader();
-            if (mirrored == null || epochs.latest() > leaderEpoch) {
-                throw BrokerException.ofElement(
-                        ErrorCode.NOT_LEADER_OR_FOLLOWER, partition + " has a new leader, or is no longer mirrored");
-            }
+        locked(() -> {
+            requireOpen();
+            source.requireMirror(leaderEpoch, epochs.latest());
             publishRest();
             change.run();
-        } finally {
-            appendLock.unlock();
-        }
+        });
     }
 
     /** Goes on in a new segment, after the log's end, and lets the log start there. Only in {@link #asMirror}. */
@@ -433,26 +385,16 @@ final class LogWriter {
 
     /** See {@link ReplicatedLog#committedBy}. */
     void committedBy(LongSupplier newHighWatermark) {
-        appendLock.lock();
-        try {
-            highWatermark = newHighWatermark;
-        } finally {
-            appendLock.unlock();
-        }
+        locked(() -> highWatermark = newHighWatermark);
     }
 
     /** What {@code question} finds in the leader epochs. */
     <T> T inEpochs(Function<LeaderEpochs, T> question) {
-        appendLock.lock();
-        try {
-            return question.apply(epochs);
-        } finally {
-            appendLock.unlock();
-        }
+        return askLocked(() -> question.apply(epochs));
     }
 
-    /** The view, without anything left in the file of a failed append. Empty if the log is closed. */
-    Optional<LogView> settledView() throws IOException {
+    /** What {@code use} makes of the view, under the lock, without anything left in the file of a failed append. Empty if the log is closed. */
+    <T> Optional<T> whenSettled(ViewUse<T> use) throws IOException {
         appendLock.lock();
         try {
             if (closed) {
@@ -460,42 +402,10 @@ final class LogWriter {
             }
             publishRest();
             appender.truncateTail();
-            return Optional.of(view);
+            return Optional.of(use.of(view));
         } finally {
             appendLock.unlock();
         }
-    }
-
-    /**
-     * Writes the index entries that are only in memory, without fsync, and takes a snapshot of the producers if there is
-     * anything new. Empty if the log is closed.
-     *
-     * @param recoveryPoint everything before it has been flushed
-     */
-    Optional<Unflushed> takeUnflushed(long recoveryPoint) throws IOException {
-        appendLock.lock();
-        try {
-            if (settledView().isEmpty()) {
-                return Optional.empty();
-            }
-            List<ProducerSnapshots.Taken> snapshots = producers.take(view);
-            for (int i = firstToFlush(view, recoveryPoint); i < view.segmentCount(); i++) {
-                if (view.segment(i).isIndexUsable()) { // otherwise the storage thread rebuilds it
-                    view.segment(i).flushIndexes();
-                }
-            }
-            return Optional.of(new Unflushed(view, snapshots, TransactionIndex.flush(view)));
-        } finally {
-            appendLock.unlock();
-        }
-    }
-
-    /**
-     * The first segment that may have something to flush. If the recovery point is the end of a segment, the last entries
-     * of that segment's indexes may be missing on the disk.
-     */
-    static int firstToFlush(LogView view, long recoveryPoint) {
-        return view.indexOf(recoveryPoint - 1);
     }
 
     /**
@@ -519,19 +429,29 @@ final class LogWriter {
         }
     }
 
+    private <E extends Exception> void locked(Change<E> change) throws E {
+        appendLock.lock();
+        try {
+            change.run();
+        } finally {
+            appendLock.unlock();
+        }
+    }
+
+    private <T> T askLocked(Supplier<T> question) {
+        appendLock.lock();
+        try {
+            return question.get();
+        } finally {
+            appendLock.unlock();
+        }
+    }
+
     private void requireOpen() {
         if (closed) {
             throw LogErrors.closed(partition);
         }
         durability.requireInService();
-    }
-
-    private void requireLeader() {
-        requireOpen();
-        if (follows) {
-            throw BrokerException.ofElement(
-                    ErrorCode.NOT_LEADER_OR_FOLLOWER, "this broker does not lead " + partition + " any more");
-        }
     }
 
     boolean isClosed() {
