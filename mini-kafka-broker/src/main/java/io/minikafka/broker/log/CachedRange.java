@@ -12,9 +12,16 @@ import java.util.concurrent.TimeUnit;
  * @param endPosition where the last batch ends in the segment; {@link #UNLIMITED} if there was no batch, or the read has failed. The
  *     requester then finds that out by itself, and reports it
  * @param isSequential whether it continues another range, so that the next one is likely to be wanted too
+ * @param wasCached whether the reader thread did not have to wait for the disk, so that the next one is likely to be cached too
  */
 record CachedRange(
-        Segment segment, long firstOffset, long endOffset, int endPosition, boolean isSequential, long loadedNanos) {
+        Segment segment,
+        long firstOffset,
+        long endOffset,
+        int endPosition,
+        boolean isSequential,
+        boolean wasCached,
+        long loadedNanos) {
     static final int UNLIMITED = Integer.MAX_VALUE;
 
     /** After this time, the operating system may have evicted the pages. */

@@ -68,7 +68,7 @@ public final class LogCache {
             return NOT_CACHED;
         }
         if (range.get().isSequential() && cached <= wanted * READS_AHEAD / 2) {
-            start(new RangeLoad(context, offset, wanted * READS_AHEAD, upToOffset, range));
+            start(new RangeLoad(context, System::nanoTime, offset, wanted * READS_AHEAD, upToOffset, range));
         }
         return Math.max(0, Math.min(maxBytes, cached));
     }
@@ -77,7 +77,7 @@ public final class LogCache {
     public CompletableFuture<Void> load(long offset, int maxBytes, long upToOffset) {
         LogView view = writer.view();
         Optional<CachedRange> before = furthest(offset, view).or(() -> furthest(offset - 1, view));
-        return start(new RangeLoad(context, offset, wanted(maxBytes), upToOffset, before));
+        return start(new RangeLoad(context, System::nanoTime, offset, wanted(maxBytes), upToOffset, before));
     }
 
     /** About how many of {@code maxBytes} a read from {@code offset} on will get. It reads nothing. */

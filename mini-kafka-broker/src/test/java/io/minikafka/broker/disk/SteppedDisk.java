@@ -16,6 +16,8 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
 
 /**
@@ -26,12 +28,15 @@ import java.util.function.Predicate;
  */
 public final class SteppedDisk extends ForwardingDisk {
     private static final int PAGE_BYTES = 4096;
+    private static final long READ_NANOS = 1_000_000;
 
     /** An operation that waits until {@code pass} is completed. */
     public record Step(String kind, Path file, String thread, CompletableFuture<Void> pass) {}
 
     private final Map<Path, BitSet> cachedPages = new ConcurrentHashMap<>(); // each guarded by its monitor
     private final Queue<Step> waiting = new ArrayDeque<>(); // its monitor guards it and held
+    private final LongAdder bytesRead = new LongAdder();
+    private final LongAdder diskReads = new LongAdder();
     private Predicate<Path> held = file -> false;
 
     public SteppedDisk() {
@@ -107,11 +112,26 @@ public final class SteppedDisk extends ForwardingDisk {
 
     /** Removes the first bytes of each file from the page cache. */
     public void evict(int bytes) {
+        evict(0, bytes);
+    }
+
+    /** Removes the bytes between these positions of each file from the page cache. */
+    public void evict(int from, int upTo) {
         for (BitSet pages : cachedPages.values()) {
             synchronized (pages) {
-                pages.clear(0, bytes / PAGE_BYTES);
+                pages.clear(from / PAGE_BYTES, upTo / PAGE_BYTES);
             }
         }
+    }
+
+    /** The time that reads have spent on the disk. */
+    public long readNanos() {
+        return diskReads.sum() * READ_NANOS;
+    }
+
+    /** Of all files, from the cache or not. */
+    public long bytesRead() {
+        return bytesRead.sum();
     }
 
     private final class SteppedChannel extends ForwardingChannel {
@@ -156,6 +176,7 @@ public final class SteppedDisk extends ForwardingDisk {
 
         private void load(long position, long bytes) throws IOException {
             long end = Math.min(size(), position + bytes);
+            bytesRead.add(Math.max(0, end - position));
             boolean isCached;
             synchronized (pages) {
                 isCached =
@@ -163,7 +184,17 @@ public final class SteppedDisk extends ForwardingDisk {
             }
             if (!isCached) {
                 step("read", file);
+                diskReads.increment();
+                takeTimeOfDisk();
                 cache(position, end);
+            }
+        }
+
+        /** The broker tells a read from the disk by its duration. */
+        private static void takeTimeOfDisk() {
+            long startNanos = System.nanoTime();
+            while (System.nanoTime() - startNanos < READ_NANOS) {
+                LockSupport.parkNanos(READ_NANOS / 10);
             }
         }
 
