@@ -10,7 +10,6 @@ import io.minikafka.broker.request.Handler;
 import io.minikafka.broker.request.Offload;
 import io.minikafka.broker.request.WaitingFetch;
 import io.minikafka.broker.security.Access;
-import io.minikafka.broker.topic.NotCachedException;
 import io.minikafka.broker.topic.NotLocalException;
 import io.minikafka.broker.topic.Partition;
 import io.minikafka.broker.topic.TopicRegistry;
@@ -24,7 +23,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -36,9 +34,6 @@ import java.util.function.Supplier;
 final class FetchHandler implements Handler<Fetch.Request, Fetch.Result> {
     /** How long a fetch in JSON waits at most after it has found only markers, aborted records or batches that compaction has emptied. */
     private static final long WAIT_AFTER_SKIP_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
-
-    /** For so long, a response in JSON waits for a download instead of having no record at all, which scripts take for the end. */
-    private static final long DOWNLOAD_WAIT_NANOS = TimeUnit.SECONDS.toNanos(5);
 
     private final TopicRegistry topics;
     private final JsonRecords jsonRecords;
@@ -112,26 +107,21 @@ final class FetchHandler implements Handler<Fetch.Request, Fetch.Result> {
         }
         fetched.close();
         exchange.holdResponses();
-        long deadlineNanos = nanos.getAsLong() + DOWNLOAD_WAIT_NANOS;
+        JsonWait wait = new JsonWait(exchange, offload, nanos);
         if (request.search.isPresent()) {
             offload.run(
                     exchange,
                     Cost.FEW_RECORDS,
-                    () -> search(
-                            request, exchange, RecordDecoder.of(schemas, exchange.client()::access), deadlineNanos));
+                    () -> search(request, exchange, RecordDecoder.of(schemas, exchange.client()::access), wait));
             return;
         }
-        offload.run(
-                exchange,
-                Cost.ofRecords(fetched.bytes()),
-                () -> replyInJson(request, exchange, endNanos, deadlineNanos));
+        offload.run(exchange, Cost.ofRecords(fetched.bytes()), () -> replyInJson(request, exchange, endNanos, wait));
     }
 
-    private void replyInJson(
-            Fetch.Request request, Exchange<Fetch.Result> exchange, long endNanos, long deadlineNanos) {
+    private void replyInJson(Fetch.Request request, Exchange<Fetch.Result> exchange, long endNanos, JsonWait wait) {
         Client client = exchange.client();
-        FetchedRecords json = readAsJson(client, request, deadlineNanos);
-        if (waitsForDownload(json, exchange, () -> replyInJson(request, exchange, endNanos, deadlineNanos))) {
+        FetchedRecords json = readAsJson(client, request, wait);
+        if (wait.waits(json, () -> replyInJson(json.afterSkipped(request).orElse(request), exchange, endNanos, wait))) {
             return;
         }
         Optional<Fetch.Request> rest = json.isEnough(1) ? Optional.empty() : json.afterSkipped(request);
@@ -146,37 +136,27 @@ final class FetchHandler implements Handler<Fetch.Request, Fetch.Result> {
         });
     }
 
-    /** Returns whether the response has to wait for a download. Then {@code retry} is offloaded later. */
-    private boolean waitsForDownload(FetchedRecords found, Exchange<Fetch.Result> exchange, Runnable retry) {
-        Optional<CompletableFuture<Void>> download = found.awaitedDownload();
-        download.ifPresent(
-                ready -> exchange.releaseResponsesUntil(ready, () -> offload.run(exchange, Cost.FEW_RECORDS, retry)));
-        return download.isPresent();
-    }
-
-    /** After the deadline, a partition whose records are still in the bucket gets a retriable error. */
-    private Reading patientUntil(long deadlineNanos, Reading reading) {
+    private static Reading patiently(JsonWait wait, Reading reading) {
         return (partition, asked, fetched) -> {
             try {
                 reading.read(partition, asked, fetched);
             } catch (NotLocalException e) {
-                if (nanos.getAsLong() - deadlineNanos > 0 && !(e instanceof NotCachedException)) {
+                if (wait.isOverFor(e)) {
                     throw e;
                 }
-                fetched.addNotLocal(partition, e);
+                fetched.addNotLocal(partition, asked, e);
             }
         };
     }
 
     /** Responds as soon as the search has got further. If it needs a schema for that, it begins anew when that is there. */
-    private void search(
-            Fetch.Request request, Exchange<Fetch.Result> exchange, RecordDecoder decoder, long deadlineNanos) {
+    private void search(Fetch.Request request, Exchange<Fetch.Result> exchange, RecordDecoder decoder, JsonWait wait) {
         Client client = exchange.client();
         FetchSearch search = new FetchSearch(request, decoder, jsonRecords, client.mayTakeLong(), nanos);
-        FetchedRecords found = read(client.access(), request, 0, patientUntil(deadlineNanos, search::read));
-        Runnable retry = () -> search(request, exchange, decoder, deadlineNanos);
+        FetchedRecords found = read(client.access(), request, 0, patiently(wait, search::read));
+        Runnable retry = () -> search(request, exchange, decoder, wait);
         Runnable withSchema = () -> client.later(() -> offload.run(exchange, Cost.FEW_RECORDS, retry));
-        if (found.isEnough(1) || !(search.waitsForSchema(withSchema) || waitsForDownload(found, exchange, retry))) {
+        if (found.isEnough(1) || !(search.waitsForSchema(withSchema) || wait.waits(found, retry))) {
             found.replyTo(exchange);
         }
     }
@@ -234,6 +214,11 @@ final class FetchHandler implements Handler<Fetch.Request, Fetch.Result> {
         }
 
         @Override
+        public void hurry() {
+            disk.end();
+        }
+
+        @Override
         public Exchange<?> exchange() {
             return exchange;
         }
@@ -270,10 +255,10 @@ final class FetchHandler implements Handler<Fetch.Request, Fetch.Result> {
         });
     }
 
-    private FetchedRecords readAsJson(Client client, Fetch.Request request, long deadlineNanos) {
+    private FetchedRecords readAsJson(Client client, Fetch.Request request, JsonWait wait) {
         int maxBytes = Math.min(request.maxBytes, JsonRecords.MAX_RECORD_BYTES);
         JsonBudget budget = jsonRecords.newBudget(request.partitions.size(), client.mayTakeLong());
-        return read(client.access(), request, maxBytes, patientUntil(deadlineNanos, (partition, asked, fetched) -> {
+        return read(client.access(), request, maxBytes, patiently(wait, (partition, asked, fetched) -> {
             readJson(
                     partition,
                     asked,
@@ -337,8 +322,7 @@ final class FetchHandler implements Handler<Fetch.Request, Fetch.Result> {
         boolean more = left > 0 || fetched.bytes() == 0;
         while (more) {
             int wanted = Math.min(asked.maxBytes, left);
-            // A retry would skip the same batches again, so only the first read is left to a reader thread.
-            int cached = offset == asked.offset ? partition.records().cachedBytes(offset, wanted, isolation) : wanted;
+            int cached = partition.records().cachedBytes(offset, wanted, isolation);
             try (LogRegion region = partition.readWithTransactions(offset, cached, isolation)) {
                 more = !region.isEmpty() && (region.sizeInBytes() <= left || fetched.bytes() == 0);
                 if (more) {
@@ -350,9 +334,9 @@ final class FetchHandler implements Handler<Fetch.Request, Fetch.Result> {
                     offset = page.nextOffset();
                 }
             }
-        }
-        if (records.isEmpty() && offset > asked.offset) {
-            fetched.skippedTo(asked, offset);
+            if (more) { // at once, because the next read may have to wait, and then continues there
+                fetched.skippedTo(asked, offset);
+            }
         }
         fetched.addJson(partition, records, bytes);
     }

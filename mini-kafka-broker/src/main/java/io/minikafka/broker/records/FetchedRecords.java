@@ -3,6 +3,7 @@ package io.minikafka.broker.records;
 import io.minikafka.broker.log.LogRegion;
 import io.minikafka.broker.request.Exchange;
 import io.minikafka.broker.request.YieldException;
+import io.minikafka.broker.topic.NotCachedException;
 import io.minikafka.broker.topic.NotLocalException;
 import io.minikafka.broker.topic.Partition;
 import io.minikafka.common.IsolationLevel;
@@ -27,7 +28,8 @@ final class FetchedRecords implements AutoCloseable {
     private Map<Fetch.Partition, Long> skipped = Map.of();
     private long jsonBytes;
     private boolean anyNews;
-    private CompletableFuture<Void> download; // null unless records in JSON are still in the bucket
+    private CompletableFuture<Void> arrival; // null unless records in JSON are still on the disk or in the bucket
+    private boolean isSkipping; // the client cannot be told how far, so its next fetch would begin again
 
     private record JsonPart(Partition partition, int records, long storedBytes) {}
 
@@ -49,15 +51,16 @@ final class FetchedRecords implements AutoCloseable {
         elements.add(Fetch.Records.ofJson(partition.id(), partition.offsets(), records));
     }
 
-    /** Adds a partition without records in JSON, because they are being downloaded. */
-    void addNotLocal(Partition partition, NotLocalException notLocal) {
+    /** Adds a partition without records in JSON, because they are being loaded or downloaded. */
+    void addNotLocal(Partition partition, Fetch.Partition asked, NotLocalException notLocal) {
         addJson(partition, List.of(), 0);
-        download = notLocal.retry();
+        arrival = notLocal.retry();
+        isSkipping |= notLocal instanceof NotCachedException && skipped.containsKey(asked);
     }
 
-    /** If it has nothing because of a download, returns when another attempt may find records. */
-    Optional<CompletableFuture<Void>> awaitedDownload() {
-        return isEnough(1) ? Optional.empty() : Optional.ofNullable(download);
+    /** If the response has to wait for such records, returns when another attempt may find them. */
+    Optional<CompletableFuture<Void>> awaited() {
+        return isEnough(1) && !isSkipping ? Optional.empty() : Optional.ofNullable(arrival);
     }
 
     /** Adds what a search has found, which may be no record. */

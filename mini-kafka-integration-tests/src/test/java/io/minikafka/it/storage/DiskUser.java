@@ -62,6 +62,14 @@ enum DiskUser {
     }),
     FETCH_IN_JSON(
             (broker, topic) -> assertMiddle(call(broker, "fetch", "{maxWaitMs:0,format:'json'," + at(topic) + "}"))),
+    /** It skips aborted batches, of which each read gets only a few. */
+    FETCH_IN_JSON_OF_COMMITTED((broker, topic) -> assertThat(call(
+                            broker,
+                            "fetch",
+                            "{maxWaitMs:0,format:'json',isolationLevel:'read_committed',partitions:[{topic:'" + topic
+                                    + "',partition:0,maxBytes:20000,offset:" + DiskUser.RECORDS + "}]}")
+                    .findValuesAsText("value"))
+            .containsExactly("committed")),
     FETCH_OVER_HTTP((broker, topic) -> {
         try (RawHttp http = new RawHttp(broker.address())) {
             assertMiddle(http.rpc("fetch", "{maxWaitMs:0,format:'json'," + at(topic) + "}"));

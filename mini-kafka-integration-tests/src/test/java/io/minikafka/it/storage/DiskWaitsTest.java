@@ -63,6 +63,7 @@ final class DiskWaitsTest {
                 fill(client, user.name());
             }
             abortOneTransaction(first, DiskUser.KAFKA_CONSUMER_OF_COMMITTED.name());
+            abortOneTransaction(first, DiskUser.FETCH_IN_JSON_OF_COMMITTED.name());
             client.call("alterConfigs", "{groups:[{name:'workers',set:{'share.auto.offset.reset':'earliest'}}]}")
                     .result();
         }
@@ -169,9 +170,14 @@ final class DiskWaitsTest {
                 new StringSerializer())) {
             producer.initTransactions();
             producer.beginTransaction();
-            producer.send(new ProducerRecord<>(topic, "aborted"), (metadata, failure) -> {});
+            for (int i = 0; i < 30; i++) {
+                producer.send(new ProducerRecord<>(topic, "aborted".repeat(1500)), (metadata, failure) -> {});
+            }
             producer.flush();
             producer.abortTransaction();
+            producer.beginTransaction();
+            producer.send(new ProducerRecord<>(topic, "committed"), (metadata, failure) -> {});
+            producer.commitTransaction();
         }
     }
 }
