@@ -13,8 +13,8 @@ public final class WritePacing {
     /** A flooded log is synced after so many bytes. A cloud volume takes 16 ms for them. */
     static final int STEP_BYTES = 2 << 20;
 
-    /** A sync of at least so many bytes shows the throughput of the disk, and not its latency. */
-    private static final int TELLING_BYTES = 8 << 20;
+    /** Syncs of at least so many bytes show the throughput of the disk. A single step may find its bytes written by another sync. */
+    private static final int TELLING_BYTES = 16 << 20;
 
     /** A disk that takes less for a byte writes over 333 MB/s, and its queue empties quickly. */
     private static final long SLOW_NANOS_PER_BYTE = 3;
@@ -24,6 +24,9 @@ public final class WritePacing {
 
     private volatile long lightUntilNanos = System.nanoTime();
     private volatile long fastUntilNanos = lightUntilNanos;
+    private final Object measuring = new Object(); // guards the next two
+    private long measuredBytes;
+    private long measuredNanos;
 
     /** A log with little traffic has had an append. */
     void lightAppend(long nowNanos) {
@@ -43,8 +46,16 @@ public final class WritePacing {
     }
 
     void synced(long bytes, long startNanos, long endNanos) {
-        if (bytes >= TELLING_BYTES && endNanos - startNanos < bytes * SLOW_NANOS_PER_BYTE) {
-            fastUntilNanos = endNanos + FAST_FOR_NANOS;
+        synchronized (measuring) {
+            measuredBytes += bytes;
+            measuredNanos += endNanos - startNanos;
+            if (measuredBytes >= TELLING_BYTES) {
+                if (measuredNanos < measuredBytes * SLOW_NANOS_PER_BYTE) {
+                    fastUntilNanos = endNanos + FAST_FOR_NANOS;
+                }
+                measuredBytes = 0;
+                measuredNanos = 0;
+            }
         }
     }
 }

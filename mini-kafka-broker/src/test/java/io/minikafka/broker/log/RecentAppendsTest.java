@@ -60,6 +60,14 @@ final class RecentAppendsTest {
     }
 
     @Test
+    void aFewStepsShowThatTheDiskHasBecomeFast() {
+        lightTraffic();
+        flood(40, 8);
+
+        assertThat(flood(100, 1)).isBetween(1, 16);
+    }
+
+    @Test
     void neitherAnInternalTopicNorAFirstRecordSlowsAFloodDown() {
         other.added(0, 100, false, nowNanos, nowNanos);
         pass(2_000);
