@@ -281,7 +281,7 @@ public final class Fetch {
             if (search.isPresent()) {
                 search.get().writeFields(out);
             }
-            Lists.write(out, "partitions", partitions);
+            FieldName.PARTITIONS.write(out, partitions);
         }
 
         private static boolean isSearch(JsonObject in) {
@@ -496,7 +496,7 @@ public final class Fetch {
 
         @Override
         public void writeFields(JsonGenerator out) throws IOException {
-            Lists.write(out, "partitions", partitions);
+            FieldName.PARTITIONS.write(out, partitions);
         }
     }
 }

@@ -2,7 +2,9 @@ package io.minikafka.common.api;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.io.SerializedString;
+import io.minikafka.common.rpc.Json;
 import java.io.IOException;
+import java.util.List;
 
 /** The name of a field that most produce and fetch messages have. It is encoded once, and not for each message. Thread-safe. */
 final class FieldName {
@@ -22,6 +24,7 @@ final class FieldName {
     static final FieldName MIN_BYTES = new FieldName("minBytes");
     static final FieldName OFFSET = new FieldName("offset");
     static final FieldName PARTITION = new FieldName("partition");
+    static final FieldName PARTITIONS = new FieldName("partitions");
     static final FieldName SIZE = new FieldName("size");
     static final FieldName TIMEOUT_MS = new FieldName("timeoutMs");
     static final FieldName TOPIC = new FieldName("topic");
@@ -42,5 +45,14 @@ final class FieldName {
     void write(JsonGenerator out, String value) throws IOException {
         out.writeFieldName(encoded);
         out.writeString(value);
+    }
+
+    void write(JsonGenerator out, List<? extends Json.Writer> elements) throws IOException {
+        out.writeFieldName(encoded);
+        out.writeStartArray();
+        for (Json.Writer element : elements) {
+            element.writeTo(out);
+        }
+        out.writeEndArray();
     }
 }

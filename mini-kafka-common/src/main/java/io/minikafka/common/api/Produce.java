@@ -158,7 +158,7 @@ public final class Produce {
             if (transaction.isPresent()) {
                 transaction.get().writeFields(out);
             }
-            Lists.write(out, "partitions", partitions);
+            FieldName.PARTITIONS.write(out, partitions);
         }
 
         private static int readAcks(JsonObject in) {
@@ -248,7 +248,7 @@ public final class Produce {
 
         @Override
         public void writeFields(JsonGenerator out) throws IOException {
-            Lists.write(out, "partitions", partitions);
+            FieldName.PARTITIONS.write(out, partitions);
         }
     }
 }

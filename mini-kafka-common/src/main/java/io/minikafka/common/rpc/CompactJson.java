@@ -3,13 +3,12 @@ package io.minikafka.common.rpc;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
 /**
- * Reads the JSON that nearly all envelopes consist of: a short object in ASCII, without white space, escapes, fractions or huge numbers.
+ * Reads the JSON that nearly all envelopes consist of: a short object in ASCII, without white space, escapes, fractions, huge numbers or repeated names.
  * It declines every other text, valid or not, so that only {@link Json} reports errors. For such an envelope, a general parser is the
  * largest cost of a request outside the kernel.
  *
@@ -82,14 +81,13 @@ final class CompactJson {
             position++;
             return Map.of();
         }
-        Map<String, Object> fields = new LinkedHashMap<>();
+        FewFields fields = new FewFields();
         do {
             String name = name();
             Object value = name == null ? DECLINED : value(depth);
-            if (value == DECLINED) {
+            if (value == DECLINED || !fields.add(name, value)) {
                 return DECLINED;
             }
-            fields.put(name, value);
         } while (text[position++] == ',');
         return text[position - 1] == '}' ? fields : DECLINED;
     }

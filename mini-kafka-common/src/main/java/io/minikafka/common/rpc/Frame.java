@@ -103,7 +103,7 @@ public final class Frame implements AutoCloseable {
                         ErrorCode.MESSAGE_TOO_LARGE,
                         "the frame would be " + length + " bytes long; allowed: " + maxLength);
             }
-            out.setInt(0, (int) length).setInt(4, envelopeLength);
+            out.setLong(0, (length << Integer.SIZE) | envelopeLength);
             return out;
         } catch (IOException e) {
             out.release();

@@ -12,7 +12,6 @@ import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import io.netty.buffer.ByteBuf;
-import io.netty.buffer.ByteBufOutputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -157,8 +156,7 @@ public final class Json {
 
     /** Writes one value as UTF-8; {@code out} stays open. */
     public static void write(OutputStream out, Writer value) throws IOException {
-        try (JsonGenerator generator = WITHOUT_TABLE.createGenerator(out)) {
-            generator.disable(JsonGenerator.Feature.AUTO_CLOSE_TARGET);
+        try (JsonGenerator generator = generator(out)) {
             value.writeTo(generator);
         }
     }
@@ -169,16 +167,12 @@ public final class Json {
      * @throws LongJsonException if there are more; a part of them is in {@code out} then
      */
     public static void write(ByteBuf out, Writer value, int maxBytes) throws IOException {
-        OutputStream limited = new ByteBufOutputStream(out) {
-            @Override
-            public void write(byte[] bytes, int offset, int length) throws IOException {
-                if (length > maxBytes - writtenBytes()) {
-                    throw new LongJsonException(maxBytes);
-                }
-                super.write(bytes, offset, length);
-            }
-        };
-        write(limited, value);
+        BufferGenerator.write(out, value, maxBytes);
+    }
+
+    /** Closing it leaves {@code out} open. */
+    static JsonGenerator generator(OutputStream out) throws IOException {
+        return WITHOUT_TABLE.createGenerator(out).disable(JsonGenerator.Feature.AUTO_CLOSE_TARGET);
     }
 
     /** One value as text. */

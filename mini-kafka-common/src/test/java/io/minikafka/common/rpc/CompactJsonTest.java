@@ -8,6 +8,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.Random;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -55,6 +57,28 @@ final class CompactJsonTest {
             })
     void declinesOtherValues(String value) {
         assertThat(read("{\"a\":" + value + "}")).isEmpty();
+    }
+
+    @Test
+    void declinesARepeatedNameAndMoreFieldsThanItSearches() {
+        assertThat(read("{\"a\":1,\"a\":2}")).isEmpty();
+        assertThat(read(withFields(FewFields.MAX_FIELDS + 1))).isEmpty();
+    }
+
+    @Test
+    void findsEachFieldByAnEqualName() {
+        byte[] text = (withFields(FewFields.MAX_FIELDS) + "\0").getBytes(StandardCharsets.ISO_8859_1);
+        JsonObject object = CompactJson.read("request", text).orElseThrow();
+
+        for (int i = 0; i < 200; i++) {
+            assertThat(object.int32("f" + i, 0, 200, -1)).isEqualTo(i < FewFields.MAX_FIELDS ? i : -1);
+        }
+    }
+
+    private static String withFields(int count) {
+        return IntStream.range(0, count)
+                .mapToObj(i -> "\"f" + i + "\":" + i)
+                .collect(Collectors.joining(",", "{", "}"));
     }
 
     @Test
