@@ -30,6 +30,8 @@ final class BrokerThreads {
     private final BrokerClock clock;
     private final PeriodicTasks periodic;
     private final Teardown teardown;
+    // A broker that a daemon thread starts, as in the test kit, does not keep the process alive.
+    private final boolean daemon = Thread.currentThread().isDaemon();
 
     BrokerThreads(BrokerClock clock, PeriodicTasks periodic, Teardown teardown) {
         this.clock = clock;
@@ -44,7 +46,7 @@ final class BrokerThreads {
 
     /** Starts a thread. On close it finishes what is queued, and ends. */
     EventExecutor start(String name) {
-        EventExecutor executor = clock.newThread(new DefaultThreadFactory(name), MAX_PENDING_TASKS);
+        EventExecutor executor = clock.newThread(new DefaultThreadFactory(name, daemon), MAX_PENDING_TASKS);
         teardown.onClose(name, () -> {
             if (!executor.shutdownGracefully(0, 10, TimeUnit.SECONDS).await(15, TimeUnit.SECONDS)) {
                 LOG.warn("{} needs more than 15 s for one task; the broker ends without it", name);
@@ -68,7 +70,8 @@ final class BrokerThreads {
 
     /** Threads that wait for the disk. They start with their first tasks. */
     DiskThreads diskThreads(String name) {
-        ExecutorService threads = Executors.newFixedThreadPool(DiskThreads.COUNT, new DefaultThreadFactory(name));
+        ExecutorService threads =
+                Executors.newFixedThreadPool(DiskThreads.COUNT, new DefaultThreadFactory(name, daemon));
         teardown.onClose(name, () -> {
             threads.shutdown();
             threads.awaitTermination(10, TimeUnit.SECONDS);
@@ -79,7 +82,7 @@ final class BrokerThreads {
     /** Threads that start with their first task, and end after a minute without one. */
     FlushThreads flushThreads(int count) {
         ScheduledThreadPoolExecutor threads =
-                new ScheduledThreadPoolExecutor(count, new DefaultThreadFactory("mini-kafka-flush"));
+                new ScheduledThreadPoolExecutor(count, new DefaultThreadFactory("mini-kafka-flush", daemon));
         threads.setKeepAliveTime(1, TimeUnit.MINUTES);
         threads.allowCoreThreadTimeOut(true);
         threads.setRemoveOnCancelPolicy(true);

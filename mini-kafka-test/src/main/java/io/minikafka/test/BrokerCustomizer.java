@@ -2,8 +2,11 @@ package io.minikafka.test;
 
 import java.util.HashMap;
 import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.springframework.beans.factory.support.DefaultSingletonBeanRegistry;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.core.env.Environment;
 import org.springframework.core.env.MapPropertySource;
 import org.springframework.test.context.ContextCustomizer;
 import org.springframework.test.context.MergedContextConfiguration;
@@ -15,9 +18,14 @@ import org.springframework.test.context.MergedContextConfiguration;
 record BrokerCustomizer(MiniKafkaTest wanted) implements ContextCustomizer {
     private static final String BEAN = "miniKafka";
 
+    /** The broker resolves these itself. Spring would read them as a property with a default. */
+    private static final Pattern REFERENCE = Pattern.compile("\\$\\{(file|env):[^}]*}");
+
     @Override
     public void customizeContext(ConfigurableApplicationContext context, MergedContextConfiguration config) {
-        MiniKafka kafka = MiniKafka.start(wanted);
+        Environment environment = context.getEnvironment();
+        MiniKafka kafka =
+                BrokerSpec.of(wanted, text -> resolve(text, environment)).start();
         DefaultSingletonBeanRegistry beans = (DefaultSingletonBeanRegistry) context.getBeanFactory();
         beans.registerSingleton(BEAN, kafka);
         beans.registerDisposableBean(BEAN, kafka::close);
@@ -26,8 +34,17 @@ record BrokerCustomizer(MiniKafkaTest wanted) implements ContextCustomizer {
         properties.put("spring.kafka.bootstrap-servers", kafka.bootstrapServers());
         properties.put("spring.embedded.kafka.brokers", kafka.bootstrapServers());
         if (!wanted.bootstrapServersProperty().isEmpty()) {
-            properties.put(wanted.bootstrapServersProperty(), kafka.bootstrapServers());
+            properties.put(resolve(wanted.bootstrapServersProperty(), environment), kafka.bootstrapServers());
         }
         context.getEnvironment().getPropertySources().addFirst(new MapPropertySource("Mini Kafka", properties));
+    }
+
+    private static String resolve(String text, Environment environment) {
+        Matcher reference = REFERENCE.matcher(text);
+        return reference.find()
+                ? environment.resolvePlaceholders(text.substring(0, reference.start()))
+                        + reference.group()
+                        + resolve(text.substring(reference.end()), environment)
+                : environment.resolvePlaceholders(text);
     }
 }

@@ -19,12 +19,14 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 
-/** What earlier tests have left in a broker. Used by one thread at a time. */
+/** What earlier tests have left in a broker. Used by one thread at a time; any may call {@link #removed}. */
 final class Leftovers {
     private static final Duration PATIENCE = Duration.ofMillis(500);
 
     private final Map<TopicPartition, Long> hiddenBefore = new HashMap<>();
+    private volatile Map<String, Long> removed = Map.of();
 
     /**
      * Hides all records, and deletes the groups without members. Topics stay and offsets go on, so that consumers of the
@@ -37,11 +39,16 @@ final class Leftovers {
         TopicRegistry topics = state.registry();
         GroupCoordinator groups = state.groups();
         hiddenBefore.clear();
+        Map<String, Long> counts = new TreeMap<>();
         for (Partition partition : topics.partitions()) {
             if (!partition.id().topic().startsWith("__")) {
                 hiddenBefore.put(partition.id(), partition.log().logEndOffset());
+                counts.merge(
+                        partition.id().topic(), partition.log().logEndOffset() - partition.logStartOffset(), Long::sum);
             }
         }
+        counts.values().removeIf(count -> count == 0);
+        removed = counts;
         hide(topics);
         List<String> all = Answers.await(groups.list(Access.BROKER)).groups.stream()
                 .map((ListGroups.Group group) -> group.groupId)
@@ -55,6 +62,11 @@ final class Leftovers {
             List<String> staying = Answers.await(groups.idsOf(GroupType.SHARE));
             all.stream().filter(id -> !staying.contains(id)).forEach(id -> Answers.await(queues.unload(id)));
         });
+    }
+
+    /** The number of records that the last call of {@link #remove} has hidden, by topic. The marker of a transaction counts as one. */
+    Map<String, Long> removed() {
+        return removed;
     }
 
     /** A consumer with {@code read_committed} would not get the records of the next test before they end. */

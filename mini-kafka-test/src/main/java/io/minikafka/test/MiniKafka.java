@@ -9,11 +9,10 @@ import java.io.UncheckedIOException;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.Properties;
-import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * A real broker inside this process, for tests of code that uses any Kafka client. It takes a free port, and keeps its records
- * in a temporary folder that {@link #close} deletes.
+ * in a temporary folder that {@link #close} deletes. A broker that stays open ends with the process, and does not delay that.
  *
  * <p>Threads: any.
  */
@@ -21,7 +20,7 @@ public final class MiniKafka implements AutoCloseable {
     private final TestFolder folder;
     private final RunningBroker broker;
     private final TestProducer producer;
-    private final AtomicInteger testsUnderWay = new AtomicInteger();
+    private final TestTurns turns = new TestTurns();
 
     private MiniKafka(TestFolder folder, RunningBroker broker) {
         this.folder = folder;
@@ -52,23 +51,9 @@ public final class MiniKafka implements AutoCloseable {
         }
     }
 
-    static MiniKafka start(MiniKafkaTest wanted) {
-        MiniKafka kafka = start(TestSettings.parse(wanted.brokerProperties()));
-        try {
-            for (String topic : wanted.topics()) {
-                TopicSpec spec = TopicSpec.parse(topic);
-                kafka.createTopic(spec.name(), spec.partitions());
-            }
-            return kafka;
-        } catch (RuntimeException e) {
-            kafka.close();
-            throw e;
-        }
-    }
-
     /** The broker's address, for {@code bootstrap.servers}. */
     public String bootstrapServers() {
-        return "127.0.0.1:" + broker.address().getPort();
+        return broker.bootstrapServers();
     }
 
     /** The address of the broker's schema registry, for {@code schema.registry.url}. */
@@ -204,27 +189,34 @@ public final class MiniKafka implements AutoCloseable {
 
     /** A message for a test that has waited in vain. */
     BrokerReport report(String headline) {
-        return new BrokerReport(broker, headline);
+        StringBuilder beginning = new StringBuilder(headline);
+        broker.forgottenRecords()
+                .forEach((topic, count) -> beginning
+                        .append(System.lineSeparator())
+                        .append("The reset before this test removed " + count + (count == 1 ? " record" : " records")
+                                + " from topic " + topic + "; @MiniKafkaTest(reset = NEVER) turns it off"));
+        return new BrokerReport(broker, beginning.toString());
     }
 
-    /** Forgets what earlier tests have left. */
-    void beginTest(MiniKafkaTest.Reset reset) {
-        boolean alone = testsUnderWay.incrementAndGet() == 1;
-        if (reset == MiniKafkaTest.Reset.NEVER) {
-            return;
+    /** Waits for the test's turn, and forgets what earlier tests have left. If this returns, {@link #endTest} has to follow. */
+    void beginTest(Class<?> testClass, MiniKafkaTest.Reset reset) {
+        if (turns.begin(testClass, reset) && reset == MiniKafkaTest.Reset.EACH_TEST) {
+            try {
+                broker.forgetRecords();
+            } catch (Throwable t) {
+                turns.end();
+                throw t;
+            }
         }
-        if (!alone) {
-            throw new IllegalStateException(
-                    "tests run in parallel on one broker, and each would delete the records of the"
-                            + " others; allowed: @MiniKafkaTest(reset = NEVER)");
-        }
-        broker.forgetRecords();
     }
 
     /** Throws an {@link AssertionError} if a fault of the test was without effect. */
     void endTest() {
-        testsUnderWay.decrementAndGet();
-        broker.faults().end();
+        try {
+            broker.faults().end();
+        } finally {
+            turns.end();
+        }
     }
 
     /**
@@ -239,6 +231,8 @@ public final class MiniKafka implements AutoCloseable {
         } finally {
             folder.close();
         }
-        broker.faults().end();
+        if (turns.isIdle()) { // otherwise the test reports it: Spring only logs what closing a context throws
+            broker.faults().end();
+        }
     }
 }

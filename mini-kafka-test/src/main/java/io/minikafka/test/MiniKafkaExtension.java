@@ -1,8 +1,11 @@
 package io.minikafka.test;
 
 import java.util.Arrays;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.extension.AfterAllCallback;
 import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.BeforeEachCallback;
@@ -13,11 +16,10 @@ import org.junit.jupiter.api.extension.ParameterResolver;
 import org.junit.platform.commons.support.AnnotationSupport;
 
 /**
- * Starts and closes the broker of a class with {@link MiniKafkaTest}, and resets it between the tests. Nested classes share it.
- * With Spring, the application context starts and closes it instead.
+ * Starts the broker of a class with {@link MiniKafkaTest} at its first use, and resets it between the tests. JUnit closes it with the
+ * class. With Spring, the application context starts and closes it instead.
  */
-final class MiniKafkaExtension
-        implements BeforeAllCallback, BeforeEachCallback, AfterEachCallback, AfterAllCallback, ParameterResolver {
+final class MiniKafkaExtension implements BeforeAllCallback, BeforeEachCallback, AfterEachCallback, ParameterResolver {
     private static final ExtensionContext.Namespace STORE = ExtensionContext.Namespace.create(MiniKafkaExtension.class);
     private static final String SPRING = "org.springframework.test.context.junit.jupiter.SpringExtension";
 
@@ -25,42 +27,53 @@ final class MiniKafkaExtension
         FirstStart.prepare(); // Spring, for one, has much else to do first
     }
 
-    /** The broker of a class, and which class closes it. */
-    private record Started(MiniKafka kafka, String owner) {}
+    /** The broker of a class. A nested class that uses the broker of its outer class does not own it. */
+    @SuppressWarnings("deprecation") // JUnit before 5.13 closes only a CloseableResource
+    private record Started(MiniKafka kafka, Map<String, String> settings, boolean isOwned)
+            implements AutoCloseable, ExtensionContext.Store.CloseableResource {
+        @Override
+        public void close() {
+            if (isOwned) {
+                kafka.close();
+            }
+        }
+    }
+
+    /** The broker on which a test has begun. Spring may replace the context and its broker before the test ends. */
+    private record Begun(MiniKafka kafka) {}
 
     @Override
     public void beforeAll(ExtensionContext context) {
-        if (started(context) == null && !hasSpring(context)) {
-            context.getStore(STORE)
-                    .put(Started.class, new Started(MiniKafka.start(annotation(context)), context.getUniqueId()));
+        if (!hasSpring(context)) {
+            started(annotated(context));
         }
     }
 
     @Override
     public void beforeEach(ExtensionContext context) {
-        kafka(context).beginTest(annotation(context).reset());
+        MiniKafka kafka = kafka(context);
+        kafka.beginTest(
+                context.getRequiredTestClass(),
+                annotation(annotated(context)).orElseThrow().reset());
+        context.getStore(STORE).put(Begun.class, new Begun(kafka));
     }
 
     @Override
     public void afterEach(ExtensionContext context) {
+        Begun begun = context.getStore(STORE).remove(Begun.class, Begun.class);
+        if (begun == null) { // an earlier extension has skipped or failed the test
+            return;
+        }
         boolean failed = context.getExecutionException().isPresent();
         try {
-            kafka(context).endTest();
+            begun.kafka().endTest();
         } catch (AssertionError e) {
             failed = true;
             throw e;
         } finally {
             if (failed) {
-                kafka(context).broker().log().printFor(context.getDisplayName());
+                begun.kafka().broker().log().printFor(context.getDisplayName());
             }
-        }
-    }
-
-    @Override
-    public void afterAll(ExtensionContext context) {
-        Started started = started(context);
-        if (started != null && started.owner().equals(context.getUniqueId())) {
-            started.kafka().close();
         }
     }
 
@@ -75,31 +88,62 @@ final class MiniKafkaExtension
     }
 
     private static MiniKafka kafka(ExtensionContext context) {
-        Started started = started(context);
-        return started == null ? SpringBroker.of(context) : started.kafka();
+        return hasSpring(context)
+                ? SpringBroker.of(context)
+                : started(annotated(context)).kafka();
     }
 
-    /** Also finds the broker of an outer class. Null before the start, and with Spring. */
-    private static Started started(ExtensionContext context) {
-        return context.getStore(STORE).get(Started.class, Started.class);
+    /** The first call for a class comes before its tests, and so from one thread. */
+    private static Started started(ExtensionContext annotated) {
+        Started started = annotated.getStore(STORE).get(annotated.getUniqueId(), Started.class);
+        if (started == null) {
+            started = start(annotated);
+            annotated.getStore(STORE).put(annotated.getUniqueId(), started);
+        }
+        return started;
     }
 
-    /** Nested classes have that of their outer class. */
-    private static MiniKafkaTest annotation(ExtensionContext context) {
-        return classes(context)
-                .flatMap(test -> AnnotationSupport.findAnnotation(test, MiniKafkaTest.class).stream())
-                .findFirst()
+    private static Started start(ExtensionContext annotated) {
+        BrokerSpec wanted = BrokerSpec.of(annotation(annotated).orElseThrow(), UnaryOperator.identity());
+        Optional<Started> outer = annotated
+                .getParent()
+                .flatMap(MiniKafkaExtension::findAnnotated)
+                .map(MiniKafkaExtension::started)
+                .filter(running -> wanted.fits(running.kafka(), running.settings()));
+        if (outer.isEmpty()) {
+            return new Started(wanted.start(), wanted.settings(), true);
+        }
+        wanted.createTopics(outer.get().kafka());
+        return new Started(outer.get().kafka(), outer.get().settings(), false);
+    }
+
+    private static ExtensionContext annotated(ExtensionContext context) {
+        return findAnnotated(context)
                 .orElseThrow(() -> new IllegalStateException(context.getDisplayName() + " has no @MiniKafkaTest"));
+    }
+
+    /** The context of the innermost class that has the annotation. */
+    private static Optional<ExtensionContext> findAnnotated(ExtensionContext context) {
+        return classes(context).filter(each -> annotation(each).isPresent()).findFirst();
+    }
+
+    private static Optional<MiniKafkaTest> annotation(ExtensionContext context) {
+        return AnnotationSupport.findAnnotation(context.getRequiredTestClass(), MiniKafkaTest.class);
     }
 
     private static boolean hasSpring(ExtensionContext context) {
         return classes(context)
+                .map(ExtensionContext::getRequiredTestClass)
                 .flatMap(test -> AnnotationSupport.findRepeatableAnnotations(test, ExtendWith.class).stream())
                 .flatMap(extensions -> Arrays.stream(extensions.value()))
                 .anyMatch(extension -> extension.getName().equals(SPRING));
     }
 
-    private static Stream<Class<?>> classes(ExtensionContext context) {
-        return Stream.iterate(context.getRequiredTestClass(), test -> test != null, test -> test.getEnclosingClass());
+    /** The contexts of the test's class and of those in which it is nested, from the inside out. */
+    private static Stream<ExtensionContext> classes(ExtensionContext context) {
+        return Stream.iterate(
+                        context, Objects::nonNull, each -> each.getParent().orElse(null))
+                .filter(each -> each.getTestClass().isPresent()
+                        && !each.getTestClass().equals(each.getParent().flatMap(ExtensionContext::getTestClass)));
     }
 }

@@ -9,11 +9,14 @@ import java.lang.annotation.Target;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * Gives a test class a broker of its own, which each of its tests finds empty. Tests, and methods such as
+ * Gives a test class a broker of its own, which forgets its records between the tests. Tests, and methods such as
  * {@code @BeforeEach}, get it as a parameter of the type {@link MiniKafka}.
  *
  * <p>With Spring the broker belongs to the application context. {@code spring.kafka.bootstrap-servers} leads to it, and so does
- * {@code spring.embedded.kafka.brokers}.
+ * {@code spring.embedded.kafka.brokers}. The attributes may contain Spring's placeholders.
+ *
+ * <p>Without Spring, a nested class with this annotation adds its topics to the broker of the outer class. It gets a broker of its
+ * own if it asks for other settings, or for a topic with another number of partitions.
  */
 @Documented
 @Inherited
@@ -24,7 +27,7 @@ public @interface MiniKafkaTest {
     /** When the broker forgets what tests have left. */
     enum Reset {
         /**
-         * Before each test method, and before its {@code @BeforeEach}. Records, commits of groups without members, and faults
+         * Before each test method but the broker's first, and before its {@code @BeforeEach}. Records, commits of groups without members, and faults
          * go, and so do share groups without members; topics, members and the configs of groups stay.
          */
         EACH_TEST,

@@ -17,10 +17,8 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Supplier;
 
 /**
@@ -29,9 +27,7 @@ import java.util.function.Supplier;
  * <p>Threads: one at a time starts and ends it; any may use it.
  */
 final class RunningBroker implements AutoCloseable {
-    private static final int MAX_ATTEMPTS = 10;
 
-    private final Map<String, String> settings;
     private final BrokerLog log = new BrokerLog();
     private final TestClock clock = TestClock.ticking();
     private final FaultyDisk disk = new FaultyDisk();
@@ -41,44 +37,25 @@ final class RunningBroker implements AutoCloseable {
     private final FirstFetches fetches = new FirstFetches(lostWrites);
     private final MemberConnections members = new MemberConnections(fetches);
     private final Leftovers leftovers = new Leftovers();
-    private volatile BrokerConfig config; // null during the first start, as the next one
+    private volatile Map<String, String> settings; // null during the first start, as the next two
+    private volatile BrokerConfig config;
     private volatile Broker broker;
     private volatile boolean closed; // for good
 
-    private RunningBroker(Map<String, String> settings) {
-        this.settings = settings;
-    }
+    private RunningBroker() {}
 
-    /** Starts a broker. If the port is 0, it gets a free one. */
+    /** Starts a broker. If a port is 0, it gets a free one. */
     static RunningBroker start(Map<String, String> settings) throws IOException {
-        RunningBroker running = new RunningBroker(new HashMap<>(settings));
-        if (settings.get("port").equals("0")) {
-            running.startAtAnyPort();
-        } else {
-            running.start();
-        }
+        RunningBroker running = new RunningBroker();
+        running.settings = TestPorts.start(settings, running::startWith);
         return running;
     }
 
-    /** Below the ports that systems give to outgoing connections: one of those could take it while the broker restarts. */
-    private void startAtAnyPort() throws IOException {
-        for (int attempt = 1; broker == null; attempt++) {
-            settings.put("port", Integer.toString(ThreadLocalRandom.current().nextInt(20_000, 30_000)));
-            try {
-                start();
-            } catch (IOException e) { // another process has the port
-                if (attempt == MAX_ATTEMPTS) {
-                    throw e;
-                }
-            }
-        }
-    }
-
-    private void start() throws IOException {
+    private void startWith(Map<String, String> chosen) throws IOException {
         log.followThread();
         hook.shut(); // the port opens before the broker can be asked here
-        config = BrokerConfig.of(settings);
-        broker = Broker.start(config, disk, clock, Optional.of(members));
+        config = BrokerConfig.of(chosen);
+        broker = DaemonStart.of(() -> Broker.start(config, disk, clock, Optional.of(members)));
         Await.until(groups()::isReady, () -> "the broker has not loaded its groups within " + Await.limitText());
         leftovers.hide(registry());
         leaders.restore();
@@ -104,7 +81,7 @@ final class RunningBroker implements AutoCloseable {
 
     private void startAgain() {
         try {
-            start();
+            startWith(settings);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -113,6 +90,11 @@ final class RunningBroker implements AutoCloseable {
     /** Hides what earlier tests have left. */
     void forgetRecords() {
         leftovers.remove(state(), members.removeClosed());
+    }
+
+    /** How many records the last reset has removed, by topic. */
+    Map<String, Long> forgottenRecords() {
+        return leftovers.removed();
     }
 
     /** Whether a member of a group has read the partition since it was last assigned partitions. */
@@ -151,6 +133,10 @@ final class RunningBroker implements AutoCloseable {
 
     InetSocketAddress address() {
         return broker.address();
+    }
+
+    String bootstrapServers() {
+        return TestPorts.addressOf(broker, config);
     }
 
     Topics topics() {

@@ -36,7 +36,7 @@ final class TestBucket {
     }
 
     private void save() {
-        URI address = URI.create("http://127.0.0.1:" + broker.address().getPort() + "/rpc");
+        URI address = URI.create("http://" + broker.bootstrapServers() + "/rpc");
         try {
             HttpURLConnection http = (HttpURLConnection) address.toURL().openConnection(Proxy.NO_PROXY);
             http.setReadTimeout(TIMEOUT_MS);

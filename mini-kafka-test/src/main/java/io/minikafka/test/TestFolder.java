@@ -12,6 +12,8 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Matcher;
@@ -19,7 +21,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The files of one broker, in {@code java.io.tmpdir/mini-kafka-PID-NUMBER}. The first start in a process deletes the folders
+ * The files of one broker, in {@code java.io.tmpdir/mini-kafka-PID-NUMBER}. A folder that is open when the process exits goes then. The first start in a process deletes the folders
  * of processes that have ended without doing so. It knows them by a mark, not by their name alone. Threads: any.
  */
 final class TestFolder implements AutoCloseable {
@@ -51,6 +53,9 @@ final class TestFolder implements AutoCloseable {
             FileSystem.local().restrictToOwner(path);
             if (!keep) {
                 Files.createFile(path.resolve(MARK));
+            }
+            if (!keep) {
+                AtExit.OPEN.add(path);
             }
             return new TestFolder(path, keep);
         } catch (IOException e) {
@@ -99,10 +104,41 @@ final class TestFolder implements AutoCloseable {
         if (keep) {
             return;
         }
+        AtExit.OPEN.remove(path);
         try {
             delete(path);
         } catch (IOException | UncheckedIOException e) {
             // Kafka Streams may still write its state. A later process deletes what is left.
+        }
+    }
+
+    /** Java deletes the files after all shutdown hooks have ended, so the broker serves the clients that those close. */
+    private static final class AtExit {
+        static final Set<Path> OPEN = ConcurrentHashMap.newKeySet();
+
+        static {
+            try {
+                Runtime.getRuntime().addShutdownHook(new Thread(AtExit::run, "mini-kafka-test-exit"));
+            } catch (IllegalStateException e) {
+                // The process is exiting already. A later one deletes what is left.
+            }
+        }
+
+        private static void run() {
+            try {
+                for (Thread thread : Thread.getAllStackTraces().keySet()) {
+                    if (thread.getName().matches("Spring.*ShutdownHook")) {
+                        thread.join(); // its clients may make the broker create further files
+                    }
+                }
+                for (Path folder : OPEN) {
+                    try (Stream<Path> files = Files.walk(folder)) {
+                        files.forEach(file -> file.toFile().deleteOnExit()); // in the opposite order
+                    }
+                }
+            } catch (InterruptedException | IOException | UncheckedIOException e) {
+                // A later process deletes what is left.
+            }
         }
     }
 

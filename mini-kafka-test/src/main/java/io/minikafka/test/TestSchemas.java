@@ -32,7 +32,7 @@ final class TestSchemas {
     }
 
     String url() {
-        return "http://127.0.0.1:" + broker.address().getPort();
+        return "http://" + broker.bootstrapServers();
     }
 
     static SchemaType typeOf(String text) {

@@ -1,43 +1,29 @@
 package io.minikafka.test;
 
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
-import java.util.TreeSet;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** Settings of the broker and of its clients that suit tests. */
 final class TestSettings {
-    private static final String ADDRESS =
-            "the broker takes a free port, which bootstrapServers() names; port=9092 gives it a fixed one";
-    private static final String FOLDER = "the broker has a temporary folder of its own";
-
-    /** Settings that tests of Kafka's own broker need, and why they are to be left out here. */
-    private static final Map<String, String> NOT_NEEDED = Map.of(
-            "listeners", ADDRESS,
-            "advertised.listeners", ADDRESS,
-            "listener.security.protocol.map", ADDRESS,
-            "log.dir", FOLDER,
-            "log.dirs", FOLDER);
+    private static final Pattern PORT = Pattern.compile(":(\\d+)\\s*$");
 
     private TestSettings() {}
 
     /** The smallest and quickest broker, with what a test wants to be different. */
     static Map<String, String> ofBroker(TestFolder folder, Map<String, String> wanted) {
-        List<String> notNeeded = new ArrayList<>();
-        for (String name : new TreeSet<>(wanted.keySet())) {
-            if (NOT_NEEDED.containsKey(name)) {
-                notNeeded.add("leave out " + name + "=" + wanted.get(name) + ": " + NOT_NEEDED.get(name));
+        for (String name : List.of("log.dir", "log.dirs")) {
+            if (wanted.containsKey(name)) {
+                throw new IllegalArgumentException("leave out " + name + "=" + wanted.get(name)
+                        + ": the broker has a temporary folder of its own");
             }
-        }
-        if (!notNeeded.isEmpty()) {
-            throw new IllegalArgumentException(String.join(System.lineSeparator(), notNeeded));
         }
         Map<String, String> settings = new HashMap<>(Map.of(
                 "broker.id", "1",
-                "port", "0",
                 "num.network.threads", "1",
                 "offsets.topic.num.partitions", "1",
                 "log.cleaner.backoff.ms", "300000", // a jump of the clock takes its time for each look
@@ -46,6 +32,10 @@ final class TestSettings {
                 "group.initial.rebalance.delay.ms", "0"));
         if (wanted.containsKey("node.id")) {
             settings.remove("broker.id");
+        }
+        if (wanted.getOrDefault("listeners", "").isBlank()) {
+            Matcher advertised = PORT.matcher(wanted.getOrDefault("advertised.listeners", ""));
+            settings.put("port", advertised.find() ? advertised.group(1) : "0");
         }
         String tiering = wanted.getOrDefault("remote.log.storage.system.enable", "");
         if (Boolean.parseBoolean(tiering.trim()) && !wanted.containsKey("bucket.url")) {

@@ -9,11 +9,9 @@ import org.junit.jupiter.api.Test;
 /** What a message says to someone who uses the kit for the first time. */
 final class MistakesTest {
     @Test
-    void settingsThatOnlyKafkasOwnBrokerNeedsAreToBeLeftOut() {
-        assertThatThrownBy(() ->
-                        MiniKafka.start(Map.of("listeners", "PLAINTEXT://localhost:9092", "log.dirs", "/tmp/kafka")))
+    void aFolderOfTheTestsOwnIsToBeLeftOut() {
+        assertThatThrownBy(() -> MiniKafka.start(Map.of("log.dirs", "/tmp/kafka")))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessageContaining("leave out listeners=PLAINTEXT://localhost:9092: the broker takes a free port")
                 .hasMessageContaining("leave out log.dirs=/tmp/kafka: the broker has a temporary folder");
     }
 

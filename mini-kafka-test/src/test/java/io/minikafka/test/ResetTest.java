@@ -25,7 +25,7 @@ final class ResetTest {
             }
             assertThat(committed(kafka, "other")).isEqualTo(1);
 
-            kafka.beginTest(MiniKafkaTest.Reset.EACH_TEST);
+            kafka.broker().forgetRecords();
 
             assertThat(kafka.topic("orders").records()).isEmpty();
             assertThat(committed(kafka, "other")).isZero();
@@ -40,7 +40,7 @@ final class ResetTest {
     void aMemberThatHasClosedItsConnectionWithoutLeavingGoes() {
         try (MiniKafka kafka = MiniKafka.start().createTopic("orders")) {
             for (int test = 0; test < 3; test++) {
-                kafka.beginTest(MiniKafkaTest.Reset.EACH_TEST);
+                kafka.beginTest(getClass(), MiniKafkaTest.Reset.EACH_TEST);
                 try (Listener listener = Listener.thatStays(kafka, "group.id", "billing", "client.id", "run-" + test)) {
                     kafka.awaitAssigned("billing").send("orders", "ann", "one coffee");
                     kafka.group("billing").awaitCommitted();
@@ -66,13 +66,28 @@ final class ResetTest {
             forgotten.send(new ProducerRecord<>("orders", "ann", "one coffee"));
             forgotten.flush();
 
-            kafka.beginTest(MiniKafkaTest.Reset.EACH_TEST);
+            kafka.broker().forgetRecords();
 
             kafka.send("orders", "ann", "one tea");
             reader.subscribe(List.of("orders"));
             assertThat(reader.poll(Duration.ofSeconds(25)))
                     .singleElement()
                     .satisfies(order -> assertThat(order.value()).isEqualTo("one tea"));
+        }
+    }
+
+    @Test
+    void aFailedWaitSaysWhatTheResetHasRemoved() {
+        try (MiniKafka kafka = MiniKafka.start().createTopic("bills")) {
+            kafka.send("orders", "ann", "one coffee").broker().forgetRecords();
+            kafka.send("orders", "ann", "one tea")
+                    .send("orders", "bob", "one tea")
+                    .broker()
+                    .forgetRecords();
+
+            assertThat(kafka.report("").withLog().toString())
+                    .contains("removed 2 records from topic orders; @MiniKafkaTest(reset = NEVER)")
+                    .doesNotContain("from topic bills");
         }
     }
 
@@ -89,10 +104,10 @@ final class ResetTest {
     @Test
     void testsInParallelOnOneBrokerHaveToDoWithoutReset() {
         try (MiniKafka kafka = MiniKafka.start()) {
-            kafka.beginTest(MiniKafkaTest.Reset.NEVER);
-            kafka.beginTest(MiniKafkaTest.Reset.NEVER);
+            kafka.beginTest(getClass(), MiniKafkaTest.Reset.NEVER);
+            kafka.beginTest(getClass(), MiniKafkaTest.Reset.NEVER);
 
-            assertThatThrownBy(() -> kafka.beginTest(MiniKafkaTest.Reset.EACH_TEST))
+            assertThatThrownBy(() -> kafka.beginTest(getClass(), MiniKafkaTest.Reset.EACH_TEST))
                     .hasMessageContaining("allowed: @MiniKafkaTest(reset = NEVER)");
         }
     }

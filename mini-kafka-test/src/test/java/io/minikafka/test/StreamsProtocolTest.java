@@ -34,7 +34,7 @@ final class StreamsProtocolTest {
 
     @BeforeEach
     void begin() {
-        kafka.beginTest(MiniKafkaTest.Reset.EACH_TEST);
+        kafka.beginTest(getClass(), MiniKafkaTest.Reset.EACH_TEST);
     }
 
     @AfterEach
@@ -57,7 +57,7 @@ final class StreamsProtocolTest {
         await().untilAsserted(() -> assertThat(report()).contains(CLIENT + " (gone, but has not left the group)"));
 
         kafka.endTest();
-        kafka.beginTest(MiniKafkaTest.Reset.EACH_TEST);
+        kafka.beginTest(getClass(), MiniKafkaTest.Reset.EACH_TEST);
 
         assertThat(report()).contains("There are no consumer groups");
         start("words");

@@ -67,7 +67,7 @@ final class TestBucketTest {
     @Test
     void theNextTestSeesNoRemoteRecordsOfAnEarlierOne() throws Exception {
         try (MiniKafka kafka = startWithARemoteRecord()) {
-            kafka.beginTest(MiniKafkaTest.Reset.EACH_TEST);
+            kafka.broker().forgetRecords();
             assertThat(values(kafka)).isEmpty();
             assertThat(values(kafka.kill())).isEmpty();
             assertThat(values(kafka.restart())).isEmpty();

@@ -225,15 +225,14 @@ final class TestQueueTest {
         kafka.send("jobs", "ann", "first");
         answer(worker, RELEASE);
 
-        kafka.beginTest(MiniKafkaTest.Reset.EACH_TEST); // the worker stays
+        kafka.broker().forgetRecords(); // the worker stays
         queue.awaitEmpty();
         kafka.send("jobs", "ann", "second");
         assertThat(answer(worker, RELEASE)).isEqualTo("second 1");
         assertThat(count(QueueCount.WAITING_BACKOFF)).isOne();
         worker.close();
-        kafka.endTest();
 
-        kafka.beginTest(MiniKafkaTest.Reset.EACH_TEST); // the group goes
+        kafka.broker().forgetRecords(); // the group goes
         assertThat(kafka.broker().queues().describe("mailers").error).isPresent();
         kafka.send("jobs", "ann", "third");
         assertThat(answer(worker(), RELEASE)).isEqualTo("third 1");

@@ -33,7 +33,7 @@ final class TestSchemasTest {
     void schemasOutliveATestAndARestartAndDecodeRecords() {
         try (MiniKafka kafka = MiniKafka.start()) {
             int id = kafka.registerSchema("a/b c", ORDER);
-            kafka.beginTest(MiniKafkaTest.Reset.EACH_TEST);
+            kafka.broker().forgetRecords();
             kafka.restart();
             byte[] order = WireFormat.write(id, new byte[] {6});
 

@@ -96,7 +96,10 @@ public final class NetworkServer implements AutoCloseable {
         this.acceptor = config.threads() == 1
                 ? loops
                 : new MultiThreadIoEventLoopGroup(
-                        1, new DefaultThreadFactory("mini-kafka-accept"), Transport.BEST.handlers());
+                        1,
+                        new DefaultThreadFactory(
+                                "mini-kafka-accept", Thread.currentThread().isDaemon()),
+                        Transport.BEST.handlers());
         this.acceptQueue = new AcceptQueue(
                 acceptor.next(), channel -> channel.attr(DOOR).get().letIn(channel));
         this.limiter = new ConnectionLimiter(config, files, open, connections);
@@ -110,7 +113,9 @@ public final class NetworkServer implements AutoCloseable {
     /** The same. The thread of each loop calls {@code onStart} when it starts. */
     public static EventLoopGroup newLoops(NetworkConfig config, Consumer<EventExecutor> onStart) {
         return new MultiThreadIoEventLoopGroup(
-                config.threads(), new DefaultThreadFactory("mini-kafka-io"), Transport.BEST.handlers()) {
+                config.threads(),
+                new DefaultThreadFactory("mini-kafka-io", Thread.currentThread().isDaemon()),
+                Transport.BEST.handlers()) {
             @Override
             protected IoEventLoop newChild(Executor thread, IoHandlerFactory handlers, Object... more) {
                 return new SingleThreadIoEventLoop(

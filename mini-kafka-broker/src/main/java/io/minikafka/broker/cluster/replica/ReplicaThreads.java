@@ -17,6 +17,9 @@ public record ReplicaThreads(EventLoopGroup loops, Executor offload, Executor cl
     /** Creates the event loops. Their threads start with their first tasks. */
     public static EventLoopGroup newLoops(int count) {
         return new MultiThreadIoEventLoopGroup(
-                count, new DefaultThreadFactory("mini-kafka-replica"), NioIoHandler.newFactory());
+                count,
+                new DefaultThreadFactory(
+                        "mini-kafka-replica", Thread.currentThread().isDaemon()),
+                NioIoHandler.newFactory());
     }
 }
