@@ -5,6 +5,10 @@ import java.nio.ByteBuffer;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.concurrent.Future;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
@@ -13,7 +17,10 @@ import java.util.function.Supplier;
  * <p>Threads: any.
  */
 public final class LogAppends {
-    private final LogWriter writer;
+    /** The first step of a flood syncs all that it has written so far, which can take longer than a client waits for its response. */
+    private static final long MAX_PAUSE_MS = 500;
+
+    final LogWriter writer;
     private final Supplier<CompletableFuture<Void>> sync;
     private final Executor appenders;
 
@@ -23,9 +30,28 @@ public final class LogAppends {
         this.appenders = appenders;
     }
 
-    /** What a producer has to wait for before it appends; see {@link WritePacing}. It never fails. */
-    public Optional<CompletableFuture<?>> pause() {
-        return writer.recent.pause(sync, System::nanoTime);
+    /**
+     * What a producer or a follower has to wait for before it appends; see {@link WritePacing}. It never fails.
+     */
+    public Optional<CompletableFuture<?>> pause(ScheduledExecutorService timers) {
+        if (writer.config()
+                .flush()
+                .syncsCommits()) { // its steps would find little to write, and the disk would seem fast
+            return Optional.empty();
+        }
+        Optional<CompletableFuture<?>> step = writer.recent.pause(sync, System::nanoTime);
+        return step.isEmpty() ? step : Optional.of(bounded(step.get(), timers));
+    }
+
+    private static CompletableFuture<?> bounded(CompletableFuture<?> step, ScheduledExecutorService timers) {
+        CompletableFuture<?> end = step.copy();
+        try {
+            Future<?> timer = timers.schedule(() -> end.complete(null), MAX_PAUSE_MS, TimeUnit.MILLISECONDS);
+            end.thenRun(() -> timer.cancel(false));
+        } catch (RejectedExecutionException stopping) {
+            end.complete(null);
+        }
+        return end;
     }
 
     /** Whether an append of these batches may have to wait for the disk, and so belongs on the {@link #appenders}. */

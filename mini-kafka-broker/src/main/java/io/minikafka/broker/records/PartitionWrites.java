@@ -107,10 +107,10 @@ public final class PartitionWrites {
             return handedOff.result();
         }
         PartitionLog log = partition.log();
-        Optional<CompletableFuture<?>> pause = log.appends.pause();
+        Optional<CompletableFuture<?>> pause = log.appends.pause(client.loop());
         if (pause.isPresent() && pausedIndex != index) { // once, or other producers could always come first
             pausedIndex = index;
-            throw new SlowWriteException(pause.get());
+            throw SlowWriteException.forDisk(pause.get());
         }
         PartitionRole role = partition.role();
         role.requireWritable(acksAll);
@@ -137,7 +137,7 @@ public final class PartitionWrites {
                 index,
                 partition,
                 CompletableFuture.supplyAsync(() -> appendLater(index, detached), log.appends.appenders()));
-        throw new SlowWriteException(handedOff.written);
+        throw SlowWriteException.forDisk(handedOff.written);
     }
 
     /** The broker may have lost the partition or its lease while this waited for a thread. */

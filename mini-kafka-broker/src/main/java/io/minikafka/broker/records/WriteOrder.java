@@ -104,6 +104,9 @@ public final class WriteOrder {
         try {
             writes.write(work).run();
         } catch (SlowWriteException e) {
+            if (e.isForDisk() && !exchange.client().isBroker()) { // another broker writes for many clients
+                exchange.client().inFlight().holdUntilWritten();
+            }
             return e.awaited().isPresent()
                     ? writeAfter(e.awaited().get(), exchange, writes, bytes)
                     : offload(exchange, writes, work.offloaded(), bytes);

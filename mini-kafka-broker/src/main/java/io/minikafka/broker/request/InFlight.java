@@ -201,6 +201,12 @@ public final class InFlight {
         return writes;
     }
 
+    /** The next request waits until all writes so far are made. Only for a task of {@link #writes} that is not complete yet. */
+    public void holdUntilWritten() {
+        beginRequest();
+        writes.idle().thenRun(this::endRequest);
+    }
+
     void add(WaitingFetch fetch) {
         waitingFetches.add(fetch);
     }

@@ -15,6 +15,7 @@ import java.util.function.Supplier;
 public final class OrderedTasks {
     private final Deque<Supplier<CompletableFuture<?>>> waiting = new ArrayDeque<>();
     private boolean busy; // also while a task begins
+    private CompletableFuture<Void> idle; // null unless somebody waits for that
 
     public OrderedTasks() {}
 
@@ -32,6 +33,15 @@ public final class OrderedTasks {
         }
     }
 
+    /** Completes when the task that runs now is complete, and no other one waits. */
+    CompletableFuture<Void> idle() {
+        assert busy;
+        if (idle == null) {
+            idle = new CompletableFuture<>();
+        }
+        return idle;
+    }
+
     private void start(Supplier<CompletableFuture<?>> task, Consumer<Runnable> later) {
         busy = true;
         CompletableFuture<?> done;
@@ -41,7 +51,7 @@ public final class OrderedTasks {
             later.accept(() -> startNext(later));
             throw t;
         }
-        if (done.isDone() && waiting.isEmpty()) {
+        if (done.isDone() && waiting.isEmpty() && idle == null) {
             busy = false;
         } else {
             done.whenComplete((result, failure) -> later.accept(() -> startNext(later)));
@@ -50,10 +60,15 @@ public final class OrderedTasks {
 
     private void startNext(Consumer<Runnable> later) {
         Supplier<CompletableFuture<?>> next = waiting.poll();
-        if (next == null) {
-            busy = false;
-        } else {
+        if (next != null) {
             start(next, later);
+            return;
+        }
+        busy = false;
+        CompletableFuture<Void> awaited = idle;
+        idle = null; // first, because whoever waits may begin the next task
+        if (awaited != null) {
+            awaited.complete(null);
         }
     }
 }

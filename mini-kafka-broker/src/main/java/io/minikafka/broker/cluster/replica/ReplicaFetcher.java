@@ -180,11 +180,6 @@ final class ReplicaFetcher implements AutoCloseable {
             changed.remove(copy);
             forgotten.add(role.id());
         }
-        if (this != main && copies.isEmpty()) {
-            connection.ifPresent(Connection::close);
-            connection = Optional.empty();
-            open = 0;
-        }
     }
 
     /** Returns whether the partition has passed to the other fetcher. */
@@ -368,10 +363,21 @@ final class ReplicaFetcher implements AutoCloseable {
             goesOn(copy);
             if (pauseMs > 0 || copy.role.isHeldBack()) {
                 retryLater(copy, pauseMs);
-            } else if (!changesSides(copy)) {
+            } else if (!changesSides(copy) && !isPaced(copy)) {
                 changed.add(copy);
             }
         }
+    }
+
+    /** A flooded partition waits for the disk as its producers do. One that catches up does not: its records are at risk meanwhile. */
+    private boolean isPaced(Copy copy) {
+        Optional<CompletableFuture<?>> step =
+                this == main ? copy.role.log().appends.pause(loop) : Optional.empty();
+        if (step.isPresent()) {
+            pause(copy);
+            step.get().thenRunAsync(() -> goOn(copy), loop);
+        }
+        return step.isPresent();
     }
 
     private void followStart(Copy copy, long leadersStart) {
