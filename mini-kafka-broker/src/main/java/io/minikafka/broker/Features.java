@@ -4,6 +4,7 @@ import io.minikafka.broker.cluster.forward.Forwarder;
 import io.minikafka.broker.feature.Feature;
 import io.minikafka.broker.feature.FeatureContext;
 import io.minikafka.broker.feature.bucket.BucketFeature;
+import io.minikafka.broker.feature.flow.FlowFeature;
 import io.minikafka.broker.feature.loss.LossFeature;
 import io.minikafka.broker.feature.mirror.MirrorFeature;
 import io.minikafka.broker.feature.queue.QueueFeature;
@@ -39,6 +40,7 @@ public final class Features {
             new MirrorFeature(schemas.leader()),
             new RestProxyFeature(),
             new LossFeature(),
+            new FlowFeature(),
             new BudgetStart(budgets));
 
     void start(FeatureContext broker) {

@@ -31,6 +31,7 @@ import io.minikafka.cli.demo.DemoConsumerCommand;
 import io.minikafka.cli.demo.DemoWorkerCommand;
 import io.minikafka.cli.demo.JavaProgram;
 import io.minikafka.cli.doctor.Doctor;
+import io.minikafka.cli.flow.FlowCommand;
 import io.minikafka.cli.groups.GroupsCommand;
 import io.minikafka.cli.groups.GroupsDelete;
 import io.minikafka.cli.groups.GroupsDescribe;
@@ -118,6 +119,7 @@ final class Commands {
             "topics",
             "groups",
             "queues",
+            "flow",
             "schemas",
             "transactions",
             "mirror",
@@ -259,6 +261,7 @@ final class Commands {
                         .addSubcommand(new QuotasList(streams))
                         .addSubcommand(new QuotasSet(streams))
                         .addSubcommand(new QuotasUnset(streams));
+            case "flow" -> new CommandLine(new FlowCommand(streams));
             case "export" -> new CommandLine(new ExportCommand(streams));
             case "apply" -> new CommandLine(new ApplyCommand(streams));
             case "produce" -> new CommandLine(new Produce(streams));

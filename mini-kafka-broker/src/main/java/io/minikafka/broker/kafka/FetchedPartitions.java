@@ -200,6 +200,11 @@ public final class FetchedPartitions implements AutoCloseable {
         return offsets == null || offsets.storedBytes() == 0 ? Optional.empty() : Optional.of(offsets);
     }
 
+    /** See {@link PartitionReader#countAsMirrored}. */
+    public void countAsMirrored() {
+        reader.countAsMirrored();
+    }
+
     /** Gives the regions away to be sent, and counts them as read. */
     public List<LogRegion> send() {
         return reader.send();

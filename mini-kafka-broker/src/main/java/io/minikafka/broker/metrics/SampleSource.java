@@ -1,6 +1,7 @@
 package io.minikafka.broker.metrics;
 
 import io.minikafka.common.api.DescribeHistory;
+import io.minikafka.common.api.DescribeQueues;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
@@ -12,6 +13,11 @@ public interface SampleSource {
 
     /** Returns the feature's queues for the next point of the history, from the latest {@link #read}. */
     default List<DescribeHistory.Queue> nextPoint() {
+        return List.of();
+    }
+
+    /** The feature's queues in the latest {@link #read}. */
+    default List<DescribeQueues.Group> queues() {
         return List.of();
     }
 }

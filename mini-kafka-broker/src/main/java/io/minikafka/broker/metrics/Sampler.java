@@ -5,6 +5,7 @@ import io.minikafka.broker.group.GroupObservation;
 import io.minikafka.broker.health.PeriodicTasks;
 import io.minikafka.broker.topic.Partition;
 import io.minikafka.common.api.DescribeHistory;
+import io.minikafka.common.api.DescribeQueues;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import io.netty.util.concurrent.EventExecutor;
@@ -14,6 +15,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -34,6 +36,7 @@ public final class Sampler {
 
     private final Supplier<CompletableFuture<List<GroupObservation>>> groups;
     private final List<SampleSource> sources = new CopyOnWriteArrayList<>();
+    private final List<Consumer<Sample>> listeners = new CopyOnWriteArrayList<>();
     private final Supplier<List<Partition>> partitions;
     private final TimerClock clock;
     private final EventExecutor view;
@@ -43,6 +46,13 @@ public final class Sampler {
     private final AtomicBoolean failed = new AtomicBoolean(); // sampling has ended with a failure; set by any thread
     private long wantedUntilNanos;
     private boolean always;
+
+    /** What this broker has at one moment: its replicas, and the groups and queues that it coordinates. */
+    public record Sample(
+            long timeMs,
+            List<Partition> partitions,
+            List<GroupObservation> groups,
+            List<DescribeQueues.Group> queues) {}
 
     public Sampler(
             Supplier<CompletableFuture<List<GroupObservation>>> groups,
@@ -66,6 +76,11 @@ public final class Sampler {
         return this;
     }
 
+    /** Passes all further samples to {@code listener}, on {@code view}. Any thread may call it. */
+    public void onSample(Consumer<Sample> listener) {
+        listeners.add(listener);
+    }
+
     /** Samples from now on until the broker stops. The first sample comes after an interval, to leave the start alone. */
     public void runAlways() {
         PeriodicTasks.once(
@@ -81,10 +96,15 @@ public final class Sampler {
 
     /** Returns the samples of the last minutes, for charts. Starts sampling if it is stopped. */
     public CompletableFuture<DescribeHistory.Result> history() {
+        return whenSampled(() -> new DescribeHistory.Result(history.points()));
+    }
+
+    /** Runs {@code question} on {@code view} when a sample is available. Starts sampling if it is stopped. */
+    public <T> CompletableFuture<T> whenSampled(Supplier<T> question) {
         try {
             return CompletableFuture.supplyAsync(this::wanted, view)
                     .thenCompose(sampled -> sampled)
-                    .thenApplyAsync(sampled -> new DescribeHistory.Result(history.points()), view);
+                    .thenApplyAsync(sampled -> question.get(), view);
         } catch (RejectedExecutionException e) {
             return CompletableFuture.failedFuture(new BrokerException(
                     ErrorCode.COORDINATOR_NOT_AVAILABLE, "too many requests for this at once, or the broker stops", e));
@@ -116,9 +136,15 @@ public final class Sampler {
         assert view.inEventLoop();
         if (failure == null) {
             latest = observed;
-            history.add(
+            Sample sample = new Sample(
                     clock.millis(),
                     partitions.get(),
+                    observed,
+                    sources.stream().flatMap(source -> source.queues().stream()).toList());
+            listeners.forEach(listener -> listener.accept(sample));
+            history.add(
+                    sample.timeMs(),
+                    sample.partitions(),
                     observed,
                     sources.stream()
                             .flatMap(source -> source.nextPoint().stream())

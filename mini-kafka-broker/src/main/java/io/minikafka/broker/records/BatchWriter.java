@@ -7,6 +7,7 @@ import io.minikafka.broker.log.producer.AppendResult;
 import io.minikafka.broker.log.producer.TransactionGuard;
 import io.minikafka.broker.request.SlowWriteException;
 import io.minikafka.broker.security.Access;
+import io.minikafka.broker.stats.Writers;
 import io.minikafka.broker.storage.DiskUse;
 import io.minikafka.broker.topic.Partition;
 import io.minikafka.broker.topic.config.TopicConfig;
@@ -31,6 +32,7 @@ import java.util.function.Supplier;
  */
 public final class BatchWriter {
     private final Recompression recompression = new Recompression();
+    private final Writers writers = new Writers();
     private final int maxRequestBytes;
     private final BrokerClock clock;
     private final WriteOrder order;
@@ -65,6 +67,11 @@ public final class BatchWriter {
     /** Has requests that write records served in their order. */
     public WriteOrder order() {
         return order;
+    }
+
+    /** Which clients have written to which topics. */
+    public Writers writers() {
+        return writers;
     }
 
     /** The size of the largest request. */

@@ -125,6 +125,11 @@ public final class PartitionReader implements AutoCloseable {
         return bytes;
     }
 
+    /** The client is the mirror of another cluster. To be called before {@link #send}. */
+    public void countAsMirrored() {
+        parts.forEach(part -> part.partition.traffic().mirrored(part.region.offsetCount()));
+    }
+
     /** Gives the regions away to be sent, in their order, and counts them as read. */
     public List<LogRegion> send() {
         List<LogRegion> regions = new ArrayList<>(parts.size());

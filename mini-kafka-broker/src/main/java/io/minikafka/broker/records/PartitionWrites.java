@@ -6,6 +6,7 @@ import io.minikafka.broker.log.producer.AppendResult;
 import io.minikafka.broker.network.UnblockedLoops;
 import io.minikafka.broker.request.Client;
 import io.minikafka.broker.request.SlowWriteException;
+import io.minikafka.broker.security.Access;
 import io.minikafka.broker.topic.Partition;
 import io.minikafka.broker.topic.PartitionRole;
 import io.minikafka.common.error.BrokerException;
@@ -149,6 +150,16 @@ public final class PartitionWrites {
 
     private BatchWriter.Written append(int index, BatchWriter.Checked checked, PartitionRole role, Executor waker) {
         BatchWriter.Written written = checked.append(waker);
+        if (!written.appended().duplicate()) {
+            Access access = client.access();
+            writer.writers()
+                    .wrote(
+                            checked.partition().id().topic(),
+                            client.name().orElse(""),
+                            access.principal(),
+                            access.host(),
+                            written.count());
+        }
         addIfPending(index, checked.partition(), role, written.appended());
         return written;
     }

@@ -165,6 +165,8 @@ public record MethodPolicy(
             case CREATE_QUEUE, SETTLE_DEAD_LETTERS -> row(NONE, OTHER, AUDITED, LOGGED_IN, BY_TIME);
             // It waits for a thread of its own, and would hold up the listings of other clients meanwhile.
             case COUNT_DEAD_LETTERS, CHECK_LOSS -> row(NONE, OTHER, READ_ONLY, LOGGED_IN, BY_TIME);
+            // They wait for other brokers, which may be listing too.
+            case DESCRIBE_FLOW, DESCRIBE_THROUGHPUT -> row(NONE, OTHER, READ_ONLY, LOGGED_IN, BY_TIME);
             case COUNT_JOBS -> row(CLUSTER_ACTION, OTHER, READ_ONLY, LOGGED_IN, BY_TIME);
             case LOAD_QUEUE -> row(CLUSTER_ACTION, WAITING, UNAUDITED, LOGGED_IN, BY_TIME);
             case WRITE_QUEUE -> row(CLUSTER_ACTION, WAITING, UNAUDITED, LOGGED_IN, BY_TIME);

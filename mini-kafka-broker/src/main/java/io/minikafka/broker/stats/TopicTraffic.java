@@ -4,6 +4,9 @@ import java.util.concurrent.atomic.LongAdder;
 
 /** Counts what is written to and read from a topic. All of its partitions share one object. Threads: any. */
 public final class TopicTraffic {
+    /** The default client id of a mirror, by which its source recognizes it. */
+    public static final String MIRROR_CLIENT_ID = "mini-kafka-mirror";
+
     private final LongAdder bytesIn = new LongAdder();
     private final LongAdder recordsIn = new LongAdder();
     private final LongAdder bytesOut = new LongAdder();

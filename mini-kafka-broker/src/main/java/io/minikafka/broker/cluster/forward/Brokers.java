@@ -13,6 +13,7 @@ import io.minikafka.broker.rpc.RpcService;
 import io.minikafka.common.api.ApiMessage;
 import io.minikafka.common.api.ApiMethod;
 import io.minikafka.common.api.ApiRequest;
+import io.minikafka.common.api.NodeRole;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import io.minikafka.common.rpc.Json;
@@ -79,6 +80,23 @@ public record Brokers(
                     answers.forEach((id, answer) -> answer.join().ifPresent(result -> all.put(id, result)));
                     return all;
                 });
+    }
+
+    /** Asks each of the other brokers that can have partitions. The answer of one that does not run is a failure. */
+    public <R extends ApiMessage> Map<Integer, CompletableFuture<R>> askOthers(Client client, ApiRequest<R> request) {
+        Map<Integer, CompletableFuture<R>> answers = new TreeMap<>();
+        for (BrokerImage broker : metadata.image().brokers().values()) {
+            if (broker.id() != self && broker.role() != NodeRole.CONTROLLER) {
+                answers.put(
+                        broker.id(),
+                        metadata.running().contains(broker.id())
+                                ? ask(client, broker.id(), request.method(), read(request))
+                                        .thenApply(request::readResult)
+                                : CompletableFuture.failedFuture(
+                                        new BrokerException(ErrorCode.LEADER_NOT_AVAILABLE, "it is not running")));
+            }
+        }
+        return answers;
     }
 
     private static boolean isRunning(int broker, MetadataImage image) {

@@ -7,10 +7,14 @@ import io.minikafka.broker.metadata.MetadataStore;
 import io.minikafka.broker.metadata.PartitionLeaders;
 import io.minikafka.broker.metadata.TopicNames;
 import io.minikafka.broker.request.BrokerAddresses;
+import io.minikafka.broker.request.Client;
 import io.minikafka.broker.request.Dispatcher;
 import io.minikafka.broker.request.Forwarding;
+import io.minikafka.broker.stats.Writers;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.api.ApiMethod;
+import io.minikafka.common.error.BrokerException;
+import io.minikafka.common.error.ErrorCode;
 import io.minikafka.common.rpc.JsonObject;
 import io.minikafka.common.tls.ClientTls;
 import java.net.InetSocketAddress;
@@ -51,6 +55,7 @@ public final class Forwarder implements Forwarding {
     private final Brokers brokers;
     private final JsonProduce produce;
     private final Map<ApiMethod, MethodRouter> routers = new EnumMap<>(ApiMethod.class);
+    private volatile Writers writers; // null until the features have started
 
     /**
      * @param peers connections for this purpose alone, since answers are large
@@ -69,6 +74,11 @@ public final class Forwarder implements Forwarding {
             routers.put(method, router);
         }
         return this;
+    }
+
+    /** Counts forwarded writes there, because their leaders do not know the client. */
+    public void countIn(Writers table) {
+        writers = table;
     }
 
     public PartitionLeaders leaders() {
@@ -185,6 +195,8 @@ public final class Forwarder implements Forwarding {
                     EXPLAIN_ACCESS,
                     CHECK_ACCESS_CHANGE,
                     CHECK_LOSS,
+                    DESCRIBE_FLOW,
+                    DESCRIBE_THROUGHPUT,
                     DESCRIBE_REFUSALS,
                     DESCRIBE_QUOTAS,
                     ALTER_QUOTAS,
@@ -244,10 +256,27 @@ public final class Forwarder implements Forwarding {
                 .thenCompose(created -> new ForwardedWrite(
                                 produce.withPartitions(params),
                                 some -> new Split<>(ApiMethod.PRODUCE, params, PARTITIONS, some, this::leaderOf)
-                                        .askAll(brokers, client, waitMs),
+                                        .askAll(brokers, client, waitMs)
+                                        .thenApply(result -> counted(client, result)),
                                 client)
                         .send(waitMs))
                 .thenApply(JsonResult::new));
+    }
+
+    private JsonObject counted(Client client, JsonObject result) {
+        for (JsonObject written : result.list("partitions", element -> element)) {
+            if (writers != null && !written.has("error") && leaderOf(written) != brokers.self()) {
+                writers.add(
+                        new Writers.Pair(
+                                written.string("topic"),
+                                client.name().orElse(""),
+                                client.access().principal(),
+                                client.access().host(),
+                                true),
+                        written.int32("count"));
+            }
+        }
+        return result;
     }
 
     private Split<JsonObject> byLeader(ApiMethod method, JsonObject params) {
@@ -296,6 +325,10 @@ public final class Forwarder implements Forwarding {
         for (int partition : partitions.orElseGet(
                 () -> IntStream.range(0, leaders.partitionCount(topic)).boxed().toList())) {
             OptionalInt leader = leaders.of(new TopicPartition(topic, partition));
+            if (leader.isEmpty() && partition < leaders.partitionCount(topic)) {
+                throw new BrokerException(
+                        ErrorCode.NOT_LEADER_OR_FOLLOWER, topic + "-" + partition + " has no leader now");
+            }
             if (leader.isEmpty() || !known.containsKey(leader.getAsInt())) {
                 return Map.of();
             }

@@ -12,6 +12,7 @@ import io.minikafka.broker.records.PartitionReader;
 import io.minikafka.broker.request.Exchange;
 import io.minikafka.broker.request.WaitingFetch;
 import io.minikafka.broker.request.YieldException;
+import io.minikafka.broker.stats.TopicTraffic;
 import io.minikafka.broker.topic.TopicRegistry;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
@@ -164,6 +165,9 @@ public final class FetchApi {
                 FetchResponse response = fetched.response();
                 if (session.id() == FetchSession.NO_ID) {
                     session.close();
+                }
+                if (call.clientId().startsWith(TopicTraffic.MIRROR_CLIENT_ID)) {
+                    fetched.countAsMirrored();
                 }
                 call.exchange().waitedUntil(startNanos);
                 Optional<FetchedOffsets> offsets = fetched.offsets();

@@ -1,5 +1,6 @@
 package io.minikafka.broker.feature.mirror.source;
 
+import io.minikafka.broker.stats.TopicTraffic;
 import io.minikafka.common.client.ClientConfig;
 import io.minikafka.common.client.Credentials;
 import io.minikafka.common.config.ConfigException;
@@ -38,7 +39,7 @@ public final class SourceConfig {
     private SourceConfig(Settings settings) {
         String id = settings.get(ClientConfig.CLIENT_ID);
         this.servers = settings.get(ClientConfig.BOOTSTRAP_SERVERS);
-        this.clientId = id.isEmpty() ? "mini-kafka-mirror" : id;
+        this.clientId = id.isEmpty() ? TopicTraffic.MIRROR_CLIENT_ID : id;
         this.requestTimeoutMs = settings.get(ClientConfig.REQUEST_TIMEOUT_MS);
         this.setupTimeout = Duration.ofMillis(settings.get(ClientConfig.CONNECTION_SETUP_TIMEOUT_MS));
         this.tls = ClientTls.ofInline(settings);

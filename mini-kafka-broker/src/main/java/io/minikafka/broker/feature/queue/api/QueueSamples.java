@@ -40,6 +40,11 @@ public final class QueueSamples implements SampleSource, MetricSet {
     }
 
     @Override
+    public List<DescribeQueues.Group> queues() {
+        return latest;
+    }
+
+    @Override
     public void addTo(Meters meters) {
         meters.onScrape(() -> {
             if (metrics == null && !latest.isEmpty()) {

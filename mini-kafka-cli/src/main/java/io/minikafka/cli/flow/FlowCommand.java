@@ -1,0 +1,106 @@
+package io.minikafka.cli.flow;
+
+import io.minikafka.cli.connection.CommonOptions;
+import io.minikafka.cli.connection.Session;
+import io.minikafka.cli.failure.CliException;
+import io.minikafka.cli.failure.ExitCode;
+import io.minikafka.cli.groups.VerdictText;
+import io.minikafka.cli.terminal.Amount;
+import io.minikafka.cli.terminal.SafeText;
+import io.minikafka.cli.terminal.Streams;
+import io.minikafka.cli.terminal.TextTable;
+import io.minikafka.common.api.DescribeFlow;
+import io.minikafka.common.api.DescribeFlow.Link;
+import io.minikafka.common.error.BrokerException;
+import io.minikafka.common.error.ErrorCode;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
+
+/** {@code flow}. */
+@Command(
+        name = "flow",
+        description = "Shows which clients write to each topic, and which groups, queues and mirrors read it, with"
+                + " their rates in the last minute, their lag and their verdicts.")
+public final class FlowCommand implements Callable<Integer> {
+    private final Streams streams;
+
+    @Mixin
+    private CommonOptions common;
+
+    @Parameters(arity = "0..1", paramLabel = "TOPIC", description = "Shows only this topic.")
+    private String topic;
+
+    public FlowCommand(Streams streams) {
+        this.streams = streams;
+    }
+
+    @Override
+    public Integer call() {
+        try (Session session = new Session(common)) {
+            DescribeFlow.Result flow = describe(session);
+            if (common.json()) {
+                streams.out().json(flow);
+            } else if (flow.topics.isEmpty()) {
+                streams.out().line(session.none("topics", "mini-kafka topics create makes one"));
+            } else {
+                print(flow);
+            }
+            streams.out().flush();
+            flow.missing.forEach(what -> streams.err().println(SafeText.of("warning: " + what)));
+        }
+        return ExitCode.OK;
+    }
+
+    private DescribeFlow.Result describe(Session session) {
+        try {
+            return session.getOfTopic(topic, session.calling(new DescribeFlow.Request(Optional.ofNullable(topic))));
+        } catch (CliException e) {
+            if (e.getCause() instanceof BrokerException refusal && refusal.code() == ErrorCode.METHOD_NOT_FOUND) {
+                throw new CliException(
+                        ExitCode.FAILED,
+                        "the broker is too old to record the flow",
+                        "upgrade it; mini-kafka groups list shows the lag of its groups",
+                        e);
+            }
+            throw e;
+        }
+    }
+
+    private void print(DescribeFlow.Result flow) {
+        Map<String, List<Link>> writers = flow.writers.stream().collect(Collectors.groupingBy(link -> link.topic));
+        Map<String, List<Link>> readers = flow.readers.stream().collect(Collectors.groupingBy(link -> link.topic));
+        TextTable table = new TextTable("TOPIC, WRITERS AND READERS", ">RECORDS/MIN", ">LAG", "VERDICT");
+        for (DescribeFlow.Topic one : flow.topics) {
+            table.row(one.name, Amount.count(one.writtenPerMinute), "", "");
+            writers.getOrDefault(one.name, List.of()).forEach(link -> addRow(table, "<-", link));
+            readers.getOrDefault(one.name, List.of()).forEach(link -> addRow(table, "->", link));
+        }
+        table.printTo(streams.out());
+    }
+
+    private static void addRow(TextTable table, String arrow, Link link) {
+        boolean hasLag = link.lag >= 0 || link.kind.equals(Link.GROUP) || link.kind.equals(Link.QUEUE);
+        table.row(
+                "  " + arrow + " " + name(link),
+                Amount.count(link.perMinute),
+                hasLag ? Amount.countOrUnknown(link.lag, link.lag < 0) : "",
+                VerdictText.name(link.verdict));
+    }
+
+    private static String name(Link link) {
+        String name = switch (link.kind) {
+            case Link.OTHER -> "unnamed writers";
+            case Link.MIRROR -> link.name.isEmpty() ? "mirrors of other clusters" : "mirror " + link.name;
+            default -> link.kind + " " + (link.name.isEmpty() ? "without an id" : link.name);
+        };
+        return name
+                + (link.user.isEmpty() ? "" : " of user " + link.user)
+                + (link.hosts.isEmpty() ? "" : " at " + String.join(", ", link.hosts));
+    }
+}

@@ -1,0 +1,2 @@
+/** The command {@code flow}. */
+package io.minikafka.cli.flow;
