@@ -284,7 +284,8 @@ public final class ListenerBuilder<K extends @Nullable Object, V extends @Nullab
                 listener.onEnd(letters::close);
                 last = letters;
             }
-            Attempts<K, V> attempts = new Attempts<>(buffer, handler, new Retries(retries, backoff, isRetriable), last);
+            BatchHandler<K, V> called = config.isTraced() ? new TracedHandler<>(handler, config) : handler;
+            Attempts<K, V> attempts = new Attempts<>(buffer, called, new Retries(retries, backoff, isRetriable), last);
             Dispatcher<K, V> dispatcher = new Dispatcher<>(buffer, attempts, shutdown, source::handlerEnded);
             if (executor == null) {
                 dispatcher.start(name + "-handler", concurrency, Runnable::run);

@@ -17,6 +17,7 @@ import org.slf4j.LoggerFactory;
 /** The consumer's settings that the listener reads or overrides. The consumer checks all others. Immutable. */
 final class ListenerConfig {
     private static final Logger LOG = LoggerFactory.getLogger(Listener.class);
+    private static final String TRACING = "io.minikafka.consumer.opentelemetry.TracingConsumerInterceptor";
 
     final ClientSettings resolved;
     final String groupId;
@@ -26,8 +27,9 @@ final class ListenerConfig {
     final int maxPollRecords;
 
     final boolean createsTopics;
+    final Map<String, Object> given;
 
-    private final Map<String, Object> given;
+    private final List<String> interceptors;
 
     ListenerConfig(Map<String, Object> given, int bufferRecords) {
         this.resolved = ClientSettings.of(given, ConsumerConfig.FETCH_SEARCH, ConsumerConfig.FETCH_WHERE);
@@ -37,7 +39,8 @@ final class ListenerConfig {
                         ConsumerConfig.AUTO_COMMIT_INTERVAL_MS,
                         ConsumerConfig.MAX_POLL_INTERVAL_MS,
                         ConsumerConfig.MAX_POLL_RECORDS,
-                        ConsumerConfig.ALLOW_AUTO_CREATE_TOPICS),
+                        ConsumerConfig.ALLOW_AUTO_CREATE_TOPICS,
+                        ConsumerConfig.INTERCEPTOR_CLASSES),
                 (name, problem) -> {});
         this.given = given;
         this.groupId = settings.get(ConsumerConfig.GROUP_ID);
@@ -45,9 +48,14 @@ final class ListenerConfig {
         this.maxPollInterval = Duration.ofMillis(settings.get(ConsumerConfig.MAX_POLL_INTERVAL_MS));
         this.maxPollRecords = Math.min(settings.get(ConsumerConfig.MAX_POLL_RECORDS), Math.max(1, bufferRecords / 2));
         this.createsTopics = settings.get(ConsumerConfig.ALLOW_AUTO_CREATE_TOPICS);
+        this.interceptors = settings.get(ConsumerConfig.INTERCEPTOR_CLASSES);
         if (groupId.isBlank()) {
             throw new ConfigException("group.id is missing; allowed: the name of the listener's group");
         }
+    }
+
+    boolean isTraced() {
+        return interceptors.contains(TRACING);
     }
 
     Map<String, Object> ofConsumer() {
@@ -59,6 +67,9 @@ final class ListenerConfig {
 
     Map<String, Object> ofShareConsumer() {
         Map<String, Object> all = new HashMap<>(given);
+        if (interceptors.equals(List.of(TRACING))) { // it is for the listener: a share consumer takes none
+            all.put(ConsumerConfig.INTERCEPTOR_CLASSES.name(), "");
+        }
         override(all, ShareConsumerConfig.SHARE_ACKNOWLEDGEMENT_MODE, "explicit", "it accepts only finished records");
         override(all, ShareConsumerConfig.SHARE_ACQUIRE_MODE, "record_limit", "it takes records for free handlers");
         return all;

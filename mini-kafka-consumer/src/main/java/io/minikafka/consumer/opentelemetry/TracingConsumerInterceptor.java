@@ -14,7 +14,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Records the span {@code receive TOPIC} for each record that {@code poll} returns, in the trace of its producer. An
- * interceptor cannot know when the application works on which record, so use {@link #contextOf} for that work.
+ * interceptor cannot know when the application works on which record, so use {@link #contextOf} for that work. A
+ * listener that has this class in its settings does that itself, also for a queue, and records the span {@code process TOPIC}.
  */
 public final class TracingConsumerInterceptor<K extends @Nullable Object, V extends @Nullable Object>
         implements ConsumerInterceptor<K, V> {

@@ -3,6 +3,7 @@ package io.minikafka.it.clients;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.config.ConfigException;
@@ -10,11 +11,15 @@ import io.minikafka.common.serialization.StringDeserializer;
 import io.minikafka.common.serialization.StringSerializer;
 import io.minikafka.consumer.ConsumerRecord;
 import io.minikafka.consumer.MiniKafkaConsumer;
+import io.minikafka.consumer.listener.Listener;
+import io.minikafka.consumer.listener.ListenerBuilder;
+import io.minikafka.consumer.listener.ListenerState;
 import io.minikafka.consumer.opentelemetry.TracingConsumerInterceptor;
 import io.minikafka.producer.MiniKafkaProducer;
 import io.minikafka.producer.ProducerRecord;
 import io.minikafka.producer.opentelemetry.TracingProducerInterceptor;
 import io.opentelemetry.api.trace.Span;
+import io.opentelemetry.api.trace.StatusCode;
 import io.opentelemetry.api.trace.propagation.W3CTraceContextPropagator;
 import io.opentelemetry.context.Context;
 import io.opentelemetry.context.propagation.ContextPropagators;
@@ -83,6 +88,49 @@ final class TracingTest extends RunningBroker {
     }
 
     @Test
+    void eachAttemptOfAListenerIsASpanInTheTraceOfItsRecord() {
+        send(new ProducerRecord<>("orders", "coffee"));
+        List<String> current = new CopyOnWriteArrayList<>();
+
+        try (Listener listener = listener().start(order -> {
+            current.add(Span.current().getSpanContext().getSpanId());
+            if (current.size() == 1) {
+                throw new IllegalStateException("the till is closed");
+            }
+        })) {
+            await().until(() -> processed().size() == 2);
+            assertThat(listener.state()).isEqualTo(ListenerState.RUNNING);
+        }
+
+        assertThat(processed()).extracting(SpanData::getSpanId).isEqualTo(current);
+        assertThat(processed())
+                .extracting(SpanData::getParentSpanId)
+                .containsOnly(spans.get(0).getSpanId());
+        assertThat(processed())
+                .extracting(span -> span.getStatus().getStatusCode())
+                .containsExactly(StatusCode.ERROR, StatusCode.UNSET);
+    }
+
+    @Test
+    void theSpanOfABatchLinksToItsRecords() {
+        send(new ProducerRecord<>("orders", 0, "ann", "coffee"));
+        send(new ProducerRecord<>("orders", 0, "bob", "tea"));
+        List<String> sent = spans.stream().map(SpanData::getSpanId).toList();
+
+        Listener listener = listener().startBatches(2, orders -> {});
+        try (listener) {
+            await().untilAsserted(() -> assertThat(processed())
+                    .flatMap(
+                            span -> span.getLinks().isEmpty() // the handler was free before the second record was ready
+                                    ? List.of(span.getParentSpanId())
+                                    : span.getLinks().stream()
+                                            .map(link -> link.getSpanContext().getSpanId())
+                                            .toList())
+                    .isEqualTo(sent));
+        }
+    }
+
+    @Test
     void anInstanceOfAnotherTypeIsRefused() {
         assertThatThrownBy(() -> clients.producer(
                         "interceptor.classes",
@@ -91,6 +139,26 @@ final class TracingTest extends RunningBroker {
                         "mine"))
                 .isInstanceOf(ConfigException.class)
                 .hasMessageContaining("opentelemetry.instance is mine; allowed:");
+    }
+
+    private ListenerBuilder<String, String> listener() {
+        Map<String, Object> settings = settings(TracingConsumerInterceptor.class);
+        settings.putAll(Map.of(
+                "group.id",
+                "billing",
+                "auto.offset.reset",
+                "earliest",
+                "key.deserializer",
+                StringDeserializer.class.getName(),
+                "value.deserializer",
+                StringDeserializer.class.getName()));
+        return Listener.forGroup(settings, "orders");
+    }
+
+    private List<SpanData> processed() {
+        return spans.stream()
+                .filter(span -> span.getName().equals("process orders"))
+                .toList();
     }
 
     private void send(ProducerRecord<String, String> record) {
