@@ -12,6 +12,10 @@ import java.util.stream.Stream;
 
 /** Finds the route of a request. The first row whose path matches decides, with the other methods of that path. Immutable. */
 public final class Router {
+    private static final String APICURIO =
+            "Mini Kafka does not serve Apicurio's API at /apis/registry. Its registry has Confluent's API:"
+                    + " use Confluent's serializers or Mini Kafka's, with the broker's address as schema.registry.url";
+
     private final List<Route> routes;
     private final List<HttpApi> apis;
     private final BiFunction<HttpApi, HttpCall, Route> apiRoutes;
@@ -66,6 +70,9 @@ public final class Router {
                 ofPath.isEmpty() ? Route.Senders.SAME_ORIGIN : ofPath.get(0).senders();
         if (allowed != Route.Senders.ANYONE) {
             sameOrigin.check(call, allowed); // before a stranger learns which paths exist
+        }
+        if (path.startsWith("/apis/registry/")) {
+            throw new HttpRefusal(HttpResponseStatus.NOT_FOUND, APICURIO);
         }
         Route route = byMethod(call, ofPath);
         return new RouteMatch(route, route.match(path).orElseThrow());

@@ -154,6 +154,17 @@ final class HttpRoutesTest extends HttpTestBase {
     }
 
     @ParameterizedTest
+    @CsvSource({"POST, /apis/registry/v3/groups/default/artifacts", "GET, /apis/registry/v2/ids/globalIds/1"})
+    void apicuriosSerializersAreToldWhatToUseInstead(String method, String path) throws IOException {
+        startAndConnect();
+
+        Response answer = http.exchange(method, path);
+
+        assertThat(answer.status()).isEqualTo(404);
+        assertThat(answer.message()).contains("does not serve Apicurio's API", "schema.registry.url");
+    }
+
+    @ParameterizedTest
     @ValueSource(
             strings = {
                 "evil.example",
