@@ -28,13 +28,22 @@ public record GroupObservation(
      * @param records the sum of all partitions
      * @param committed the sum of the committed offsets
      * @param ms the age of the oldest record that is not committed; empty if it is not known
+     * @param afterCommitMs the same without the partitions that have no commit. Their consumer may have begun at the end
      * @param isPartial whether the lag of a partition is unknown, so that the others alone are counted
      */
-    public record Lag(long records, long committed, Optional<Long> ms, boolean isPartial) {
+    public record Lag(
+            long records, long committed, Optional<Long> ms, Optional<Long> afterCommitMs, boolean isPartial) {
         Lag plus(Lag other) {
-            Optional<Long> oldest =
-                    Stream.concat(ms.stream(), other.ms.stream()).max(Long::compare);
-            return new Lag(records + other.records, committed + other.committed, oldest, isPartial || other.isPartial);
+            return new Lag(
+                    records + other.records,
+                    committed + other.committed,
+                    oldest(ms, other.ms),
+                    oldest(afterCommitMs, other.afterCommitMs),
+                    isPartial || other.isPartial);
+        }
+
+        private static Optional<Long> oldest(Optional<Long> oneMs, Optional<Long> otherMs) {
+            return Stream.concat(oneMs.stream(), otherMs.stream()).max(Long::compare);
         }
     }
 
@@ -47,6 +56,7 @@ public record GroupObservation(
                             partition.lag,
                             Math.max(0, partition.committedOffset),
                             partition.lagMs,
+                            partition.lagMs.filter(ms -> partition.committedOffset >= 0),
                             partition.isLagUnknown()),
                     Lag::plus);
         }

@@ -36,6 +36,12 @@ public final class GroupMetrics implements MetricSet {
                 "Age of the oldest record that the group has not committed; 0 if there is none",
                 "group",
                 "topic");
+        Family committedLagSeconds = meters.gauge(
+                "minikafka.group.committed.lag",
+                "seconds",
+                "Age of the oldest record after a committed offset of the group; absent if the topic has no commit",
+                "group",
+                "topic");
         Family verdicts = meters.gauge(
                 "minikafka.group.verdict",
                 "",
@@ -54,6 +60,7 @@ public final class GroupMetrics implements MetricSet {
                 }
                 lagRecords.set(lag.records(), id, topic);
                 lag.ms().ifPresent(ms -> lagSeconds.set(ms / 1000.0, id, topic));
+                lag.afterCommitMs().ifPresent(ms -> committedLagSeconds.set(ms / 1000.0, id, topic));
             });
         }));
     }

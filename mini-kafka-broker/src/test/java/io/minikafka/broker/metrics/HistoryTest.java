@@ -44,7 +44,7 @@ final class HistoryTest {
                 id,
                 1,
                 Map.of(),
-                Map.of("orders", new GroupObservation.Lag(lag, committed, Optional.empty(), false)),
+                Map.of("orders", new GroupObservation.Lag(lag, committed, Optional.empty(), Optional.empty(), false)),
                 Optional.empty());
     }
 }

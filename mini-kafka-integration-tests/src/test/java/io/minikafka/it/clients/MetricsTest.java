@@ -172,6 +172,8 @@ final class MetricsTest extends RunningBroker {
                 .isEqualTo(1);
         assertThat(scrape.value("minikafka_group_lag_seconds{group=\"billing\",topic=\"orders\"}"))
                 .isCloseTo(3_600, within(60.0));
+        assertThat(scrape.value("minikafka_group_committed_lag_seconds{group=\"billing\",topic=\"orders\"}"))
+                .isCloseTo(3_600, within(60.0));
     }
 
     @Test
