@@ -52,8 +52,7 @@ public final class CertificateLogins {
      * do clients report a refusal instead of connecting again.
      */
     public void check(X509Certificate trusted) throws CertificateException {
-        if (use == Use.ONLY_LOGIN
-                && mapping.nameOf(trusted.getSubjectX500Principal().getName()).isEmpty()) {
+        if (use == Use.ONLY_LOGIN && mapping.nameOf(trusted).isEmpty()) {
             throw new CertificateException(NO_NAME);
         }
     }
@@ -65,19 +64,22 @@ public final class CertificateLogins {
      * @throws IllegalStateException if {@link #check} refuses the certificate
      */
     public Optional<String> userOf(SslHandler tls, String host) {
-        return use == Use.NO_LOGIN ? Optional.empty() : subjectOf(tls).flatMap(subject -> userOf(subject, host));
+        return use == Use.NO_LOGIN
+                ? Optional.empty()
+                : certificateOf(tls).flatMap(certificate -> userOf(certificate, host));
     }
 
-    private static Optional<String> subjectOf(SslHandler tls) {
+    private static Optional<X509Certificate> certificateOf(SslHandler tls) {
         try {
-            return Optional.of(tls.engine().getSession().getPeerPrincipal().getName());
+            return Optional.of((X509Certificate) tls.engine().getSession().getPeerCertificates()[0]);
         } catch (SSLPeerUnverifiedException e) {
             return Optional.empty();
         }
     }
 
-    private Optional<String> userOf(String subject, String host) {
-        Optional<String> user = mapping.nameOf(subject);
+    private Optional<String> userOf(X509Certificate certificate, String host) {
+        String subject = certificate.getSubjectX500Principal().getName();
+        Optional<String> user = mapping.nameOf(certificate);
         if (user.isPresent()) {
             audit.certificateAccepted(user.get(), subject, host);
             doubt(user.get()).ifPresent(doubt -> warn(subject, "logs in as " + user.get() + doubt));

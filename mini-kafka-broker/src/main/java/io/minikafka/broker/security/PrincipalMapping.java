@@ -1,22 +1,56 @@
 package io.minikafka.broker.security;
 
+import java.security.cert.CertificateParsingException;
+import java.security.cert.X509Certificate;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Maps the subject of a client certificate to a user name. The rules are those of Apache Kafka's
- * {@code ssl.principal.mapping.rules}: the first one that matches applies.
+ * {@code ssl.principal.mapping.rules}: the first one that matches applies. A rule that begins with {@code URI:} or {@code DNS:}
+ * instead of {@code RULE:} maps the alternative names of that kind.
  */
 public record PrincipalMapping(List<Rule> rules) {
-    private static final Pattern RULE =
-            Pattern.compile("\\s*(?:(DEFAULT)|RULE:((?:\\\\.|[^\\\\/])*)/((?:\\\\.|[^\\\\/])*)/([LU]?))\\s*(?:,|$)");
+    private static final Pattern RULE = Pattern.compile(
+            "\\s*(?:DEFAULT|(RULE|URI|DNS):((?:\\\\.|[^\\\\/])*)/((?:\\\\.|[^\\\\/])*)/([LU]?))\\s*(?:,|$)");
+
+    /** What a rule is matched against. */
+    enum Source {
+        RULE(-1),
+        DNS(2),
+        URI(6);
+
+        private final int tag; // of GeneralName in RFC 5280
+
+        Source(int tag) {
+            this.tag = tag;
+        }
+
+        private List<String> namesIn(X509Certificate certificate) {
+            if (this == RULE) {
+                return List.of(certificate.getSubjectX500Principal().getName());
+            }
+            try {
+                return Stream.ofNullable(certificate.getSubjectAlternativeNames())
+                        .flatMap(Collection::stream)
+                        .filter(name -> name.get(0).equals(tag))
+                        .map(name -> (String) name.get(1))
+                        .toList();
+            } catch (CertificateParsingException e) {
+                return List.of();
+            }
+        }
+    }
 
     /** @param letters L or U for lower or upper case; empty to keep the case */
-    record Rule(Pattern pattern, String replacement, String letters) {
+    record Rule(Source source, Pattern pattern, String replacement, String letters) {
         private String apply(String subject) {
             String name = pattern.matcher(subject).replaceFirst(replacement);
             return switch (letters) {
@@ -50,9 +84,13 @@ public record PrincipalMapping(List<Rule> rules) {
                 throw new IllegalArgumentException(text.substring(position));
             }
             rules.add(
-                    matcher.group(1) != null
-                            ? new Rule(Pattern.compile("(.*)", Pattern.DOTALL), "$1", "")
-                            : new Rule(Pattern.compile(matcher.group(2)), matcher.group(3), matcher.group(4)));
+                    matcher.group(1) == null
+                            ? new Rule(Source.RULE, Pattern.compile("(.*)", Pattern.DOTALL), "$1", "")
+                            : new Rule(
+                                    Source.valueOf(matcher.group(1)),
+                                    Pattern.compile(matcher.group(2)),
+                                    matcher.group(3),
+                                    matcher.group(4)));
             position = matcher.end();
         }
         return new PrincipalMapping(List.copyOf(rules));
@@ -64,17 +102,31 @@ public record PrincipalMapping(List<Rule> rules) {
     }
 
     /**
-     * Returns the user name. It is empty if no rule matches, or if the result is not the name of a user. Only a rule that spells
-     * out {@code ANONYMOUS} can give that name.
-     *
-     * @param subject a distinguished name as in RFC 2253, such as {@code CN=ann,OU=billing}
+     * Returns the user name. It is empty if no rule matches, if the first that matches gives several names, or if the result is not the
+     * name of a user. Only a rule that spells out {@code ANONYMOUS} can give that name.
      */
+    public Optional<String> nameOf(X509Certificate certificate) {
+        return nameOf(source -> source.namesIn(certificate));
+    }
+
+    /** The same for a certificate that has only a subject, as in RFC 2253, such as {@code CN=ann,OU=billing}. */
     public Optional<String> nameOf(String subject) {
-        return rules.stream()
-                .filter(rule -> rule.pattern.matcher(subject).matches())
-                .findFirst()
-                .flatMap(rule -> Optional.of(rule.apply(subject))
-                        .filter(name ->
-                                LoginPolicy.isUserName(name) || rule.replacement.equals(LoginPolicy.ANONYMOUS)));
+        return nameOf(source -> source == Source.RULE ? List.of(subject) : List.of());
+    }
+
+    private Optional<String> nameOf(Function<Source, List<String>> names) {
+        for (Rule rule : rules) {
+            List<String> users = names.apply(rule.source).stream()
+                    .filter(rule.pattern.asMatchPredicate())
+                    .map(rule::apply)
+                    .distinct()
+                    .toList();
+            if (!users.isEmpty()) {
+                return Optional.of(users.get(0))
+                        .filter(name -> users.size() == 1
+                                && (LoginPolicy.isUserName(name) || rule.replacement.equals(LoginPolicy.ANONYMOUS)));
+            }
+        }
+        return Optional.empty();
     }
 }

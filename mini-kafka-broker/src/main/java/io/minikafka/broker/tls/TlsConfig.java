@@ -114,7 +114,7 @@ public record TlsConfig(
             "ssl.principal.mapping.rules",
             "DEFAULT",
             new Parser<>(
-                    "Apache Kafka's rules, RULE:PATTERN/REPLACEMENT/, with L or U at the end, or DEFAULT",
+                    "Apache Kafka's rules, RULE:PATTERN/REPLACEMENT/, with L or U at the end, or DEFAULT; URI: or DNS: in place of RULE: maps an alternative name",
                     PrincipalMapping::parse),
             "Rules that map a client certificate to a user name; DEFAULT uses the full distinguished name. A client"
                     + " with a certificate needs no other authentication");

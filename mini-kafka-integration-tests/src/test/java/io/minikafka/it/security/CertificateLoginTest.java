@@ -15,14 +15,18 @@ import io.minikafka.it.TestBroker;
 import io.minikafka.it.compatibility.PrivateAuthority;
 import io.minikafka.testing.Seeds;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.StringReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.cert.CertificateFactory;
+import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Properties;
 import java.util.Random;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -94,7 +98,7 @@ final class CertificateLoginTest {
                 RULES + "=" + rules);
     }
 
-    private static void connect(Broker broker, PrivateAuthority authority, String subject) throws Exception {
+    private static void connect(Broker broker, PrivateAuthority authority, Path key) throws Exception {
         try (Admin admin = Admin.create(Map.of(
                 "bootstrap.servers",
                 TestBroker.addressOf(broker),
@@ -107,8 +111,39 @@ final class CertificateLoginTest {
                 "ssl.keystore.type",
                 "PEM",
                 "ssl.keystore.location",
-                authority.issue(subject).toString()))) {
+                key.toString()))) {
             admin.describeCluster().nodes().get();
+        }
+    }
+
+    @Test
+    void anAlternativeNameCanBeTheUserUnlessItIsAmbiguous() throws Exception {
+        PrivateAuthority authority = new PrivateAuthority(folder.resolve("authority"));
+        String rules = "URI:spiffe:\\/\\/acme.test\\/(.+)/$1/,DNS:(.+)[.]acme[.]test/$1/L";
+        Map<String, Optional<String>> users = Map.of(
+                "URI:spiffe://acme.test/billing,DNS:shop.acme.test", Optional.of("billing"),
+                "URI:spiffe://other.test/billing,DNS:localhost,DNS:Shop.acme.test", Optional.of("shop"),
+                "DNS:shop.acme.test,DNS:billing.acme.test", Optional.empty(),
+                "email:billing@x.acme.test,IP:127.0.0.1", Optional.empty());
+
+        try (Broker broker = start(authority, rules, "required")) {
+            for (Map.Entry<String, Optional<String>> user : users.entrySet()) {
+                Path key = authority.issue("/CN=admin.acme.test", user.getKey());
+                try (InputStream in =
+                        Files.newInputStream(Path.of(key.toString().replaceFirst("pem$", "crt")))) {
+                    X509Certificate certificate = (X509Certificate)
+                            CertificateFactory.getInstance("X.509").generateCertificate(in);
+                    assertThat(PrincipalMapping.parse(rules).nameOf(certificate))
+                            .as(user.getKey())
+                            .isEqualTo(user.getValue());
+                }
+                if (user.getValue().isPresent()) {
+                    connect(broker, authority, key);
+                } else {
+                    assertThatThrownBy(() -> connect(broker, authority, key))
+                            .hasCauseInstanceOf(SslAuthenticationException.class);
+                }
+            }
         }
     }
 
@@ -126,8 +161,8 @@ final class CertificateLoginTest {
         AUDIT.addAppender(audit);
         try (CapturedLog log = new CapturedLog();
                 Broker broker = start(authority, ruleOfTheManual(), "required")) {
-            connect(broker, authority, "/O=Other/CN=admin");
-            assertThatThrownBy(() -> connect(broker, authority, "/O=Acme"))
+            connect(broker, authority, authority.issue("/O=Other/CN=admin"));
+            assertThatThrownBy(() -> connect(broker, authority, authority.issue("/O=Acme")))
                     .isInstanceOf(ExecutionException.class)
                     .hasCauseInstanceOf(SslAuthenticationException.class);
 
