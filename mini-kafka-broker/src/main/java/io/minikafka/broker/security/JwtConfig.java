@@ -1,11 +1,13 @@
 package io.minikafka.broker.security;
 
+import io.minikafka.common.client.TokenEndpoint;
 import io.minikafka.common.config.ConfigException;
 import io.minikafka.common.config.Key;
 import io.minikafka.common.config.Parser;
 import io.minikafka.common.config.Secret;
 import io.minikafka.common.config.Settings;
 import io.minikafka.common.tls.ClientTls;
+import io.minikafka.common.tls.ProviderTls;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.time.Duration;
@@ -13,7 +15,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * Which JSON web tokens count as logins. The settings are those of Apache Kafka.
@@ -31,8 +32,6 @@ public record JwtConfig(
         String userClaim,
         int clockSkewSeconds,
         ProviderTls tls) {
-    /** The system property in which Kafka wants each URL of a provider. */
-    private static final String ALLOWED_URLS = "org.apache.kafka.sasl.oauthbearer.allowed.urls";
 
     public static final Key<String> KEYS_URL = new Key<>(
             "sasl.oauthbearer.jwks.endpoint.url",
@@ -119,16 +118,14 @@ public record JwtConfig(
                 s.get(AUDIENCE),
                 s.get(USER_CLAIM),
                 s.get(SKEW_SECONDS),
-                new ProviderTls(Map.copyOf(tls))));
+                new ProviderTls(tls)));
     }
 
     /** Whoever replaces the keys on their way can log in as anybody, so HTTP needs the consent that Kafka demands for each URL. */
     private static URI url(String text) {
-        boolean isListed = Stream.of(System.getProperty(ALLOWED_URLS, "").split(",", -1))
-                .map(String::strip)
-                .anyMatch(text::equals);
+        boolean isListed = TokenEndpoint.isListed(text);
         String problem = KEYS_URL.name() + " is " + text + "; allowed: https://…, file:///…, and an http://… that -D"
-                + ALLOWED_URLS + " lists";
+                + TokenEndpoint.ALLOWED_URLS + " lists";
         if (!text.matches(isListed ? "(https?|file):.*" : "(https|file):.*")) {
             throw new ConfigException(problem);
         }

@@ -9,6 +9,7 @@ import static io.minikafka.common.tls.ClientTls.TRUSTSTORE_PASSWORD;
 import static io.minikafka.common.tls.ClientTls.TRUSTSTORE_TYPE;
 
 import io.minikafka.cli.failure.CliException;
+import io.minikafka.common.client.Credentials;
 import io.minikafka.common.config.Key;
 import io.minikafka.common.config.References;
 import io.minikafka.common.tls.OwnKey;
@@ -30,6 +31,7 @@ import java.util.regex.Pattern;
 /** The file of {@code --source-config}. A broker opens no path for a mirror, so what the file refers to is read here. */
 public final class SourceConfigFile {
     private static final String OPTION = "--source-config";
+    private static final String JAAS = "sasl.jaas.config";
     private static final String REGISTRY_URL = "schema.registry.url"; // --schemas-from names it
     /** Files of clients have many more settings, such as {@code acks} and {@code bootstrap.servers}. */
     private static final Pattern USED =
@@ -37,6 +39,10 @@ public final class SourceConfigFile {
                     + "|client\\.id|(request|socket\\.connection\\.setup)\\.timeout\\.ms|(schema\\.registry|basic\\.auth)\\..+"
                     + "|ssl\\.((trust|key)store\\.(location|type|password|certificates|key|certificate\\.chain)|key\\.password"
                     + "|endpoint\\.identification\\.algorithm)");
+
+    private static final Pattern USED_FOR_TOKENS = Pattern.compile(
+            USED + "|sasl\\.login\\.(connect|read)\\.timeout\\.ms"
+                    + "|sasl\\.oauthbearer\\.(token\\.endpoint\\.url|client\\.credentials\\.client\\.(id|secret)|scope|header\\.urlencode)");
 
     private final Map<String, String> settings;
 
@@ -51,7 +57,9 @@ public final class SourceConfigFile {
      */
     public static Map<String, String> read(Path path, Consumer<List<String>> ignored) {
         ConfigFile file = ConfigFile.read(OPTION, path);
-        Set<String> unused = new TreeSet<>(file.unused(USED.asMatchPredicate()));
+        boolean usesTokens =
+                file.settings().getOrDefault("sasl.mechanism", "").strip().equals(Credentials.OAUTHBEARER);
+        Set<String> unused = new TreeSet<>(file.unused((usesTokens ? USED_FOR_TOKENS : USED).asMatchPredicate()));
         unused.addAll(file.withoutTls());
         if (file.settings().containsKey(REGISTRY_URL)) {
             unused.add(REGISTRY_URL);
@@ -64,6 +72,7 @@ public final class SourceConfigFile {
                 source.inlineTruststore(prefix);
                 source.inlineKeystore(prefix);
             }
+            source.inlineProviderTruststore();
         } catch (IOException | GeneralSecurityException e) {
             throw CliException.usage(OPTION + ": " + e.getMessage(), "");
         }
@@ -79,6 +88,22 @@ public final class SourceConfigFile {
         String password = take(prefix, TRUSTSTORE_PASSWORD, "");
         if (!file.isEmpty()) {
             settings.put(prefix + "ssl.truststore.certificates", PemText.ofTruststore(Path.of(file), type, password));
+        }
+    }
+
+    /** For OAUTHBEARER, Kafka has the identity provider's truststore among the options of the login module. */
+    private void inlineProviderTruststore() throws IOException, GeneralSecurityException {
+        SourceConfigFile options =
+                new SourceConfigFile(new TreeMap<>(Credentials.jaasOptions(settings.getOrDefault(JAAS, ""))));
+        if (options.settings.containsKey(TRUSTSTORE.name())) {
+            options.inlineTruststore("");
+            StringBuilder line = new StringBuilder(settings.get(JAAS).strip().replaceFirst("(?s)\\s.*", " required"));
+            options.settings.forEach((name, value) -> line.append(' ')
+                    .append(name)
+                    .append("=\"")
+                    .append(value.replaceAll("[\"\\\\]", "\\\\$0"))
+                    .append('"'));
+            settings.put(JAAS, line + ";");
         }
     }
 

@@ -13,7 +13,6 @@ import io.netty.channel.EventLoop;
 import io.netty.util.concurrent.Future;
 import io.netty.util.concurrent.FutureListener;
 import java.net.InetSocketAddress;
-import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
 import java.util.Arrays;
 import java.util.Base64;
@@ -130,18 +129,10 @@ final class ClientLogin {
                             "others could read the password or token on its way; set security.protocol=SASL_SSL, or a"
                                     + " sasl.mechanism that begins with SCRAM. PLAIN with security.protocol=SASL_PLAINTEXT accepts the risk"));
         }
-        return CompletableFuture.supplyAsync(credentials.secret) // an identity provider may take long
-                .whenCompleteAsync((secret, failure) -> {}, loop)
-                .thenCompose(secret -> call(
-                        connection,
-                        Optional.of(credentials.mechanism),
-                        message(secret.value()).getBytes(StandardCharsets.UTF_8)));
-    }
-
-    private String message(String secret) {
-        return credentials.mechanism.equals(Credentials.OAUTHBEARER)
-                ? "n,,\1auth=Bearer " + secret + "\1\1"
-                : "\0" + credentials.user + "\0" + secret;
+        return credentials
+                .message()
+                .whenCompleteAsync((message, failure) -> {}, loop)
+                .thenCompose(message -> call(connection, Optional.of(credentials.mechanism), message));
     }
 
     private CompletableFuture<Authenticate.Result> call(

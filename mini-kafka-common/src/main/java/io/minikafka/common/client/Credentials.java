@@ -7,10 +7,13 @@ import io.minikafka.common.config.Secret;
 import io.minikafka.common.config.Settings;
 import io.minikafka.common.sasl.ScramMechanism;
 import io.minikafka.common.tls.ClientTls;
+import io.minikafka.common.tls.ProviderTls;
+import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -20,7 +23,7 @@ import java.util.stream.Stream;
 /** Who a client is, and how it proves that. Immutable. Not for applications. */
 public final class Credentials {
     private static final String PLAIN = "PLAIN";
-    static final String OAUTHBEARER = "OAUTHBEARER";
+    public static final String OAUTHBEARER = "OAUTHBEARER";
 
     private static final Key<String> MECHANISM = new Key<>(
             "sasl.mechanism",
@@ -56,8 +59,12 @@ public final class Credentials {
     /** For {@link #ofPassword}. */
     public static final List<Key<?>> PASSWORD_KEYS = List.of(USER, PASSWORD, PASSWORD_MECHANISM, JAAS);
 
+    /** For {@link #ofInline}. */
+    public static final List<Key<?>> INLINE_KEYS =
+            KEYS.stream().filter(key -> !key.equals(TokenSource.RETRIEVER)).collect(Collectors.toUnmodifiableList());
+
     private static final Pattern JAAS_OPTION = Pattern.compile(
-            "(\\w+)\\s*=\\s*(?:\"((?:[^\"\\\\]|\\\\.)*)\"|'((?:[^'\\\\]|\\\\.)*)'|([^\\s;\"']+))", Pattern.DOTALL);
+            "([\\w.]+)\\s*=\\s*(?:\"((?:[^\"\\\\]|\\\\.)*)\"|'((?:[^'\\\\]|\\\\.)*)'|([^\\s;\"']+))", Pattern.DOTALL);
 
     /** Empty with {@link #OAUTHBEARER}: the token says who it is. */
     public final String user;
@@ -86,9 +93,45 @@ public final class Credentials {
     static Optional<Credentials> of(Settings settings) {
         String mechanism = settings.get(MECHANISM);
         if (mechanism.equals(OAUTHBEARER)) {
-            return Optional.of(new Credentials("", TokenSource.of(settings), mechanism, settings));
+            return Optional.of(new Credentials(
+                    "", TokenSource.of(settings, jaasOptions(settings.get(JAAS).value())), mechanism, settings));
         }
         return withPassword(settings, mechanism);
+    }
+
+    /** The same for settings that may name no file and no class. */
+    public static Optional<Credentials> ofInline(Settings settings) {
+        if (!settings.get(MECHANISM).equals(OAUTHBEARER)) {
+            for (Key<?> key : TokenSource.KEYS) {
+                if (INLINE_KEYS.contains(key) && settings.isGiven(key)) {
+                    throw new ConfigException(key.name() + " needs " + MECHANISM.name() + "=" + OAUTHBEARER);
+                }
+            }
+            return withPassword(settings, settings.get(MECHANISM));
+        }
+        Map<String, String> options = jaasOptions(settings.get(JAAS).value());
+        for (String name : options.keySet()) {
+            if (ProviderTls.reads(name)
+                    && ClientTls.INLINE_KEYS.stream().map(Key::name).noneMatch(name::equals)) {
+                throw new ConfigException(
+                        JAAS.name() + " has the option " + name + "; allowed: keys and certificates as PEM text");
+            }
+        }
+        if (!TokenSource.namesProvider(settings)) {
+            throw new ConfigException(OAUTHBEARER + " needs " + TokenSource.URL.name()
+                    + "; allowed: the URL of an identity provider, but no file");
+        }
+        return Optional.of(
+                new Credentials("", new ClientCredentials(settings, options, System::nanoTime), OAUTHBEARER, settings));
+    }
+
+    /** The only message of a login with PLAIN or OAUTHBEARER. It comes from another thread, because an identity provider may take long. */
+    public CompletableFuture<byte[]> message() {
+        return CompletableFuture.supplyAsync(secret)
+                .thenApply(given -> (mechanism.equals(OAUTHBEARER)
+                                ? "n,,\1auth=Bearer " + given.value() + "\1\1"
+                                : "\0" + user + "\0" + given.value())
+                        .getBytes(StandardCharsets.UTF_8));
     }
 
     /** The same for a client that has no tokens. */
@@ -112,7 +155,8 @@ public final class Credentials {
         return Optional.empty();
     }
 
-    private static Map<String, String> jaasOptions(String text) {
+    /** The options in the value of {@code sasl.jaas.config}. */
+    public static Map<String, String> jaasOptions(String text) {
         Map<String, String> options = new HashMap<>();
         Matcher matcher = JAAS_OPTION.matcher(text);
         while (matcher.find()) {

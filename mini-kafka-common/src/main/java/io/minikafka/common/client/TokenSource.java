@@ -13,18 +13,21 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Where a client gets its token for OAUTHBEARER. Each login asks again, because tokens expire. */
 final class TokenSource {
-    private static final Key<String> URL = new Key<>(
+    static final Key<String> URL = new Key<>(
             "sasl.oauthbearer.token.endpoint.url",
             "",
             Parser.text(),
-            "URL of a file that contains the JSON web token for OAUTHBEARER, for example file:///run/secrets/token."
-                    + " The client reads the file each time it authenticates");
-    private static final Key<String> RETRIEVER = new Key<>(
+            "For OAUTHBEARER, the identity provider's token endpoint, as https://…. Or a file that contains the JSON web"
+                    + " token, such as file:///run/secrets/token, which the client reads each time it authenticates");
+    static final Key<String> RETRIEVER = new Key<>(
             "sasl.oauthbearer.jwt.retriever.class",
             "",
             Parser.text(),
@@ -32,24 +35,41 @@ final class TokenSource {
                     + " alternative to a token file. It is called for each authentication and may block");
 
     /** In the order of {@code docs/reference/settings.md}. */
-    static final List<Key<?>> KEYS = List.of(URL, RETRIEVER);
+    static final List<Key<?>> KEYS = Stream.concat(Stream.of(URL, RETRIEVER), ClientCredentials.KEYS.stream())
+            .collect(Collectors.toUnmodifiableList());
 
-    /** These classes of Kafka read the file of {@link #URL}, as this client does without a class. */
+    /** These classes of Kafka use {@link #URL}, as this client does without a class. */
     private static final List<String> KAFKA_RETRIEVERS = List.of(
             "org.apache.kafka.common.security.oauthbearer.DefaultJwtRetriever",
+            "org.apache.kafka.common.security.oauthbearer.ClientCredentialsJwtRetriever",
             "org.apache.kafka.common.security.oauthbearer.FileJwtRetriever");
 
     private TokenSource() {}
 
-    /** @throws ConfigException if the settings name neither a class nor a file */
-    static Supplier<Secret> of(Settings settings) {
+    /**
+     * @param options those of {@code sasl.jaas.config}
+     * @throws ConfigException if the settings name no class, provider or file
+     */
+    static Supplier<Secret> of(Settings settings, Map<String, String> options) {
         String className = settings.get(RETRIEVER);
         if (!className.isEmpty() && !KAFKA_RETRIEVERS.contains(className)) {
             Supplier<?> retriever = Plugin.create(RETRIEVER.name(), className, Supplier.class);
             return () -> retrieve(retriever);
         }
+        if (namesProvider(settings)) {
+            return new ClientCredentials(settings, options, System::nanoTime);
+        }
         Path file = file(settings.get(URL));
         return () -> read(file);
+    }
+
+    static boolean namesProvider(Settings settings) {
+        return settings.get(URL).matches("(?s)https?://.*");
+    }
+
+    /** The URL without its secrets. */
+    static String shown(String url) {
+        return url.replaceFirst("(?s)//.*@", "//[hidden]@").replaceFirst("(?s)\\?.*", "?[hidden]");
     }
 
     /** An identity provider that does not answer now may answer later. */
@@ -69,10 +89,10 @@ final class TokenSource {
         try {
             return Path.of(URI.create(url));
         } catch (RuntimeException e) { // another scheme, or no URL; its message may repeat the secrets
-            String shown = url.replaceFirst("(?s)//.*@", "//[hidden]@").replaceFirst("(?s)\\?.*", "?[hidden]");
             throw new ConfigException(
-                    URL.name() + " is \"" + shown + "\"; allowed: the URL of a file, such as file:///run/secrets/token."
-                            + " A class that asks an identity provider can be set with " + RETRIEVER.name());
+                    URL.name() + " is \"" + shown(url) + "\"; allowed: the URL of an identity provider's token"
+                            + " endpoint, or of a file, such as file:///run/secrets/token. A class that gets tokens can be set with "
+                            + RETRIEVER.name());
         }
     }
 

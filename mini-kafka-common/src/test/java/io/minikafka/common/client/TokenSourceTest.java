@@ -16,11 +16,15 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 final class TokenSourceTest {
+    private static Supplier<Secret> source(Settings settings) {
+        return TokenSource.of(settings, Map.of());
+    }
+
     @Test
     void theFileMayBeSavedByPowerShell(@TempDir Path folder) throws IOException {
         Path file = Files.writeString(folder.resolve("token"), "a.b.c\r\n", StandardCharsets.UTF_16);
 
-        Supplier<Secret> source = TokenSource.of(Settings.parse(
+        Supplier<Secret> source = source(Settings.parse(
                 TokenSource.KEYS,
                 Map.of("sasl.oauthbearer.token.endpoint.url", file.toUri().toString())));
 
@@ -37,7 +41,7 @@ final class TokenSourceTest {
 
     @Test
     void aProviderThatDoesNotAnswerIsAskedAgain() {
-        Supplier<Secret> source = TokenSource.of(Settings.parse(
+        Supplier<Secret> source = source(Settings.parse(
                 TokenSource.KEYS, Map.of("sasl.oauthbearer.jwt.retriever.class", Unreachable.class.getName())));
 
         assertThatThrownBy(source::get)
@@ -51,7 +55,7 @@ final class TokenSourceTest {
     void kafkasRetrieverForFilesReadsTheFile(@TempDir Path folder) throws IOException {
         Path file = Files.writeString(folder.resolve("token"), "a.b.c");
 
-        Supplier<Secret> source = TokenSource.of(Settings.parse(
+        Supplier<Secret> source = source(Settings.parse(
                 TokenSource.KEYS,
                 Map.of(
                         "sasl.oauthbearer.token.endpoint.url",
@@ -68,7 +72,7 @@ final class TokenSourceTest {
                 TokenSource.KEYS,
                 Map.of("sasl.oauthbearer.token.endpoint.url", "https://ann:pw@idp.invalid/token?key=pw"));
 
-        assertThatThrownBy(() -> TokenSource.of(settings))
+        assertThatThrownBy(() -> source(settings))
                 .hasMessageContaining("\"https://[hidden]@idp.invalid/token?[hidden]\"")
                 .hasNoCause();
     }

@@ -188,7 +188,7 @@ final class SourceSecurityTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             SSL       | ssl.truststore.location             | has no setting ssl.truststore.location
-            SSL       | sasl.oauthbearer.token.endpoint.url | has no setting sasl.oauthbearer
+            SSL       | sasl.oauthbearer.token.endpoint.url | needs sasl.mechanism=OAUTHBEARER
             SSL       | bootstrap.servers                   | give it as the source alone
             SSL       | ssl.truststore.certificates         | ssl.truststore.certificates has no certificate
             SSL       | ssl.keystore.key                    | ssl.keystore.certificate.chain has no certificate

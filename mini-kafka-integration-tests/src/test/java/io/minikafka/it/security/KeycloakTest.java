@@ -12,14 +12,17 @@ import io.minikafka.it.TestBroker;
 import io.minikafka.it.cli.CliTestBase;
 import io.minikafka.it.compatibility.PrivateAuthority;
 import java.io.IOException;
+import java.io.Writer;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Properties;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.common.errors.SaslAuthenticationException;
@@ -118,7 +121,11 @@ final class KeycloakTest {
     /** It gets its tokens from Keycloak by itself. */
     private static Admin kafkasClient(int port, String realm) {
         System.setProperty(ALLOWED_URLS, keycloak.endpoint(realm, "token"));
-        return Admin.create(Map.of(
+        return Admin.create(new HashMap<String, Object>(clientSettings(port, realm)));
+    }
+
+    private static Map<String, String> clientSettings(int port, String realm) {
+        return new HashMap<>(Map.of(
                 "bootstrap.servers",
                 "127.0.0.1:" + port,
                 "security.protocol",
@@ -162,6 +169,53 @@ final class KeycloakTest {
             assertThat(session(ports.get(1), token("partners", "billing")).body())
                     .contains("User:" + BILLING);
             assertThat(doctor(broker)).contains("ok    readiness").doesNotContain("provider");
+        }
+    }
+
+    @Test
+    void clientsCommandsAndMirrorsGetTheirOwnTokensWithKafkasSettings() throws Exception {
+        Map<String, String> settings = clientSettings(ports.get(0), "staff");
+        Properties properties = new Properties();
+        properties.putAll(settings);
+        Path file = folder.resolve("client.properties");
+        try (Writer out = Files.newBufferedWriter(file)) {
+            properties.store(out, null);
+        }
+        String source = settings.get("bootstrap.servers");
+
+        try (Broker broker = start();
+                Broker target = TestBroker.start(folder.resolve("target"));
+                MiniKafkaAdmin ours = new MiniKafkaAdmin(settings)) {
+            ours.createTopic(new io.minikafka.admin.NewTopic("orders", 1)).join();
+            assertThat(doctor(broker)).doesNotContain("provider");
+            assertThat(CliTestBase.run(
+                                    "topics", "list", "--bootstrap-server", source, "--command-config", file.toString())
+                            .out())
+                    .contains("orders");
+
+            String here = TestBroker.addressOf(target);
+            assertThat(CliTestBase.run(
+                                    "mirror",
+                                    "create",
+                                    "move",
+                                    "--from",
+                                    source,
+                                    "--source-config",
+                                    file.toString(),
+                                    "--bootstrap-server",
+                                    here)
+                            .err())
+                    .contains("ignoring bootstrap.servers, sasl.login.callback.handler.class in ");
+            await().atMost(Duration.ofMinutes(1))
+                    .until(() -> CliTestBase.run("topics", "list", "--bootstrap-server", here)
+                            .out()
+                            .contains("orders"));
+
+            settings.put("sasl.oauthbearer.client.credentials.client.secret", "another");
+            try (MiniKafkaAdmin wrong = new MiniKafkaAdmin(settings)) {
+                assertThatThrownBy(() -> wrong.listTopics().join())
+                        .hasMessageContainingAll("HTTP status 401", "check the client's id and secret");
+            }
         }
     }
 

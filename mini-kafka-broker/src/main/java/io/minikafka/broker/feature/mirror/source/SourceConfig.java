@@ -25,7 +25,7 @@ public final class SourceConfig {
                             ClientConfig.REQUEST_TIMEOUT_MS,
                             ClientConfig.CONNECTION_SETUP_TIMEOUT_MS),
                     ClientTls.INLINE_KEYS,
-                    Credentials.PASSWORD_KEYS)
+                    Credentials.INLINE_KEYS)
             .flatMap(List::stream)
             .toList();
 
@@ -43,7 +43,7 @@ public final class SourceConfig {
         this.requestTimeoutMs = settings.get(ClientConfig.REQUEST_TIMEOUT_MS);
         this.setupTimeout = Duration.ofMillis(settings.get(ClientConfig.CONNECTION_SETUP_TIMEOUT_MS));
         this.tls = ClientTls.ofInline(settings);
-        this.credentials = Credentials.ofPassword(settings);
+        this.credentials = Credentials.ofInline(settings);
     }
 
     /**

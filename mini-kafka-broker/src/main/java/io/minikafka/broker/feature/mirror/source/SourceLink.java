@@ -20,7 +20,6 @@ import io.netty.channel.EventLoop;
 import io.netty.util.NetUtil;
 import java.net.InetSocketAddress;
 import java.nio.channels.ClosedChannelException;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -189,11 +188,14 @@ final class SourceLink {
                                 : "does not allow " + who.mechanism + "; set sasl.mechanism to one of "
                                         + answer.mechanisms);
             }
-            String password = who.secret.get().value();
             Optional<ScramMechanism> mechanism = ScramMechanism.of(who.mechanism);
             if (mechanism.isEmpty()) {
-                return token(who, ("\0" + who.user + "\0" + password).getBytes(StandardCharsets.UTF_8));
+                return who.message()
+                        .whenCompleteAsync((message, failure) -> {}, loop)
+                        .thenCompose(message -> token(who, message))
+                        .thenAccept(challenge -> requireAccepted(who, challenge));
             }
+            String password = who.secret.get().value();
             ScramClient scram = new ScramClient(
                     mechanism.get(),
                     who.user,
@@ -212,14 +214,27 @@ final class SourceLink {
         return setUp(SaslAuthenticateRequest.API, SaslAuthenticateRequest.API.highestVersion(), request)
                 .thenApply(answer -> {
                     if (answer.errorCode != 0) { // the source's error message could contain the token
-                        throw refusal(
-                                ErrorCode.SASL_AUTHENTICATION_FAILED,
-                                "refuses the login of user " + who.user + " with " + who.mechanism
-                                        + "; check the name, the password, and that the user has this sasl.mechanism");
+                        throw refusedLogin(who);
                     }
                     lifetimeMs = answer.sessionLifetimeMs;
                     return answer.authBytes;
                 });
+    }
+
+    /** With OAUTHBEARER, a refusal comes as a challenge. */
+    private void requireAccepted(Credentials who, byte[] challenge) {
+        if (who.mechanism.equals(Credentials.OAUTHBEARER) && challenge.length > 0) {
+            throw refusedLogin(who);
+        }
+    }
+
+    private BrokerException refusedLogin(Credentials who) {
+        return refusal(
+                ErrorCode.SASL_AUTHENTICATION_FAILED,
+                who.mechanism.equals(Credentials.OAUTHBEARER)
+                        ? "refuses the identity provider's token; check the audience and the issuer that the source expects"
+                        : "refuses the login of user " + who.user + " with " + who.mechanism
+                                + "; check the name, the password, and that the user has this sasl.mechanism");
     }
 
     private Throwable explain(Throwable cause) {

@@ -1,0 +1,150 @@
+package io.minikafka.common.client;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.minikafka.common.config.ConfigException;
+import io.minikafka.common.config.Key;
+import io.minikafka.common.config.Parser;
+import io.minikafka.common.config.Secret;
+import io.minikafka.common.config.Settings;
+import io.minikafka.common.error.BrokerException;
+import io.minikafka.common.rpc.JsonObject;
+import io.minikafka.common.tls.ProviderTls;
+import java.net.URLEncoder;
+import java.util.Base64;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Gets tokens with OAuth's client credentials grant (RFC 6749, section 4.4). All connections of a client share a token.
+ *
+ * <p>Threads: any that may block. One at a time asks the provider.
+ */
+final class ClientCredentials implements Supplier<Secret> {
+    private static final Logger LOG = LoggerFactory.getLogger(ClientCredentials.class);
+
+    private static final Key<String> ID = new Key<>(
+            "sasl.oauthbearer.client.credentials.client.id",
+            "",
+            Parser.text(),
+            "Client id at the identity provider. It overrides the option clientId of sasl.jaas.config");
+    private static final Key<Secret> SECRET = new Key<>(
+            "sasl.oauthbearer.client.credentials.client.secret",
+            "",
+            Parser.secret(),
+            "Client secret at the identity provider. It overrides the option clientSecret");
+    static final Key<String> SCOPE = new Key<>(
+            "sasl.oauthbearer.scope", "", Parser.text(), "Scope to request a token for. It overrides the option scope");
+    private static final Key<Boolean> URL_ENCODES = new Key<>(
+            "sasl.oauthbearer.header.urlencode",
+            "false",
+            Parser.bool(),
+            "Whether the client id and secret are URL-encoded, as RFC 6749 demands");
+    private static final Key<Integer> CONNECT_TIMEOUT_MS = new Key<>(
+            "sasl.login.connect.timeout.ms",
+            "10000",
+            Parser.int32(0, Integer.MAX_VALUE),
+            "Timeout for connecting to the identity provider, in ms. Kafka has none by default");
+    private static final Key<Integer> READ_TIMEOUT_MS = new Key<>(
+            "sasl.login.read.timeout.ms",
+            "10000",
+            Parser.int32(0, Integer.MAX_VALUE),
+            "Timeout for the identity provider's response, in ms. Kafka has none by default");
+
+    /** In the order of {@code docs/reference/settings.md}. */
+    static final List<Key<?>> KEYS = List.of(ID, SECRET, SCOPE, URL_ENCODES, CONNECT_TIMEOUT_MS, READ_TIMEOUT_MS);
+
+    /** A token is renewed after this part of its lifetime, which is before {@link ClientLogin} asks again. */
+    private static final double RENEWED_AFTER = 0.8;
+
+    private final TokenEndpoint endpoint;
+    private final Secret authorization;
+    private final String form;
+    private final LongSupplier nanos;
+
+    private Secret token; // null at first
+    private long askedNanos;
+    private long lifetimeNanos; // 0 if the provider does not name it
+
+    /**
+     * @param options those of {@code sasl.jaas.config}
+     * @throws ConfigException if the id or the secret is missing
+     */
+    ClientCredentials(Settings settings, Map<String, String> options, LongSupplier nanos) {
+        Map<String, String> tls = new HashMap<>(options);
+        tls.keySet().removeIf(name -> !ProviderTls.reads(name));
+        this.endpoint = new TokenEndpoint(
+                settings.get(TokenSource.URL),
+                new ProviderTls(tls),
+                settings.get(CONNECT_TIMEOUT_MS),
+                settings.get(READ_TIMEOUT_MS));
+        String id = either(settings.get(ID), options, "clientId");
+        String secret = either(settings.get(SECRET).value(), options, "clientSecret");
+        if (id.isEmpty() || secret.isEmpty()) {
+            throw new ConfigException("the identity provider at \"" + TokenSource.shown(settings.get(TokenSource.URL))
+                    + "\" needs " + ID.name() + " and " + SECRET.name()
+                    + ", or clientId and clientSecret in sasl.jaas.config");
+        }
+        String pair = settings.get(URL_ENCODES) ? encoded(id) + ":" + encoded(secret) : id + ":" + secret;
+        String scope = either(settings.get(SCOPE), options, "scope");
+        this.authorization = new Secret("Basic " + Base64.getEncoder().encodeToString(pair.getBytes(UTF_8)));
+        this.form = "grant_type=client_credentials" + (scope.isEmpty() ? "" : "&scope=" + encoded(scope));
+        this.nanos = nanos;
+    }
+
+    private static String either(String setting, Map<String, String> options, String option) {
+        return (setting.isEmpty() ? options.getOrDefault(option, "") : setting).strip();
+    }
+
+    private static String encoded(String text) {
+        return URLEncoder.encode(text, UTF_8);
+    }
+
+    /** While the provider is down, the last token serves until it expires. */
+    @Override
+    public synchronized Secret get() {
+        if (token == null || ageNanos() >= lifetimeNanos * RENEWED_AFTER) {
+            try {
+                renew();
+            } catch (BrokerException e) {
+                if (token == null || !e.retriable() || ageNanos() >= lifetimeNanos) {
+                    throw e;
+                }
+                LOG.warn("the token expires soon, and cannot be renewed now: {}", e.getMessage());
+            }
+        }
+        return token;
+    }
+
+    private long ageNanos() {
+        return nanos.getAsLong() - askedNanos;
+    }
+
+    private void renew() {
+        long nowNanos = nanos.getAsLong();
+        JsonObject answer = endpoint.post(authorization.value(), form);
+        if (!answer.isString("access_token") || answer.string("access_token").isBlank()) {
+            throw endpoint.refusal("answers without an access_token; check " + TokenSource.URL.name());
+        }
+        token = new Secret(answer.string("access_token").strip());
+        askedNanos = nowNanos;
+        lifetimeNanos = TimeUnit.SECONDS.toNanos(lifetimeSeconds(answer));
+    }
+
+    /** Some providers write the number as a string. */
+    private static long lifetimeSeconds(JsonObject answer) {
+        try {
+            return answer.isString("expires_in")
+                    ? Long.parseLong(answer.string("expires_in"))
+                    : answer.int64("expires_in", 0, Integer.MAX_VALUE, 0);
+        } catch (NumberFormatException | BrokerException e) {
+            return 0;
+        }
+    }
+}
