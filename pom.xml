@@ -21,6 +21,7 @@
         <module>mini-kafka-quorum</module>
         <module>mini-kafka-s3</module>
         <module>mini-kafka-test</module>
+        <module>mini-kafka-bridges</module>
         <module>mini-kafka-producer</module>
         <module>mini-kafka-consumer</module>
         <module>mini-kafka-admin</module>

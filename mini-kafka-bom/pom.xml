@@ -12,7 +12,7 @@
     <artifactId>mini-kafka-bom</artifactId>
     <packaging>pom</packaging>
     <name>Mini Kafka: bill of materials</name>
-    <description>One version for the client jars and the test kit.</description>
+    <description>One version for the client jars, the test kit and its bridges.</description>
 
     <dependencyManagement>
         <dependencies>
@@ -44,6 +44,21 @@
             <dependency>
                 <groupId>io.minikafka</groupId>
                 <artifactId>mini-kafka-test</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.minikafka</groupId>
+                <artifactId>mini-kafka-test-spring</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.minikafka</groupId>
+                <artifactId>mini-kafka-test-testcontainers</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.minikafka</groupId>
+                <artifactId>mini-kafka-test-quarkus</artifactId>
                 <version>${project.version}</version>
             </dependency>
         </dependencies>

@@ -35,7 +35,10 @@ final class ReleaseTest {
             "mini-kafka-consumer",
             "mini-kafka-producer",
             "mini-kafka-serializers",
-            "mini-kafka-test");
+            "mini-kafka-test",
+            "mini-kafka-test-quarkus",
+            "mini-kafka-test-spring",
+            "mini-kafka-test-testcontainers");
 
     @TempDir(factory = TempDirFactory.Standard.class) // too large for the memory
     private static Path folder;
