@@ -14,7 +14,14 @@ final class SoftwareVersionTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"samples/pom.xml", "samples/junit/pom.xml", "docs/install.md", "docs/guides/testing.md"})
+    @ValueSource(
+            strings = {
+                "samples/pom.xml",
+                "samples/junit/pom.xml",
+                "dev/projects/pom.xml",
+                "docs/install.md",
+                "docs/guides/testing.md"
+            })
     void theExamplesDependOnIt(String file) {
         assertThat(Path.of("..", file)).content().contains("version>" + SoftwareVersion.CURRENT + "</");
     }
