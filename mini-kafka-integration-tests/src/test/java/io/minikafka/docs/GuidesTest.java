@@ -72,18 +72,6 @@ final class GuidesTest {
     }
 
     @Test
-    void theResourceForQuarkusIsThatOfTheSample() throws IOException {
-        List<String> blocks = Papers.blocks("docs/guides/testing.md", "java");
-
-        assertThat(unindented(Papers.read("samples/junit/java/io/minikafka/sample/KafkaResource.java")))
-                .contains(unindented(blocks.get(blocks.size() - 1)));
-    }
-
-    private static String unindented(String code) {
-        return code.replaceAll("(?m)^ +", "");
-    }
-
-    @Test
     @Tag("process")
     void theJavaProgramsRunAsTheyAreShown() throws Exception {
         for (String block : Papers.blocks(JAVA_CLIENTS, "java")) {
