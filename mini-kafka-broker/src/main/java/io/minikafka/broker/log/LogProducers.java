@@ -93,7 +93,9 @@ final class LogProducers {
     void load(OpenedLog log, FolderListing listing, long trustedUpTo, LogConfig config) throws IOException {
         TimestampType timestampType = config.timestampType();
         long startOffset = log.segments().get(0).baseOffset();
-        for (Segment segment : log.segments()) {
+        List<Segment> indexed =
+                log.segments().stream().filter(Segment::hasTransactionIndex).toList();
+        for (Segment segment : indexed) {
             segment.transactionIndex().load();
         }
         snapshots.removeAbove(trustedUpTo);
@@ -112,7 +114,7 @@ final class LogProducers {
             newest.get().content().rows().forEach(loaded::restored);
         }
         long loadedUpTo = newest.isPresent() ? newest.get().offset() : startOffset;
-        for (Segment segment : log.segments()) {
+        for (Segment segment : indexed) {
             if (segment.baseOffset() < loadedUpTo) {
                 segment.transactionIndex().truncateFrom(loadedUpTo);
             } else {
@@ -131,6 +133,9 @@ final class LogProducers {
         snapshot.content().indexes().forEach(index -> noted.put(index.baseOffset(), index));
         for (Segment segment : noted.isEmpty() ? List.<Segment>of() : segments) {
             long base = segment.baseOffset();
+            if (!segment.hasTransactionIndex() && !noted.containsKey(base)) {
+                continue;
+            }
             TransactionIndex index = segment.transactionIndex();
             if (!index.matches(noted.getOrDefault(base, new IndexChecksum(base, 0, 0)), snapshot.offset())) {
                 // A crash can come between a compaction and the next snapshot.

@@ -58,7 +58,8 @@ final class LogTrim {
                     Math.min(highWatermark, log.damage().cleanupLimit()));
             long upTo =
                     limit == Long.MAX_VALUE && log.damage().isReplicated() ? checked(config, view, due, nowMs) : due;
-            files.freeRoom(() -> log.rollIf(active -> upTo >= log.logEndOffset() || active.isTooOld(nowMs), nowMs));
+            files.freeRoom(
+                    () -> log.rollIf(active -> upTo >= log.logEndOffset() || isRollDue(active, config, nowMs), nowMs));
             if (Math.min(upTo, limit) > log.logStartOffset()) {
                 keepEpochsBefore(upTo, limit < Long.MAX_VALUE);
             }
@@ -70,6 +71,18 @@ final class LogTrim {
                     "deleting old segments of " + log.partition() + " in " + log.folder(),
                     log.durability().reportFailure(e));
         }
+    }
+
+    private boolean isRollDue(SegmentAppender active, RetentionConfig config, long nowMs) {
+        return active.isTooOld(nowMs) && (!active.hasToGrow() || holdsUpCleanup(active, config, nowMs));
+    }
+
+    /** Whether retention or compaction waits for the end of this segment. Each reason adds only a few segments to a log. */
+    private boolean holdsUpCleanup(SegmentAppender active, RetentionConfig config, long nowMs) {
+        long bytes = active.sizeInBytes();
+        return (config.retentionMs() >= 0 && active.isOlderThan(config.retentionMs(), nowMs))
+                || (config.retentionBytes() >= 0 && bytes >= config.retentionBytes())
+                || (log.config().compaction().isPresent() && 2 * bytes >= log.sizeInBytes());
     }
 
     /**

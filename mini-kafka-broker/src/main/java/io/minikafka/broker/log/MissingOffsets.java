@@ -210,8 +210,7 @@ final class MissingOffsets {
 
     /** 0 if the index is empty or leads nowhere. */
     private int lastIndexedPosition(Segment segment) throws IOException {
-        Path index = segment.offsetIndex().file().channel().path();
-        try (FileChannel entries = files.open(index, StandardOpenOption.READ)) {
+        try (FileChannel entries = files.open(segment.offsetIndexPath(), StandardOpenOption.READ)) {
             long bytes = entries.size();
             if (bytes < OffsetIndex.ENTRY_BYTES) {
                 return 0;

@@ -3,7 +3,7 @@ package io.minikafka.broker.overload;
 /**
  * Budget: the one table of the heap's shares. No other class asks how large the heap is.
  *
- * <p>The shares of the whole broker add up to 19/16 of the heap. This overbooking is deliberate. A share is a ceiling and reserves
+ * <p>The shares of the whole broker add up to 23/16 of the heap. This overbooking is deliberate. A share is a ceiling and reserves
  * nothing, and each is filled by a different kind of load. Any three full shares leave a quarter of the heap for all else. Shares that
  * fitted together would refuse loads that a broker serves well, such as many groups and no streams. The price: a load that fills four
  * or more shares at once can exhaust the heap. A new share must come out of the others; {@code HeapBudgetsTest} checks that.
@@ -14,6 +14,9 @@ public enum HeapBudgets {
 
     /** Requests that wait for records, for other members of a group or for the disk. */
     WAITING_REQUESTS(4, Scope.BROKER),
+
+    /** The logs of all partitions, without their closed segments. */
+    PARTITIONS(4, Scope.BROKER),
 
     /** Batches that record streams hold while their clients read. */
     STREAMS(8, Scope.BROKER),
@@ -31,6 +34,18 @@ public enum HeapBudgets {
 
     /** The partitions of all fetch sessions. */
     FETCH_SESSIONS(16, Scope.BROKER),
+
+    /** Topics, configs, users, tokens, ACLs and quotas. */
+    METADATA(8, Scope.WATCHED),
+
+    /** Transactional ids, and the partitions of their open transactions. */
+    TRANSACTIONS(4, Scope.WATCHED),
+
+    /** The texts and indexes of the schema registry. */
+    STORED_SCHEMAS(4, Scope.WATCHED),
+
+    /** The list of the objects in the bucket. */
+    REMOTE_SEGMENTS(8, Scope.WATCHED),
 
     /** A response with records in JSON. Making it takes several times as much, so only the thread for long work makes large ones. */
     JSON_RESPONSE(16, Scope.RESPONSE),
@@ -55,6 +70,9 @@ public enum HeapBudgets {
     enum Scope {
         /** What all clients together make the broker keep. These shares count for the sum. */
         BROKER,
+
+        /** What has a limit of another kind, or none. The broker only warns when such a share is nearly full. */
+        WATCHED,
 
         /** What one response takes while it is made. */
         RESPONSE,

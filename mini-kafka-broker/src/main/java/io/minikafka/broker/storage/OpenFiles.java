@@ -16,7 +16,7 @@ import java.util.concurrent.atomic.AtomicInteger;
  * Shares out the files that the operating system lets this process open ({@code ulimit -n}). Connections count as
  * files, and may take half of them. Logs keep a third open: to open one more, they close the one that was opened first and
  * that nobody uses. So an append or a read of an open file has nothing to record. It also counts segments, which take some heap
- * even when their files are closed.
+ * even when their files are closed, and limits those that are open in the same way as files.
  *
  * <p>Threads: any.
  */
@@ -33,14 +33,27 @@ public final class OpenFiles {
     /** This many are always allowed, so that a start need not read the limit. */
     private static final int FEW = 100;
 
-    /** What a segment with closed files takes in the heap: measured, and mostly the paths and locks of its four files. */
-    private static final int BYTES_OF_SEGMENT = 1_200;
+    /** What an idle segment takes in the heap. {@code HeapChargesTest} measures this and the next two. */
+    public static final int BYTES_OF_SEGMENT = 120;
+
+    /** A transaction index takes as much as this many segments. */
+    public static final int SEGMENTS_OF_TRANSACTION_INDEX = 4;
+
+    /** What a partition takes, with its active segment. */
+    public static final int BYTES_OF_PARTITION = 4_800;
+
+    /** What a closed segment takes while it is in use, with its open files. */
+    private static final int BYTES_OF_OPEN_SEGMENT = 2_500;
+
+    /** A segment that is opened closes up to this many others, so that a surplus shrinks. */
+    private static final int CLOSED_FOR_ONE = 4;
 
     private static final Path LIMITS = Path.of("/proc/self/limits");
     private static final String LIMIT = "Max open files";
 
-    private final Set<Reopenable> ofLogs = new LinkedHashSet<>(); // oldest first; guarded by its monitor
-    private volatile int openCount; // its size
+    private final OldestFirst ofLogs = new OldestFirst();
+    private final OldestFirst openSegments = new OldestFirst(); // without the active ones
+    private final long manyOpenSegments = HeapBudgets.SEGMENTS.bytes() / 4 / BYTES_OF_OPEN_SEGMENT;
     private final AtomicInteger segments = new AtomicInteger();
     private final long manySegments = HeapBudgets.SEGMENTS.bytes() / BYTES_OF_SEGMENT;
     private volatile int limit; // 0 until somebody asks
@@ -89,63 +102,58 @@ public final class OpenFiles {
         return count <= FEW || count <= limit() / 2;
     }
 
-    /** How many partitions the broker may have: the heap has room for two segments of each. */
+    /** How many partitions the broker may have. */
     public int maxPartitions() {
-        return (int) Math.min(Integer.MAX_VALUE, manySegments / 2);
+        return (int) Math.min(Integer.MAX_VALUE, HeapBudgets.PARTITIONS.bytes() / BYTES_OF_PARTITION);
     }
 
     /** Closes files until a log may open one more, as far as nobody uses them. The caller must not hold the lock of a file. */
     public void makeRoom() {
-        for (int tries = openCount; tries > 0 && openCount >= FEW && openCount >= limit() / 3; tries--) {
-            nextToClose().ifPresent(Reopenable::tryClose);
+        for (int tries = count(); tries > 0 && count() >= FEW && count() >= limit() / 3; tries--) {
+            ofLogs.next().ifPresent(Reopenable::tryClose);
         }
     }
 
-    /** Moves it to the end, where it stays if it is in use. */
-    private Optional<Reopenable> nextToClose() {
-        synchronized (ofLogs) {
-            if (ofLogs.isEmpty()) {
-                return Optional.empty();
-            }
-            Reopenable oldest = ofLogs.iterator().next();
-            ofLogs.remove(oldest);
-            ofLogs.add(oldest);
-            return Optional.of(oldest);
+    /** The same before a closed segment is opened. */
+    public void makeRoomForSegment() {
+        for (int tries = CLOSED_FOR_ONE; tries > 0 && openSegments.size >= manyOpenSegments; tries--) {
+            openSegments.next().ifPresent(Reopenable::tryClose);
         }
     }
 
-    /** Closes the files that nobody has used since the last call. */
+    /** Closes the files that nobody has used since the last call, and then the segments without open files. */
     public void closeIdle() {
-        List<Reopenable> open;
-        synchronized (ofLogs) {
-            open = List.copyOf(ofLogs);
-        }
-        for (Reopenable file : open) {
-            if (!file.takeUsed()) {
-                file.tryClose();
-            }
-        }
+        ofLogs.closeIdle();
+        openSegments.closeIdle();
     }
 
     /** A log has opened a file, and keeps it open. */
     public void opened(Reopenable file) {
-        synchronized (ofLogs) {
-            ofLogs.add(file);
-            openCount = ofLogs.size();
-        }
+        ofLogs.add(file);
     }
 
     /** A log has closed a file. */
     public void closed(Reopenable file) {
-        synchronized (ofLogs) {
-            ofLogs.remove(file);
-            openCount = ofLogs.size();
-        }
+        ofLogs.remove(file);
     }
 
     /** How many files the logs have open. */
     public int count() {
-        return openCount;
+        return ofLogs.size;
+    }
+
+    /** A segment to which nobody appends holds what it needs for reading. */
+    public void segmentOpened(Reopenable segment) {
+        openSegments.add(segment);
+    }
+
+    public void segmentClosed(Reopenable segment) {
+        openSegments.remove(segment);
+    }
+
+    /** A negative count removes them. */
+    public void transactionIndexesAdded(int count) {
+        segments.addAndGet(count * SEGMENTS_OF_TRANSACTION_INDEX);
     }
 
     public void segmentAdded() {
@@ -156,6 +164,7 @@ public final class OpenFiles {
         segments.decrementAndGet();
     }
 
+    /** One with aborted transactions counts as several. */
     public int segmentCount() {
         return segments.get();
     }
@@ -172,7 +181,52 @@ public final class OpenFiles {
 
     /** Whether so many files are in use that {@link #makeRoom} finds none to close. */
     public boolean areTooMany() {
-        int open = openCount;
+        int open = count();
         return open > FEW && open > limit() / 8 * 3;
+    }
+
+    /** What is open, in the order in which it is closed. */
+    private static final class OldestFirst {
+        private final Set<Reopenable> all = new LinkedHashSet<>(); // guarded by its monitor
+        private volatile int size;
+
+        void add(Reopenable one) {
+            synchronized (all) {
+                all.add(one);
+                size = all.size();
+            }
+        }
+
+        void remove(Reopenable one) {
+            synchronized (all) {
+                all.remove(one);
+                size = all.size();
+            }
+        }
+
+        /** Moves it to the end, where it stays if it is in use. */
+        Optional<Reopenable> next() {
+            synchronized (all) {
+                if (all.isEmpty()) {
+                    return Optional.empty();
+                }
+                Reopenable oldest = all.iterator().next();
+                all.remove(oldest);
+                all.add(oldest);
+                return Optional.of(oldest);
+            }
+        }
+
+        void closeIdle() {
+            List<Reopenable> open;
+            synchronized (all) {
+                open = List.copyOf(all);
+            }
+            for (Reopenable one : open) {
+                if (!one.takeUsed()) {
+                    one.tryClose();
+                }
+            }
+        }
     }
 }

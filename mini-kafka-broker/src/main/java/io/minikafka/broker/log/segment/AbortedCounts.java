@@ -25,9 +25,10 @@ public final class AbortedCounts {
     public static long completeUpTo(FileSystem files, FolderListing listing, List<Segment> segments) {
         Map<Long, Integer> counts = load(files, listing.folder().resolve(FILE));
         for (Segment segment : segments) {
-            TransactionIndex index = segment.transactionIndex();
+
             int expected = counts.getOrDefault(segment.baseOffset(), 0);
-            if (index.count() < expected) {
+            if (segment.abortedCount() < expected) {
+                TransactionIndex index = segment.transactionIndex();
                 LOG.warn(
                         "{} has {} of {} entries, and is made again from the batches",
                         index.channel().path(),

@@ -1,6 +1,6 @@
 package io.minikafka.broker.log.segment;
 
-import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicIntegerFieldUpdater;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
@@ -13,9 +13,13 @@ final class Holders {
     /** Replaces the count while {@link #alone} runs. */
     private static final int ALONE = -1;
 
-    private final AtomicInteger count = new AtomicInteger(1);
+    private static final AtomicIntegerFieldUpdater<Holders> COUNT =
+            AtomicIntegerFieldUpdater.newUpdater(Holders.class, "count");
+
+    private volatile int count = 1;
     private volatile ReentrantLock ownersLock; // null unless the owner uses the files without adding itself
     private volatile boolean isLent;
+    private boolean areGone; // guarded by the monitor
 
     /** From now on the owner adds itself as a user whenever it uses the files. */
     void lend() {
@@ -34,11 +38,25 @@ final class Holders {
         isLent = false;
     }
 
+    /** Whether the owner has lent the files for good. */
+    boolean isOwnerDone() {
+        return isLent && ownersLock == null && !areGone;
+    }
+
+    /** For whoever has removed the last user. */
+    void markGone() {
+        areGone = true;
+    }
+
+    boolean areGone() {
+        return areGone;
+    }
+
     /** Adds a user. Returns false if there are none any more. Waits while {@link #alone} runs. */
     boolean tryAdd() {
         int before = count();
         while (before > 0) {
-            if (count.compareAndSet(before, before + 1)) {
+            if (COUNT.compareAndSet(this, before, before + 1)) {
                 return true;
             }
             before = count();
@@ -49,24 +67,24 @@ final class Holders {
     /** Removes a user. Returns how many are left. */
     int remove() {
         int before = count();
-        while (!count.compareAndSet(before, before - 1)) {
+        while (!COUNT.compareAndSet(this, before, before - 1)) {
             before = count();
         }
         return before - 1;
     }
 
     int count() {
-        int now = count.get();
+        int now = count;
         while (now == ALONE) {
             Thread.onSpinWait();
-            now = count.get();
+            now = count;
         }
         return now;
     }
 
     /** Runs {@code task} if nobody uses the files. It must be short, because new users wait for it in a loop. */
     void ifUnused(Runnable task) {
-        if (!isLent || count.get() != 1) {
+        if (!isLent || count != 1) {
             return;
         }
         ReentrantLock lock = ownersLock;
@@ -82,13 +100,13 @@ final class Holders {
     }
 
     private void alone(Runnable task) {
-        if (count.compareAndSet(1, ALONE)) {
+        if (COUNT.compareAndSet(this, 1, ALONE)) {
             try {
                 if (isLent) { // the owner may have left meanwhile
                     task.run();
                 }
             } finally {
-                count.set(1);
+                count = 1;
             }
         }
     }

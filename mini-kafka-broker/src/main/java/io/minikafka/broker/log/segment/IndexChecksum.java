@@ -15,8 +15,8 @@ public record IndexChecksum(long baseOffset, int entries, int checksum) {
     public static List<IndexChecksum> of(LogView view) {
         List<IndexChecksum> all = new ArrayList<>();
         for (int i = 0; i < view.segmentCount(); i++) {
-            TransactionIndex index = view.segment(i).transactionIndex();
-            if (index.count() > 0) {
+            if (view.segment(i).abortedCount() > 0) {
+                TransactionIndex index = view.segment(i).transactionIndex();
                 all.add(new IndexChecksum(view.segment(i).baseOffset(), index.count(), index.checksum()));
             }
         }

@@ -135,19 +135,24 @@ public final class IndexFile {
     }
 
     void force() throws IOException {
-        file.get().force(false);
+        changed = false;
+        try {
+            file.get().force(false);
+        } catch (IOException e) {
+            changed = true;
+            throw e;
+        }
+    }
+
+    /** Whether all entries are written and fsynced. */
+    boolean isOnDisk() {
+        return state.tailBytes == 0 && !changed;
     }
 
     /** Does not even open a file that is unchanged, as the indexes of a log with little traffic mostly are. One thread at a time. */
     public void forceChanges() throws IOException {
         if (changed) {
-            changed = false;
-            try {
-                force();
-            } catch (IOException e) {
-                changed = true;
-                throw e;
-            }
+            force();
         }
     }
 

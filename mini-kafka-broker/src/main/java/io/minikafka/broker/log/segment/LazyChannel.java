@@ -106,6 +106,10 @@ public final class LazyChannel implements OpenFiles.Reopenable {
         }
     }
 
+    boolean isOpen() {
+        return channel != null;
+    }
+
     /** Whether there is a file with this name. */
     public boolean exists() {
         return files.exists(path);

@@ -2,19 +2,18 @@ package io.minikafka.broker.log.segment;
 
 import io.minikafka.broker.clock.BrokerClock;
 import io.minikafka.broker.storage.FileSystem;
+import io.minikafka.broker.storage.OpenFiles;
 import io.minikafka.common.record.RecordBatch;
-import io.minikafka.common.record.RecordBatches;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.ClosedChannelException;
 import java.nio.channels.FileChannel;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Executor;
-import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.atomic.AtomicReferenceFieldUpdater;
 import java.util.concurrent.locks.ReentrantLock;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -22,7 +21,7 @@ import org.slf4j.LoggerFactory;
 /**
  * A segment as readers see it: a file of batches and its two indexes; {@link SegmentAppender} writes. Each file is
  * opened at its first use and stays open while anybody but the log holds a reference. So a transfer can finish after its
- * log was closed or deleted.
+ * log was closed or deleted. A broker may have hundreds of thousands, so an idle one keeps no {@link SegmentParts}.
  *
  * <p>Threads: any; every user must hold a reference ({@link #tryRetain}).
  */
@@ -42,48 +41,37 @@ public final class Segment {
         KEPT
     }
 
+    private static final AtomicReferenceFieldUpdater<Segment, IndexState> INDEX_STATE =
+            AtomicReferenceFieldUpdater.newUpdater(Segment.class, IndexState.class, "indexState");
+
     private final FileSystem files;
+    private final Path folder;
     private final long baseOffset;
     private final int indexIntervalBytes;
-    private final LazyChannel log;
-    private final OffsetIndex offsetIndex;
-    private final TimeIndex timeIndex;
-    private final TransactionIndex transactionIndex;
-    private final Holders holders = new Holders();
-    private final AtomicReference<IndexState> indexState = new AtomicReference<>(IndexState.USABLE);
-    private final SegmentBatches batches;
+    private final Holders holders = new Holders(); // its monitor guards the changes of the next five
+    private volatile SegmentParts parts; // null while it is idle
+    private volatile TransactionIndex transactionIndex; // null until it is needed
+    private int offsetEntries; // while parts is null
+    private int timeEntries; // the same
+    private volatile int bytesWhenDropped; // what LazyChannel.bytesWhenClosed said when parts were dropped
+    private volatile IndexState indexState = IndexState.USABLE;
     private volatile long maxTimestamp = UNKNOWN_TIMESTAMP; // written when sealed, or by the first reader that needs it
     private volatile long firstTimestamp = UNKNOWN_TIMESTAMP; // written by the first reader that needs it
     private volatile Executor removal; // written once, by delete, before the log releases its reference
-    private volatile WrittenEnd writtenEnd = WrittenEnd.NONE; // written by checkEnd
-    private volatile WrittenEnd verifiedEnd = WrittenEnd.NONE; // written by requireUnchanged and readUnchanged
-    private int syncedBytes; // guarded by the lock of SegmentSync
+    private int syncedBytes; // written under the lock of SegmentSync, by a holder
     private volatile int sealedBytes; // written once, before the segment is published as sealed
 
     public Segment(FileSystem files, Path folder, long baseOffset, int indexIntervalBytes, SegmentEntries entries) {
-        this(files, folder, baseOffset, indexIntervalBytes, entries, "");
-    }
-
-    private Segment(
-            FileSystem files,
-            Path folder,
-            long baseOffset,
-            int indexIntervalBytes,
-            SegmentEntries entries,
-            String mark) {
         this.files = files;
+        this.folder = folder;
         this.baseOffset = baseOffset;
         this.indexIntervalBytes = indexIntervalBytes;
-        this.log = new LazyChannel(files, SegmentFiles.path(folder, baseOffset, SegmentFiles.LOG + mark));
-        Path offsetIndexPath = SegmentFiles.path(folder, baseOffset, SegmentFiles.INDEX + mark);
-        this.offsetIndex = new OffsetIndex(files, offsetIndexPath, baseOffset, entries.inOffsetIndex());
-        Path timeIndexPath = SegmentFiles.path(folder, baseOffset, SegmentFiles.TIME_INDEX + mark);
-        this.timeIndex = new TimeIndex(files, timeIndexPath, baseOffset, entries.inTimeIndex());
-        Path transactionIndexPath = SegmentFiles.path(folder, baseOffset, SegmentFiles.TRANSACTION_INDEX + mark);
-        this.transactionIndex = new TransactionIndex(files, transactionIndexPath, entries.inTransactionIndex());
-        this.batches = new SegmentBatches(this);
-        channels().forEach(file -> file.usedBy(holders));
+        this.offsetEntries = entries.inOffsetIndex();
+        this.timeEntries = entries.inTimeIndex();
         files.openFiles().segmentAdded();
+        if (entries.inTransactionIndex() > 0) {
+            addTransactionIndex("", entries.inTransactionIndex());
+        }
     }
 
     /** Creates an empty segment with its files. */
@@ -100,7 +88,84 @@ public final class Segment {
 
     /** An empty segment for compaction. A start does not take its files for part of the log. */
     public static Segment cleaned(FileSystem files, Path folder, long baseOffset, int indexIntervalBytes) {
-        return new Segment(files, folder, baseOffset, indexIntervalBytes, SegmentEntries.NONE, SegmentFiles.CLEANED);
+        Segment segment = new Segment(files, folder, baseOffset, indexIntervalBytes, SegmentEntries.NONE);
+        segment.addParts(SegmentFiles.CLEANED);
+        segment.addTransactionIndex(SegmentFiles.CLEANED, 0);
+        return segment;
+    }
+
+    private SegmentParts parts() {
+        SegmentParts present = parts;
+        if (present != null) {
+            return present;
+        }
+        files.openFiles().makeRoomForSegment();
+        return addParts("");
+    }
+
+    private SegmentParts addParts(String mark) {
+        synchronized (holders) {
+            if (parts == null) {
+                SegmentParts added = new SegmentParts(
+                        this,
+                        new LazyChannel(files, path(SegmentFiles.LOG + mark)),
+                        new OffsetIndex(files, path(SegmentFiles.INDEX + mark), baseOffset, offsetEntries),
+                        new TimeIndex(files, path(SegmentFiles.TIME_INDEX + mark), baseOffset, timeEntries));
+                added.channels().forEach(this::share);
+                parts = added;
+                offerParts();
+            }
+            return parts;
+        }
+    }
+
+    private TransactionIndex addTransactionIndex(String mark, int entries) {
+        synchronized (holders) {
+            if (transactionIndex == null) {
+                TransactionIndex added =
+                        new TransactionIndex(files, path(SegmentFiles.TRANSACTION_INDEX + mark), entries);
+                share(added.channel());
+                transactionIndex = added;
+                files.openFiles().transactionIndexesAdded(holders.areGone() ? 0 : 1);
+            }
+            return transactionIndex;
+        }
+    }
+
+    private void share(LazyChannel file) {
+        file.usedBy(holders);
+        if (holders.areGone()) {
+            file.close();
+        }
+    }
+
+    /** Lets {@link OpenFiles} drop the parts of a closed segment. Under the monitor. */
+    private void offerParts() {
+        if (parts != null && holders.isOwnerDone()) {
+            files.openFiles().segmentOpened(parts);
+        }
+    }
+
+    /** Does nothing while somebody uses the segment, or a flush is due. */
+    void tryDropParts() {
+        holders.ifUnused(() -> {
+            synchronized (holders) {
+                SegmentParts idle = parts;
+                if (idle != null && !idle.awaitsFlush(syncedBytes >= sealedBytes)) {
+                    offsetEntries = idle.offsetIndex.file().count();
+                    timeEntries = idle.timeIndex.file().count();
+                    idle.log.closeUntilUsed();
+                    bytesWhenDropped = (int) Math.min(Integer.MAX_VALUE, bytesWhenClosed());
+                    parts = null;
+                    idle.channels().forEach(LazyChannel::close);
+                    files.openFiles().segmentClosed(idle);
+                }
+            }
+        });
+    }
+
+    private Path path(String suffix) {
+        return SegmentFiles.path(folder, baseOffset, suffix);
     }
 
     public long baseOffset() {
@@ -108,11 +173,19 @@ public final class Segment {
     }
 
     public Path path() {
-        return log.path();
+        SegmentParts present = parts;
+        return present == null ? path(SegmentFiles.LOG) : present.log.path();
+    }
+
+    public Path offsetIndexPath() {
+        SegmentParts present = parts;
+        return present == null
+                ? path(SegmentFiles.INDEX)
+                : present.offsetIndex.file().channel().path();
     }
 
     public FileChannel channel() throws IOException {
-        return log.get();
+        return parts().log.get();
     }
 
     /** For reading the batches once, without keeping the file open. The caller closes it. */
@@ -126,86 +199,46 @@ public final class Segment {
     }
 
     public OffsetIndex offsetIndex() {
-        return offsetIndex;
+        return parts().offsetIndex;
     }
 
     public TimeIndex timeIndex() {
-        return timeIndex;
+        return parts().timeIndex;
     }
 
     public SegmentBatches batches() {
-        return batches;
+        return parts().batches;
     }
 
+    /** It takes heap from now on, so code that looks at all segments asks {@link #hasTransactionIndex} first. */
     public TransactionIndex transactionIndex() {
-        return transactionIndex;
+        TransactionIndex present = transactionIndex;
+        return present == null ? addTransactionIndex("", 0) : present;
     }
 
-    /**
-     * Fails if something else changed the file, which has {@code sizeInBytes} now. Only for the holder of the append lock.
-     *
-     * @param writes since the last check. A second one may have hidden a cut, so that the size alone does not tell
-     */
+    /** If not, the index has no entries. */
+    public boolean hasTransactionIndex() {
+        return transactionIndex != null;
+    }
+
+    /** The number of entries in the transaction index. */
+    public int abortedCount() {
+        return hasTransactionIndex() ? transactionIndex.count() : 0;
+    }
+
+    /** See {@link SegmentEnd#check}. */
     void checkEnd(int sizeInBytes, WrittenEnd lastWrite, int writes) throws IOException {
-        try {
-            if (writes > 1) {
-                writtenEnd.requireIn(this);
-            }
-            long found = channel().size();
-            if (found != sizeInBytes) {
-                throw SegmentChangedException.size(path(), sizeInBytes, found);
-            }
-            writtenEnd = lastWrite.orRead(this, sizeInBytes);
-        } catch (NoSuchFileException e) {
-            throw SegmentChangedException.missing(path());
-        }
+        parts().end.check(sizeInBytes, lastWrite, writes);
     }
 
     /** Fails if something else deleted or moved the file, or cut it, whatever was written after that. */
     public void requireUnchanged(int bytes) throws IOException {
-        requireBytesByName(bytes);
-        WrittenEnd newest = writtenEnd;
-        newest.requireIn(this);
-        if (verifiedEnd != newest) {
-            verifiedEnd.requireIn(this); // shows a cut between a check of the size and its write
-            verifiedEnd = newest;
-        }
+        parts().end.requireUnchanged(bytes);
     }
 
-    /**
-     * Reads the batches between two positions into {@code buffer}, and returns them. Fails if one is corrupt, and as {@link
-     * #requireUnchanged} does. A caller that continues where it has stopped usually needs a single read for all that.
-     *
-     * @param buffer has room for the batches and {@link #OVERLAP_BYTES}
-     */
+    /** See {@link SegmentEnd#readUnchanged}. */
     public ByteBuffer readUnchanged(int start, int end, ByteBuffer buffer) throws IOException {
-        requireBytesByName(end);
-        int overlap = Math.min(start, OVERLAP_BYTES);
-        FileSystem.readFully(channel(), buffer.clear().limit(overlap + end - start), start - overlap);
-        writtenEnd.requireIn(this, buffer, end);
-        verifiedEnd.requireIn(this, buffer, end);
-        ByteBuffer read = buffer.slice(overlap, end - start);
-        int intactBytes = 0;
-        for (RecordBatch batch : RecordBatches.in(read)) {
-            intactBytes += batch.isCrcValid() ? batch.sizeInBytes() : 0;
-        }
-        if (intactBytes != end - start) {
-            throw SegmentChangedException.content(path(), end);
-        }
-        verifiedEnd = WrittenEnd.after(read, start);
-        return read;
-    }
-
-    private void requireBytesByName(int bytes) throws IOException {
-        long found;
-        try {
-            found = log.sizeByName();
-        } catch (NoSuchFileException e) {
-            throw SegmentChangedException.missing(path());
-        }
-        if (found < bytes) {
-            throw SegmentChangedException.size(path(), bytes, found);
-        }
+        return parts().end.readUnchanged(start, end, buffer);
     }
 
     /** Fails if something else cut the file to less than {@code bytes}. */
@@ -218,9 +251,9 @@ public final class Segment {
 
     /** Creates the files that each segment has, empty. */
     public void create() throws IOException {
-        log.create();
-        offsetIndex.file().create();
-        timeIndex.file().create();
+        for (LazyChannel file : parts().channels()) {
+            file.create();
+        }
     }
 
     /** Whether there are so many segments that this one should not end while it is small. */
@@ -231,8 +264,8 @@ public final class Segment {
     /** Writes the index entries in memory to the files, without fsync. Only for the holder of the append lock. */
     public void flushIndexes() throws IOException {
         whileUsed(() -> {
-            offsetIndex.file().flush();
-            timeIndex.file().flush();
+            offsetIndex().file().flush();
+            timeIndex().file().flush();
             return null;
         });
     }
@@ -261,7 +294,11 @@ public final class Segment {
 
     /** Nobody appends any more: from now on the files may be closed while nobody uses them. */
     public void completed() {
-        holders.lend();
+        files.openFiles().makeRoomForSegment();
+        synchronized (holders) {
+            holders.lend();
+            offerParts();
+        }
     }
 
     /** For recovery, which is the only user. */
@@ -271,7 +308,12 @@ public final class Segment {
 
     /** Whether the file of the batches was closed with more than the bytes of the last {@link #synced}. */
     public boolean wasClosedUnsynced() {
-        return log.bytesWhenClosed() > syncedBytes;
+        return bytesWhenClosed() > syncedBytes;
+    }
+
+    private long bytesWhenClosed() {
+        SegmentParts present = parts;
+        return Math.max(bytesWhenDropped, present == null ? 0 : present.log.bytesWhenClosed());
     }
 
     public void synced(int bytes) {
@@ -309,10 +351,17 @@ public final class Segment {
 
     public void release() {
         if (holders.remove() == 0) {
-            files.openFiles().segmentRemoved();
+            synchronized (holders) {
+                holders.markGone();
+                files.openFiles().segmentRemoved();
+                files.openFiles().transactionIndexesAdded(hasTransactionIndex() ? -1 : 0);
+                if (parts != null) {
+                    files.openFiles().segmentClosed(parts);
+                }
+            }
             channels().forEach(LazyChannel::close);
             if (removal != null) {
-                remove(removal);
+                SegmentRemoval.remove(files, channels(), removal);
             }
         }
     }
@@ -332,8 +381,14 @@ public final class Segment {
         }
     }
 
+    /** Those that may be open. */
     private List<LazyChannel> channels() {
-        return List.of(log, offsetIndex.file().channel(), timeIndex.file().channel(), transactionIndex.channel());
+        SegmentParts present = parts;
+        List<LazyChannel> all = new ArrayList<>(present == null ? List.of() : present.channels());
+        if (hasTransactionIndex()) {
+            all.add(transactionIndex.channel());
+        }
+        return all;
     }
 
     /**
@@ -342,59 +397,22 @@ public final class Segment {
      * renamed, nothing has changed.
      */
     public void delete(Executor storage) throws IOException {
-        try {
-            log.rename(deletedName(log));
-        } catch (NoSuchFileException e) {
-            LOG.warn("something else has already deleted {}", path());
-        }
-        holders.endLending();
-        for (LazyChannel index : channels().subList(1, 4)) {
-            try {
-                if (index != transactionIndex.channel() || index.exists()) {
-                    index.rename(deletedName(index));
-                }
-            } catch (IOException e) {
-                LOG.warn("{} could not be renamed, the next start removes it: {}", index.path(), e.toString());
-            }
+        whileUsed(
+                () -> { // or the parts with the new name could be dropped
+                    SegmentRemoval.renameBatches(files, parts().log);
+                    holders.endLending();
+                    return null;
+                });
+        SegmentRemoval.renameIndex(files, parts().offsetIndex.file().channel());
+        SegmentRemoval.renameIndex(files, parts().timeIndex.file().channel());
+        if (transactionIndex().channel().exists()) {
+            SegmentRemoval.renameIndex(files, transactionIndex.channel());
         }
         removal = storage;
     }
 
-    /**
-     * Finds an unused name: a compacted segment may be deleted while readers still use the old one with the same
-     * offset.
-     */
-    private Path deletedName(LazyChannel file) {
-        Path name;
-        int attempt = 0;
-        do {
-            String number = attempt == 0 ? "" : "." + attempt;
-            name = file.path().resolveSibling(file.path().getFileName() + number + SegmentFiles.DELETED);
-            attempt++;
-        } while (files.exists(name));
-        return name;
-    }
-
     public boolean isDeleted() {
         return removal != null;
-    }
-
-    private void remove(Executor storage) {
-        try {
-            storage.execute(() -> channels().forEach(this::remove));
-        } catch (RejectedExecutionException e) {
-            LOG.debug("{} is removed at the next start", log.path(), e);
-        }
-    }
-
-    private void remove(LazyChannel file) {
-        try {
-            if (file.path().toString().endsWith(SegmentFiles.DELETED)) {
-                files.delete(file.path());
-            }
-        } catch (IOException e) {
-            LOG.warn("{} could not be removed, the next start tries again: {}", file.path(), e.toString());
-        }
     }
 
     /** The number of bytes between two index entries. */
@@ -433,28 +451,28 @@ public final class Segment {
     }
 
     public boolean isIndexUsable() {
-        IndexState state = indexState.get();
+        IndexState state = indexState;
         return state == IndexState.USABLE || state == IndexState.KEPT;
     }
 
     public void reportBrokenIndex(String why) {
-        if (indexState.compareAndSet(IndexState.USABLE, IndexState.BROKEN)) {
+        if (INDEX_STATE.compareAndSet(this, IndexState.USABLE, IndexState.BROKEN)) {
             LOG.warn("the index of {} is broken and will be rebuilt: {}", path(), why);
         }
     }
 
     /** Returns true to one caller, which then has to rebuild the broken index. */
     public boolean claimIndexRepair() {
-        return indexState.get() == IndexState.BROKEN
-                && indexState.compareAndSet(IndexState.BROKEN, IndexState.UNDER_REPAIR);
+        return indexState == IndexState.BROKEN
+                && INDEX_STATE.compareAndSet(this, IndexState.BROKEN, IndexState.UNDER_REPAIR);
     }
 
     /** Keeps the index as it is and ends further repairs. */
     public void keepIndex() {
-        indexState.set(IndexState.KEPT);
+        indexState = IndexState.KEPT;
     }
 
     public void indexRepaired() {
-        indexState.set(IndexState.USABLE);
+        indexState = IndexState.USABLE;
     }
 }

@@ -94,8 +94,12 @@ public final class SegmentAppender {
                 || ageMs > config.rollMs()
                 || isFull(segment.offsetIndex().file().count() + 1, OffsetIndex.ENTRY_BYTES)
                 || isFull(segment.timeIndex().file().count() + 2, TimeIndex.ENTRY_BYTES);
-        // A client could use up files and heap with segments of a kilobyte.
-        return isDue && (sizeInBytes >= SMALL_BYTES || !segment.hasToGrow());
+        return isDue && !hasToGrow();
+    }
+
+    /** Whether it is small while the broker has very many. A client could use up files and heap with segments of a kilobyte. */
+    public boolean hasToGrow() {
+        return sizeInBytes < SMALL_BYTES && segment.hasToGrow();
     }
 
     private boolean isFull(int entries, int entryBytes) {

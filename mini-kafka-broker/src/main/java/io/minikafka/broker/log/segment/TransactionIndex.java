@@ -128,7 +128,7 @@ public final class TransactionIndex {
         List<Segment> written = new ArrayList<>();
         for (int i = 0; i < view.segmentCount(); i++) {
             Segment segment = view.segment(i);
-            if (!segment.transactionIndex().synced) {
+            if (segment.hasTransactionIndex() && !segment.transactionIndex().synced) {
                 segment.whileUsed(() -> {
                     segment.transactionIndex().entries.flush();
                     return null;
@@ -183,7 +183,7 @@ public final class TransactionIndex {
         boolean more = true;
         for (int i = view.indexOf(from); more && i < view.segmentCount(); i++) {
             Segment segment = view.segment(i);
-            if (segment.transactionIndex().count() > 0) {
+            if (segment.abortedCount() > 0) {
                 if (!segment.tryRetain()) {
                     return Optional.empty();
                 }
