@@ -64,7 +64,7 @@ groups:
         for: 10m
         labels: { severity: warning }
         annotations:
-          summary: The budget {{ $labels.budget }} is at least 80 % used. Delete what nobody needs, or raise the heap. The broker's log has details.
+          summary: The budget {{ $labels.budget }} is at least 80 % used. Delete what nobody needs, or raise the heap. mini-kafka doctor and the broker's log name the remedy.
       - alert: MiniKafkaMetricsLeftOut
         expr: minikafka_metrics_left_out > 0
         for: 15m

@@ -402,7 +402,8 @@ final class BrokerStart {
                         folder.path(),
                         port.connections(),
                         context.dispatcher.requests(),
-                        context.securityProblems)));
+                        context.securityProblems,
+                        features.budgets)));
         if (cluster == null) {
             context.dispatcher.with(new SingleBrokerHandlers(config.brokerId(), registry));
         }

@@ -5,12 +5,15 @@ import io.minikafka.broker.feature.FeatureContext;
 import io.minikafka.broker.group.GroupMemory;
 import io.minikafka.broker.kafka.KafkaHandlers;
 import io.minikafka.broker.metadata.GroupConfigs;
+import io.minikafka.broker.metadata.MetadataBytes;
 import io.minikafka.broker.metrics.BudgetMetrics;
+import io.minikafka.broker.metrics.Family;
 import io.minikafka.broker.overload.Budget;
 import io.minikafka.broker.overload.BudgetWatch;
 import io.minikafka.broker.overload.BudgetWatch.Size;
 import io.minikafka.broker.overload.BudgetWatch.Watched;
 import io.minikafka.broker.overload.HeapBudgets;
+import io.minikafka.broker.overload.LiveHeap;
 import io.minikafka.broker.storage.OpenFiles;
 import java.time.Duration;
 
@@ -20,6 +23,14 @@ record BudgetStart(BudgetWatch budgets) implements Feature {
 
     @Override
     public void start(FeatureContext broker) {
+        watchGroups(broker);
+        watchLogs(broker);
+        watchWholeBroker(broker);
+        broker.metrics().with(new BudgetMetrics(budgets));
+        broker.periodic().schedule("check of the budgets", budgets::look, broker.metadataThread(), INTERVAL, INTERVAL);
+    }
+
+    private void watchGroups(FeatureContext broker) {
         GroupMemory groups = broker.groups().memory();
         boolean isOfHeap = groups.limitBytes() == HeapBudgets.GROUPS.bytes();
         budgets.add(new Watched(
@@ -37,6 +48,9 @@ record BudgetStart(BudgetWatch budgets) implements Feature {
                 GroupConfigs.MAX_GROUPS,
                 Size.FIXED,
                 "remove the configs of deleted groups with mini-kafka groups prune-configs"));
+    }
+
+    private void watchLogs(FeatureContext broker) {
         OpenFiles files = broker.folder().files().openFiles();
         budgets.add(new Watched(
                 "segments",
@@ -52,8 +66,29 @@ record BudgetStart(BudgetWatch budgets) implements Feature {
                 files.maxPartitions(),
                 Size.OF_HEAP,
                 "delete unused topics"));
-        broker.metrics().with(new BudgetMetrics(budgets));
-        broker.periodic().schedule("check of the budgets", budgets::look, broker.metadataThread(), INTERVAL, INTERVAL);
+    }
+
+    private void watchWholeBroker(FeatureContext broker) {
+        budgets.add(
+                "metadata",
+                () -> MetadataBytes.of(broker.metadata().image()),
+                HeapBudgets.METADATA,
+                "delete unused topics, ACLs, users and tokens");
+        budgets.add(
+                new Watched(
+                        "metric_series",
+                        "series of one metric",
+                        broker.metrics()::mostSeries,
+                        Family.MAX_METERS,
+                        Size.FIXED,
+                        "delete unused groups and topics; series beyond the limit are left out, so that their alerts cannot fire"));
+        budgets.add(new Watched(
+                "heap",
+                "bytes",
+                LiveHeap::bytes,
+                LiveHeap.limitBytes(),
+                Size.OF_HEAP,
+                "reduce what the fullest other budgets count"));
     }
 
     @Override

@@ -13,6 +13,8 @@ import io.minikafka.broker.metadata.MetadataStore;
 import io.minikafka.broker.metadata.TopicNames;
 import io.minikafka.broker.metrics.CleanerMetrics;
 import io.minikafka.broker.metrics.DiskMetrics;
+import io.minikafka.broker.overload.BudgetWatch.Size;
+import io.minikafka.broker.overload.BudgetWatch.Watched;
 import io.minikafka.broker.storage.DataFolder;
 import io.minikafka.broker.storage.FolderFeature;
 import io.minikafka.broker.topic.LogDirs;
@@ -72,6 +74,13 @@ final class LogsStart {
                         : Optional.of(new EmptyLogGuard(folder, context.features.bucket::refusalOfEmptyLog)));
         context.teardown.onClose("logs", logs::closeAll);
         context.metrics.with(new DiskMetrics(folder, log.stats()));
+        context.features.budgets.add(new Watched(
+                "producers",
+                "producers",
+                log.producerBudget()::used,
+                log.producerBudget().limit(),
+                Size.OF_HEAP,
+                "reuse producers instead of creating one for each task, lower producer.id.expiration.ms"));
     }
 
     LogManager logs() {

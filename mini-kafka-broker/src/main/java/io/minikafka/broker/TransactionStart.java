@@ -13,14 +13,20 @@ import io.minikafka.broker.metadata.PartitionLeaders;
 import io.minikafka.broker.metadata.ProducerIds;
 import io.minikafka.broker.metadata.TopicNames;
 import io.minikafka.broker.metrics.TransactionMetrics;
+import io.minikafka.broker.overload.BudgetWatch;
+import io.minikafka.broker.overload.BudgetWatch.Size;
+import io.minikafka.broker.overload.BudgetWatch.Watched;
+import io.minikafka.broker.overload.HeapBudgets;
 import io.minikafka.broker.request.HandlerSet;
 import io.minikafka.broker.security.Access;
+import io.minikafka.broker.stats.TransactionStats;
 import io.minikafka.broker.storage.DataFolder;
 import io.minikafka.broker.topic.Partition;
 import io.minikafka.broker.topic.TopicRegistry;
 import io.minikafka.broker.topic.Topics;
 import io.minikafka.broker.transaction.LocalPartitions;
 import io.minikafka.broker.transaction.OpenTransactionCheck;
+import io.minikafka.broker.transaction.TransactionConfig;
 import io.minikafka.broker.transaction.TransactionContext;
 import io.minikafka.broker.transaction.TransactionCoordinator;
 import io.minikafka.broker.transaction.TransactionEntry;
@@ -151,9 +157,30 @@ final class TransactionStart {
         }
         isWatched = true;
         context.threads.watch("transaction coordinator thread", owner);
+        watchBudgets(context.features.budgets, coordinator.stats());
         context.threads
                 .periodic()
                 .schedule("check of open transactions", this::check, owner, FIRST_CHECK, CHECK_INTERVAL);
+    }
+
+    private void watchBudgets(BudgetWatch budgets, TransactionStats stats) {
+        TransactionConfig limits = context.config.transactions().coordinator();
+        String fewerIds = "reuse transactional ids, lower transactional.id.expiration.ms";
+        budgets.add(new Watched(
+                "transactional_ids",
+                "ids in one partition of " + TopicNames.TRANSACTION_STATE,
+                stats.ids()::mostUsed,
+                limits.maxIds(),
+                Size.FIXED,
+                fewerIds));
+        budgets.add(new Watched(
+                "transaction_partitions",
+                "partitions of open transactions in one partition of " + TopicNames.TRANSACTION_STATE,
+                stats.openPartitions()::mostUsed,
+                limits.maxOpenPartitions(),
+                Size.FIXED,
+                "end abandoned transactions with mini-kafka transactions abort"));
+        budgets.add("transaction_memory", stats::heapBytes, HeapBudgets.TRANSACTIONS, fewerIds);
     }
 
     private void check() {

@@ -2,6 +2,7 @@ package io.minikafka.broker.handler;
 
 import io.minikafka.broker.connection.OpenConnections;
 import io.minikafka.broker.metadata.BrokerIdentity;
+import io.minikafka.broker.overload.BudgetWatch;
 import io.minikafka.broker.stats.LiveThreads;
 import io.minikafka.broker.stats.RequestStats;
 import io.minikafka.common.api.DescribeBroker;
@@ -21,7 +22,8 @@ public record BrokerDescription(
         Path dataDir,
         OpenConnections connections,
         RequestStats requests,
-        List<Supplier<List<DescribeBroker.SecurityProblem>>> securityProblems) {
+        List<Supplier<List<DescribeBroker.SecurityProblem>>> securityProblems,
+        BudgetWatch budgets) {
 
     /** Looks at all threads, which is too slow for an event loop. */
     DescribeBroker.Result now() {
@@ -40,7 +42,18 @@ public record BrokerDescription(
                 requests.batchingPauses(),
                 securityProblems.stream()
                         .flatMap(source -> source.get().stream())
-                        .toList());
+                        .toList(),
+                budgets.all().stream().map(BrokerDescription::described).toList());
+    }
+
+    private static DescribeBroker.Budget described(BudgetWatch.Watched budget) {
+        return new DescribeBroker.Budget(
+                budget.name(),
+                budget.unit(),
+                budget.used().getAsLong(),
+                budget.limit(),
+                budget.isNearlyFull(),
+                budget.remedy());
     }
 
     @SuppressWarnings("deprecation") // Java 17 lacks threadId()

@@ -9,7 +9,7 @@ import io.minikafka.broker.overload.HeapBudgets;
  * <p>Threads: any.
  */
 public final class SessionBudget {
-    private static final int BYTES_PER_PARTITION = 300;
+    static final int BYTES_PER_PARTITION = 300;
 
     private final Budget partitions;
 

@@ -65,6 +65,12 @@ public final class BrokerMetrics implements MetricsSource, AutoCloseable {
         return meters.text();
     }
 
+    /** The series that the largest metric wanted at the last scrape; 0 before the first. On any thread. */
+    public int mostSeries() {
+        Meters used = meters;
+        return used == null ? 0 : used.mostSeries();
+    }
+
     /** Stops all measurements. Called after the last scrape. */
     @Override
     public void close() {

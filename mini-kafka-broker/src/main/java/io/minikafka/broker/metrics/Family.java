@@ -18,7 +18,7 @@ import java.util.Map;
  */
 public final class Family {
     /** A scrape keeps so many values of one metric, the first that it sets, so that many topics or groups cannot fill the heap. */
-    static final int MAX_METERS = 2_000;
+    public static final int MAX_METERS = 2_000;
 
     /** The type of the metric. */
     enum Kind {
@@ -102,6 +102,11 @@ public final class Family {
                         .tags(tags)
                         .strongReference(true)
                         .register(registry);
+    }
+
+    /** How many values this scrape has set, with those that are left out. */
+    int wanted() {
+        return kept + leftOut;
     }
 
     /** Removes the meters that this scrape did not set. Returns how many values were left out. */

@@ -27,6 +27,8 @@ public final class Meters implements AutoCloseable {
             "",
             "Series omitted because a metric has " + Family.MAX_METERS + " already");
 
+    private volatile int mostSeries; // written by text
+
     public Meters() {
         jvm.bindTo(registry);
     }
@@ -79,9 +81,15 @@ public final class Meters implements AutoCloseable {
     /** Updates all metrics, and returns them as text. */
     public String text() {
         updates.forEach(Runnable::run);
+        mostSeries = families.stream().mapToInt(Family::wanted).max().orElse(0);
         leftOut.set(families.stream().mapToInt(Family::endScrape).sum());
         leftOut.endScrape();
         return registry.scrape();
+    }
+
+    /** The series that the largest metric wanted at the last scrape. On any thread. */
+    int mostSeries() {
+        return mostSeries;
     }
 
     @Override

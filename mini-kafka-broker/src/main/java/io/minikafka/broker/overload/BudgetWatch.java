@@ -67,16 +67,25 @@ public final class BudgetWatch {
 
         /** The suggested heap leaves a third of the budget free. */
         public String remedy() {
-            long heapMb = (long) (1.5 * Math.max(WARN_RATIO, ratio()) * HeapBudgets.heapBytes()) >> 20;
+            long heapBytes = (long) (1.5 * Math.max(WARN_RATIO, ratio()) * HeapBudgets.heapBytes());
             return size == Size.FIXED
                     ? action
-                    : action + ", or start the broker with more heap, such as -Xmx"
-                            + (heapMb / HEAP_STEP_MB + 1) * HEAP_STEP_MB + "m";
+                    : action + ", or start the broker with more heap, such as " + heapOption(heapBytes);
         }
     }
 
     public void add(Watched budget) {
         budgets.add(budget);
+    }
+
+    /** Adds a share of the heap whose use is counted in bytes. */
+    public void add(String name, LongSupplier usedBytes, HeapBudgets share, String action) {
+        add(new Watched(name, "bytes", usedBytes, share.bytes(), Size.OF_HEAP, action));
+    }
+
+    /** The option of Java for a heap of more than this size. */
+    public static String heapOption(long bytes) {
+        return "-Xmx" + ((bytes >> 20) / HEAP_STEP_MB + 1) * HEAP_STEP_MB + "m";
     }
 
     public List<Watched> all() {

@@ -1,12 +1,20 @@
 package io.minikafka.broker.stats;
 
+import io.minikafka.broker.overload.BudgetSet;
 import java.util.EnumMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.atomic.LongAdder;
 
-/** How transactions have ended since the start of the broker. Threads: any. */
+/** How transactions have ended since the start of the broker, and what the coordinator holds. Threads: any. */
 public final class TransactionStats {
+    /** What an id takes in the heap. {@code HeapChargesTest} measures this and the next one. */
+    private static final int BYTES_OF_ID = 440;
+
+    private static final int BYTES_OF_OPEN_PARTITION = 100;
+
+    private final BudgetSet ids = new BudgetSet();
+    private final BudgetSet openPartitions = new BudgetSet();
     private final Map<Outcome, LongAdder> ended = new EnumMap<>(Outcome.class);
     private final Durations durations = new Durations();
 
@@ -31,6 +39,20 @@ public final class TransactionStats {
         for (Outcome outcome : Outcome.values()) {
             ended.put(outcome, new LongAdder());
         }
+    }
+
+    /** The transactional ids of each shard. A long id counts as several. */
+    public BudgetSet ids() {
+        return ids;
+    }
+
+    /** The partitions in the open transactions of each shard. */
+    public BudgetSet openPartitions() {
+        return openPartitions;
+    }
+
+    public long heapBytes() {
+        return BYTES_OF_ID * ids.totalUsed() + BYTES_OF_OPEN_PARTITION * openPartitions.totalUsed();
     }
 
     public void ended(Outcome outcome) {

@@ -1,5 +1,6 @@
 package io.minikafka.broker.transaction;
 
+import io.minikafka.broker.overload.Budget;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 
@@ -10,25 +11,24 @@ import io.minikafka.common.error.ErrorCode;
  * <p>Threads: the coordinator's owner.
  */
 final class OpenPartitions {
-    private final int limit;
-    private int count;
+    final Budget count;
 
     OpenPartitions(int limit) {
-        this.limit = limit;
+        this.count = new Budget(limit);
     }
 
     /** @throws BrokerException if there is no capacity for {@code added} more */
     void checkCapacity(int added) {
-        if (added > 0 && count + added > limit) {
+        if (added > 0 && count.used() + added > count.limit()) {
             throw BrokerException.ofElement(
                     ErrorCode.COORDINATOR_NOT_AVAILABLE,
-                    "no room for " + added + " more partitions: the open transactions have " + count + "; allowed: "
-                            + limit);
+                    "no room for " + added + " more partitions: the open transactions have " + count.used()
+                            + "; allowed: " + count.limit());
         }
     }
 
     /** @param added below 0 if a transaction has ended */
     void add(int added) {
-        count += added;
+        count.add(added);
     }
 }

@@ -6,6 +6,7 @@ import io.minikafka.broker.coordinator.DeadlineTimer;
 import io.minikafka.broker.coordinator.ShardLog;
 import io.minikafka.broker.coordinator.StateRecord;
 import io.minikafka.broker.health.OncePerMinute;
+import io.minikafka.broker.overload.Budget;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import java.util.Collection;
@@ -44,7 +45,7 @@ final class TransactionExpiry {
     private final IdleIds idle;
     private final DeadlineTimer timer;
     private final OncePerMinute removals = new OncePerMinute(); // clients choose their ids
-    private int size; // of all ids
+    final Budget size; // of all ids
     private boolean hasEvicted; // perhaps, and an id that would not have expired yet
 
     /** Removes from {@code ids} and {@code byProducer}. */
@@ -55,6 +56,7 @@ final class TransactionExpiry {
         this.log = log;
         this.ids = ids;
         this.byProducer = byProducer;
+        this.size = new Budget(config.maxIds());
         this.idle = new IdleIds(config.maxIds());
         this.timer = new DeadlineTimer(clock);
     }
@@ -67,7 +69,7 @@ final class TransactionExpiry {
                     added(id.getKey());
                     changed(id.getKey(), id.getValue().metadata());
                 });
-        hasEvicted = size > 0 && size + MAX_SIZE_OF_ONE > config.maxIds();
+        hasEvicted = size.used() > 0 && size.used() + MAX_SIZE_OF_ONE > config.maxIds();
         checkAfter(boundedNanos(config.expiration().toMillis()));
     }
 
@@ -121,7 +123,7 @@ final class TransactionExpiry {
 
     /** At the limit, idle ids are removed for a new one. An open transaction is never aborted for it. */
     void makeRoom(String newId) {
-        int missing = size + IdleIds.sizeOf(newId) - config.maxIds();
+        int missing = (int) size.used() + IdleIds.sizeOf(newId) - config.maxIds();
         if (missing <= 0) {
             return;
         }
@@ -141,7 +143,7 @@ final class TransactionExpiry {
 
     /** A new id was written. */
     void added(String id) {
-        size += IdleIds.sizeOf(id);
+        size.add(IdleIds.sizeOf(id));
     }
 
     /** To be called after each change of an id. */
@@ -161,7 +163,7 @@ final class TransactionExpiry {
             for (String id : expired) {
                 byProducer.remove(ids.remove(id).metadata().epochs());
                 idle.remove(id);
-                size -= IdleIds.sizeOf(id);
+                size.add(-IdleIds.sizeOf(id));
             }
         }
     }

@@ -105,13 +105,18 @@ final class TransactionShard implements CoordinatorShard {
                 writeMarkers(id, known);
             }
         });
+        stored.clear(); // or the loader would keep ids that have expired
         expiry.start();
+        stats.ids().add(expiry.size);
+        stats.openPartitions().add(openPartitions.count);
     }
 
     @Override
     public void close(BrokerException reason) {
         closed = Optional.of(reason);
         expiry.stop();
+        stats.ids().remove(expiry.size);
+        stats.openPartitions().remove(openPartitions.count);
         timeouts.close();
         ids.values().forEach(id -> id.end().ifPresent(end -> end.close(reason)));
     }

@@ -2,7 +2,16 @@ package io.minikafka.broker.overload;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.minikafka.broker.ChargedMetadata;
+import io.minikafka.broker.feature.bucket.core.ChargedCatalog;
+import io.minikafka.broker.feature.queue.core.ChargedQueues;
+import io.minikafka.broker.feature.schema.ChargedSchemas;
 import io.minikafka.broker.group.ChargedGroups;
+import io.minikafka.broker.kafka.ChargedSessions;
+import io.minikafka.broker.log.ChargedSegments;
+import io.minikafka.broker.log.producer.ChargedProducers;
+import io.minikafka.broker.transaction.ChargedTransactions;
+import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -20,13 +29,28 @@ final class HeapChargesTest {
     private static final int COLLECTIONS = 4;
 
     static Stream<Named<Supplier<Charged>>> kinds() {
-        return ChargedGroups.kinds();
+        return Stream.of(
+                        ChargedGroups.kinds(),
+                        ChargedMetadata.kinds(),
+                        ChargedSegments.kinds(),
+                        ChargedProducers.kinds(),
+                        ChargedTransactions.kinds(),
+                        ChargedSchemas.kinds(),
+                        ChargedQueues.kinds(),
+                        ChargedCatalog.kinds(),
+                        ChargedSessions.kinds())
+                .flatMap(some -> some);
     }
 
     @ParameterizedTest
     @MethodSource("kinds")
-    void theChargeAgreesWithTheHeap(Supplier<Charged> kind) {
-        Charged things = kind.get();
+    void theChargeAgreesWithTheHeap(Supplier<Charged> kind) throws IOException {
+        try (Charged things = kind.get()) {
+            compare(things);
+        }
+    }
+
+    private static void compare(Charged things) {
         long charge = things.bytes().getAsLong();
         long withThings = liveBytes();
 

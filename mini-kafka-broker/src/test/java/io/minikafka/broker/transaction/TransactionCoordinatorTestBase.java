@@ -26,11 +26,12 @@ abstract class TransactionCoordinatorTestBase {
     static final TransactionPartition OUT = new TransactionPartition("out", "id", 0);
 
     final SimClock clock = new SimClock();
-    private final List<StateRecord> records = new ArrayList<>();
+    final List<StateRecord> records = new ArrayList<>();
     final List<TransactionMarker> markers = new ArrayList<>();
     CompletableFuture<Void> markerWritten = CompletableFuture.completedFuture(null);
     private long producerIds = 6;
     Duration expiration = Duration.ofDays(7);
+    int maxOpenPartitions = MAX_OPEN_PARTITIONS;
     TransactionCoordinator coordinator;
 
     @BeforeEach
@@ -41,7 +42,7 @@ abstract class TransactionCoordinatorTestBase {
     void start(int maxIds) {
         clock.forgetTimers();
         TransactionContext context = new TransactionContext(
-                new TransactionConfig(TIMEOUT_MS, expiration, maxIds, MAX_OPEN_PARTITIONS, TransactionConfig.MAX_EPOCH),
+                new TransactionConfig(TIMEOUT_MS, expiration, maxIds, maxOpenPartitions, TransactionConfig.MAX_EPOCH),
                 new CoordinatorClock(clock, clock, ImmediateEventExecutor.INSTANCE),
                 ImmediateEventExecutor.INSTANCE,
                 (partition, marker) -> {

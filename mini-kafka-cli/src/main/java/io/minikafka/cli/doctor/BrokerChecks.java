@@ -80,6 +80,10 @@ final class BrokerChecks {
         findings.add(partitions(described, logs));
         findings.addAll(LossChecks.findings(session));
         findings.addAll(replicas(topics, broker));
+        // Before the lists of transactions and groups, for which a full heap may have no room.
+        if (broker.methods.contains(ApiMethod.DESCRIBE_BROKER.wireName())) { // not in older brokers
+            findings.addAll(BudgetCheck.findings(session));
+        }
         if (broker.methods.contains(ApiMethod.LIST_TRANSACTIONS.wireName())) { // not in older brokers
             findings.addAll(new TransactionChecks(session).findings(logs));
         }

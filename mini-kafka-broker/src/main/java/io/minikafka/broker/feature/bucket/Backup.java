@@ -125,6 +125,12 @@ public final class Backup implements AutoCloseable {
     @SuppressWarnings("FutureReturnValueIgnored") // the periodic tasks throw nothing
     void start() {
         broker.metadata().onChange(this::metadataChanged);
+        broker.budgets()
+                .add(
+                        "remote_segments",
+                        () -> follower.catalog().map(Catalog::heapBytes).orElse(0L),
+                        HeapBudgets.REMOTE_SEGMENTS,
+                        "shorten the retention of large topics");
         isStarted = true;
         status.storeUnsavedTime(); // it reads the stored time before the first round
         rounds.start();

@@ -26,6 +26,8 @@ import io.minikafka.broker.kafka.KafkaHandlers;
 import io.minikafka.broker.metadata.MetadataImage;
 import io.minikafka.broker.metadata.PartitionLeaders;
 import io.minikafka.broker.metadata.TopicImage;
+import io.minikafka.broker.overload.BudgetWatch.Size;
+import io.minikafka.broker.overload.BudgetWatch.Watched;
 import io.minikafka.broker.overload.HeapBudgets;
 import io.minikafka.broker.request.HandlerSet;
 import io.minikafka.broker.rpc.JsonRpc;
@@ -208,6 +210,15 @@ public final class QueueFeature implements Feature, Supplier<Queues> {
                     broker.workerThread(),
                     configured > 0 ? configured : HeapBudgets.QUEUES.bytes()));
             broker.metrics().with(new QueueMemoryMetrics(queues::usedBytes, queues.maxBytes()));
+            broker.budgets()
+                    .add(new Watched(
+                            "queues",
+                            "bytes",
+                            queues::usedBytes,
+                            queues.maxBytes() / 4 * 3, // from here on, no further partition is loaded
+                            configured > 0 ? Size.FIXED : Size.OF_HEAP,
+                            "add workers, delay fewer records"
+                                    + (configured > 0 ? ", or raise queue.memory.max.bytes" : "")));
         }
     }
 

@@ -12,6 +12,9 @@ import io.minikafka.broker.feature.schema.api.SchemaRouting;
 import io.minikafka.broker.http.HttpApi;
 import io.minikafka.broker.metadata.PartitionLeaders;
 import io.minikafka.broker.metadata.TopicNames;
+import io.minikafka.broker.overload.BudgetWatch.Size;
+import io.minikafka.broker.overload.BudgetWatch.Watched;
+import io.minikafka.broker.overload.HeapBudgets;
 import io.minikafka.broker.request.HandlerSet;
 import io.minikafka.broker.topic.LeadershipListener;
 import io.minikafka.broker.topic.Partition;
@@ -164,6 +167,17 @@ public final class SchemaFeature implements Feature, Supplier<SchemaLookup> {
             lookup = new SchemaLookup(leader::get, formats, System::nanoTime);
             broker.metrics()
                     .with(new SchemaMetrics(schemas::stats, broker.config().schemasMaxBytes()));
+            String action = "delete unused subjects permanently";
+            broker.budgets()
+                    .add(new Watched(
+                            "schemas",
+                            "bytes",
+                            () -> schemas.stats().bytes(),
+                            broker.config().schemasMaxBytes(),
+                            Size.FIXED,
+                            action + ", or raise schema.registry.max.bytes"));
+            broker.budgets()
+                    .add("schema_memory", () -> schemas.stats().heapBytes(), HeapBudgets.STORED_SCHEMAS, action);
         }
 
         HandlerSet handlers() {

@@ -6,4 +6,11 @@ package io.minikafka.broker.feature.schema;
  */
 public record SchemaStats(int subjects, int schemas, long bytes) {
     static final SchemaStats NONE = new SchemaStats(0, 0, 0);
+
+    /** What the fingerprints and indexes of a schema take. The setting does not count them. */
+    private static final int HEAP_BYTES_OF_SCHEMA = 800;
+
+    public long heapBytes() {
+        return bytes + (long) HEAP_BYTES_OF_SCHEMA * schemas;
+    }
 }

@@ -46,8 +46,8 @@ public final class ProducerStates {
     /** The default of {@code delivery.timeout.ms}: for this long, a producer may send its last batch again. */
     static final long RETRY_MS = 120_000;
 
-    /** What a producer with its last batches takes in the heap. */
-    private static final int BYTES_PER_PRODUCER = 500;
+    /** A producer takes from 250 bytes of the heap, with one batch, to 480 with all that are remembered. */
+    static final int BYTES_PER_PRODUCER = 360;
 
     private final TopicPartition partition;
     private final long expirationMs;

@@ -32,6 +32,8 @@ public record Catalog(
 
     public static final Catalog EMPTY = emptyAfter(PointId.NONE);
 
+    private static final int BYTES_OF_SEGMENT = 100;
+
     /** Returns the state from which a new chain begins, if the bucket has lost objects of the chain that ends with {@code last}. */
     static Catalog emptyAfter(PointId last) {
         return new Catalog(
@@ -93,6 +95,14 @@ public record Catalog(
 
     public SavedPartition partition(PartitionId id) {
         return partitions.getOrDefault(id, SavedPartition.EMPTY);
+    }
+
+    /** What its list of objects takes in the heap. */
+    public long heapBytes() {
+        long segments = partitions.values().stream()
+                .mapToLong(saved -> saved.segments().size() + saved.staged().size())
+                .sum();
+        return segments * BYTES_OF_SEGMENT;
     }
 
     /** Whether it stands for a chain that cannot be read. The bucket may then have records of any partition. */
