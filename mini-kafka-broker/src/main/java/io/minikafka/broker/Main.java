@@ -130,6 +130,7 @@ public final class Main {
 
     private static void start(BrokerConfig config) throws IOException {
         new HeapGuard(ExitStatus.FAILED).start();
+        HeapNeed.check(config);
         Broker broker = Broker.start(config);
         Runtime.getRuntime().addShutdownHook(new Thread(broker::close, "mini-kafka-shutdown"));
         broker.watch()
