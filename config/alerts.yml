@@ -79,7 +79,7 @@ groups:
   - name: mini-kafka-consumers
     rules:
       - alert: MiniKafkaGroupLagging
-        expr: minikafka_group_lag_seconds > 300
+        expr: minikafka_group_committed_lag_seconds > 300
         for: 10m
         labels: { severity: warning }
         annotations:
