@@ -2,7 +2,6 @@ package io.minikafka.benchmarks.scenario;
 
 import io.minikafka.benchmarks.system.MiniKafka;
 import io.minikafka.benchmarks.system.Pause;
-import io.minikafka.benchmarks.worker.WorkerProcess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -76,7 +75,7 @@ enum DiskLoad {
         switch (this) {
             case NOTHING -> Pause.millis(seconds * 1000L);
             case OTHER_PROGRAM -> on.disks.get(0).readFor(seconds);
-            case REPLAY -> replay(on);
+            case REPLAY -> on.replay();
             case FLOOD ->
                 on.call(
                         on.loaders.get(0),
@@ -110,17 +109,6 @@ enum DiskLoad {
                 Pause.millis(seconds * 1000L / 4);
             }
         }
-    }
-
-    private static void replay(SlowDiskStand on) {
-        for (int i = 0; i < on.loaders.size(); i++) {
-            on.send(
-                    on.loaders.get(i),
-                    "consumeOnce",
-                    SlowDiskStand.OLD_TOPICS.get(i),
-                    Map.of("partitions", on.brokers.size()));
-        }
-        on.loaders.forEach(WorkerProcess::answer);
     }
 
     private static void compact(SlowDiskStand on) throws InterruptedException, ExecutionException {

@@ -137,11 +137,11 @@ record SlowDiskBenchmark(
 
     private static void measure(DiskLoad load, SlowDiskStand on, Map<String, Double> figures) throws Exception {
         load.prepare(on);
-        on.stand.worker().call("beginLive", Map.of());
+        on.live().call("beginLive", Map.of());
         long startNanos = System.nanoTime();
         load.run(on);
         double seconds = (System.nanoTime() - startNanos) / 1e9;
-        Map<String, Double> micros = on.stand.worker().call("endLive", Map.of());
+        Map<String, Double> micros = on.live().call("endLive", Map.of());
         figures.put("p50 beside " + load.text, micros.get("p50") / 1000);
         figures.put("p99 beside " + load.text, micros.get("p99") / 1000);
         if (load.hasRate()) {

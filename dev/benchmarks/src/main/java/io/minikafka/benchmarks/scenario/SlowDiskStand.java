@@ -28,7 +28,8 @@ final class SlowDiskStand {
     final List<SlowDisk> disks = new ArrayList<>();
     final List<Server> brokers = new ArrayList<>();
     final List<WorkerProcess> loaders = new ArrayList<>(); // one for each old topic
-    private Admin admin; // null before the start
+    private Admin admin; // null before the start, like the next
+    private WorkerProcess live;
 
     SlowDiskStand(Stand stand) {
         this.stand = stand;
@@ -58,18 +59,25 @@ final class SlowDiskStand {
             }
         }
         admin = stand.keep(Admin.create(Map.of("bootstrap.servers", address())));
-        OLD_TOPICS.forEach(this::fill);
+        live = clients("live");
         for (int i = 0; i < LIVE_PAIRS; i++) {
-            call(stand.worker(), "createTopic", "live-" + i, Map.of("partitions", 1, "configs", liveConfigs));
-            call(stand.worker(), "live", "live-" + i, Map.of());
+            call(live, "createTopic", "live-" + i, Map.of("partitions", 1, "configs", liveConfigs));
+            call(live, "live", "live-" + i, Map.of());
         }
+        OLD_TOPICS.forEach(this::fill);
+        replay(); // a warm-up, like all since the start of the live traffic
         disks.forEach(SlowDisk::slowDown);
         Pause.millis(WARM_UP_MS);
     }
 
+    /** Their optimizing compilers would occupy a core for half a minute, and again whenever a broker stops, and so delay all records. */
+    private WorkerProcess clients(String name) {
+        return stand.keep(new WorkerProcess(
+                new Kafka().id(), List.of("-Xmx512m", "-XX:TieredStopAtLevel=1"), stand.logFile(name)));
+    }
+
     private void fill(String topic) {
-        WorkerProcess loader =
-                stand.keep(new WorkerProcess(new Kafka().id(), List.of("-Xmx512m"), stand.logFile(topic)));
+        WorkerProcess loader = clients(topic);
         loaders.add(loader);
         // Compaction takes only closed segments.
         Map<String, String> configs =
@@ -84,6 +92,18 @@ final class SlowDiskStand {
             disk.slowDown();
             OLD_TOPICS.forEach(disk::evict);
         }
+    }
+
+    /** One consumer reads each old topic. */
+    void replay() {
+        for (int i = 0; i < loaders.size(); i++) {
+            send(loaders.get(i), "consumeOnce", OLD_TOPICS.get(i), Map.of("partitions", brokers.size()));
+        }
+        loaders.forEach(WorkerProcess::answer);
+    }
+
+    WorkerProcess live() {
+        return live;
     }
 
     Admin admin() {
