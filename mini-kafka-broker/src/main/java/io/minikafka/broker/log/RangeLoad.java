@@ -85,10 +85,13 @@ record RangeLoad(
                         range -> range.segment() == segment && range.endPosition() != CachedRange.UNLIMITED)
                 .map(range -> Math.max(start, range.endPosition()))
                 .orElse(start);
+        int leastBytes = bytes;
         if (before.filter(CachedRange::wasCached).isPresent()) {
             cachedUpTo = sample(segment, cachedUpTo, Math.min(limit, (long) start + MAX_SAMPLED_BYTES));
+            // It includes the sample that has missed, whose page would deceive a later one.
+            leastBytes = Math.max(bytes, cachedUpTo - start + SAMPLE_GAP_BYTES);
         }
-        SegmentBatches.ReadEnd end = endOfRange(view, index, start, Math.max(bytes, cachedUpTo - start));
+        SegmentBatches.ReadEnd end = endOfRange(view, index, start, leastBytes);
         if (segment.isIndexUsable()) {
             segment.offsetIndex().cache(offset, end.position());
         }
