@@ -66,32 +66,48 @@ final class FetchHandler implements Handler<Fetch.Request, Fetch.Result> {
             return;
         }
         Fetch.Request request = withTopicIds(asIs);
-        long endNanos = nanos.getAsLong() + TimeUnit.MILLISECONDS.toNanos(request.maxWaitMs);
-        FetchedRecords fetched = read(exchange.client().access(), request);
-        if ((fetched.isEnough(request.minBytes) || request.maxWaitMs == 0) && !fetched.isLoading()) {
-            reply(request, fetched, exchange, endNanos);
-            return;
+        Access access = exchange.client().access();
+        List<Partition> partitions = partitions(access, request);
+        if (!waitsAtEnd(request, partitions)) {
+            long endNanos = nanos.getAsLong() + TimeUnit.MILLISECONDS.toNanos(request.maxWaitMs);
+            FetchedRecords fetched = read(access, request);
+            if ((fetched.isEnough(request.minBytes) || request.maxWaitMs == 0) && !fetched.isLoading()) {
+                reply(request, fetched, exchange, endNanos);
+                return;
+            }
+            fetched.close();
         }
-        fetched.close();
         if (request.search.isPresent()) {
             FetchSearch.check(request);
         }
-        await(request, exchange, request.maxWaitMs);
+        await(request, partitions, exchange, request.maxWaitMs);
     }
 
-    private void await(Fetch.Request request, Exchange<Fetch.Result> exchange, int waitMs) {
-        Access access = exchange.client().access();
-        long nowNanos = nanos.getAsLong();
-        List<Partition> partitions = new ArrayList<>();
-        int longestWaitMs = waitMs;
+    /** Those of the request that can be read. */
+    private List<Partition> partitions(Access access, Fetch.Request request) {
+        List<Partition> partitions = new ArrayList<>(request.partitions.size());
         for (Fetch.Partition asked : request.partitions) {
             try {
                 partitions.add(partition(access, request, asked));
-            } catch (BrokerException e) { // its element says so
-                longestWaitMs = 0;
+            } catch (BrokerException e) {
+                // its element says so
             }
         }
-        long endNanos = nowNanos + TimeUnit.MILLISECONDS.toNanos(longestWaitMs);
+        return partitions;
+    }
+
+    /** Whether a read would find no records. It is left out then, because a fetch that waits begins with one. */
+    private static boolean waitsAtEnd(Fetch.Request request, List<Partition> partitions) {
+        boolean waits = request.maxWaitMs > 0 && request.minBytes > 0 && partitions.size() == request.partitions.size();
+        for (int i = 0; waits && i < partitions.size(); i++) {
+            waits = request.partitions.get(i).offset == partitions.get(i).highWatermark();
+        }
+        return waits;
+    }
+
+    private void await(Fetch.Request request, List<Partition> partitions, Exchange<Fetch.Result> exchange, int waitMs) {
+        int longestWaitMs = partitions.size() == request.partitions.size() ? waitMs : 0;
+        long endNanos = nanos.getAsLong() + TimeUnit.MILLISECONDS.toNanos(longestWaitMs);
         WaitingFetch.start(exchange.client(), new Attempt(request, exchange, partitions, endNanos), longestWaitMs);
     }
 
@@ -132,7 +148,8 @@ final class FetchHandler implements Handler<Fetch.Request, Fetch.Result> {
         }
         client.onLoopNow(() -> {
             exchange.endHolds();
-            await(rest.get(), exchange, (int) TimeUnit.NANOSECONDS.toMillis(leftNanos));
+            await(rest.get(), partitions(client.access(), request), exchange, (int)
+                    TimeUnit.NANOSECONDS.toMillis(leftNanos));
         });
     }
 
@@ -178,12 +195,16 @@ final class FetchHandler implements Handler<Fetch.Request, Fetch.Result> {
 
         @Override
         public void listen(Runnable waiter) {
-            partitions.forEach(partition -> partition.addWaiter(waiter, request.isolationLevel));
+            for (Partition partition : partitions) {
+                partition.addWaiter(waiter, request.isolationLevel);
+            }
         }
 
         @Override
         public void stopListening(Runnable waiter) {
-            partitions.forEach(partition -> partition.removeWaiter(waiter));
+            for (Partition partition : partitions) {
+                partition.removeWaiter(waiter);
+            }
         }
 
         @Override
@@ -226,7 +247,7 @@ final class FetchHandler implements Handler<Fetch.Request, Fetch.Result> {
 
     /** Adds the ids of the topics. So a fetch that waits never reads a later topic of the same name. */
     private Fetch.Request withTopicIds(Fetch.Request request) {
-        if (request.partitions.stream().allMatch(asked -> asked.topicId.isPresent())) {
+        if (hasTopicIds(request)) {
             return request;
         }
         List<Fetch.Partition> named = request.partitions.stream()
@@ -239,6 +260,15 @@ final class FetchHandler implements Handler<Fetch.Request, Fetch.Result> {
                         asked.durableOffset))
                 .toList();
         return request.withPartitions(named);
+    }
+
+    private static boolean hasTopicIds(Fetch.Request request) {
+        for (Fetch.Partition asked : request.partitions) {
+            if (asked.topicId.isEmpty()) {
+                return false;
+            }
+        }
+        return true;
     }
 
     private Partition partition(Access access, Fetch.Request request, Fetch.Partition asked) {
