@@ -43,6 +43,11 @@ public final class LogAppends {
         return step.isEmpty() ? step : Optional.of(bounded(step.get(), timers));
     }
 
+    /** The last append was that of a replica that catches up. */
+    public void copied() {
+        writer.recent.copied(System.nanoTime());
+    }
+
     private static CompletableFuture<?> bounded(CompletableFuture<?> step, ScheduledExecutorService timers) {
         CompletableFuture<?> end = step.copy();
         try {
@@ -57,6 +62,11 @@ public final class LogAppends {
     /** Whether an append of these batches may have to wait for the disk, and so belongs on the {@link #appenders}. */
     public boolean mayWait(ByteBuffer batches) {
         return writer.mayWait(batches);
+    }
+
+    /** Something is about to lock the active segment while it reads the disk. */
+    void expectWaits() {
+        writer.recent.expectWaits(System.nanoTime());
     }
 
     public WritePacing pacing() {

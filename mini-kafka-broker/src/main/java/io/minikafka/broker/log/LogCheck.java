@@ -26,6 +26,7 @@ public final class LogCheck {
 
     private final PartitionLog log;
     private final LogView view;
+    private boolean sparesAppends;
 
     /** The result of {@link #step}. The damage, if any, ends at {@code nextOffset}. */
     public record Step(long nextOffset, int bytes, Optional<Damage> damage) {
@@ -57,6 +58,12 @@ public final class LogCheck {
         this.view = log.view();
     }
 
+    /** Reads the active segment through the page cache. During a direct read, the file system lets no append to that file pass. */
+    public LogCheck sparingAppends() {
+        sparesAppends = true;
+        return this;
+    }
+
     /** Checks about {@code maxBytes} of one segment on the disk from {@code offset} on, and stops after the first damage. */
     public Step step(long offset, int maxBytes) {
         return step(offset, maxBytes, batch -> {});
@@ -73,7 +80,7 @@ public final class LogCheck {
         }
         int index = view.indexOf(from);
         Step step;
-        try (FileChannel channel = view.segment(index).openUncached()) {
+        try (FileChannel channel = open(index)) {
             SegmentCheck check = new SegmentCheck(log, view, index, channel, maxBytes);
             step = view.segment(index).whileUsed(() -> scan(check, from, maxBytes, intact));
         } catch (NoSuchFileException e) {
@@ -85,6 +92,16 @@ public final class LogCheck {
         requireOpen();
         log.damage().checked(from, step.nextOffset, step.damage);
         return step;
+    }
+
+    private FileChannel open(int index) throws IOException {
+        if (index == view.segmentCount() - 1) {
+            if (sparesAppends) {
+                return view.segment(index).openPrivately();
+            }
+            log.appends.expectWaits();
+        }
+        return view.segment(index).openUncached();
     }
 
     private Step scan(SegmentCheck check, long from, int maxBytes, Consumer<SegmentCheck.Batch> intact)

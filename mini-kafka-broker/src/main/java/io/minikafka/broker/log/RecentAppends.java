@@ -43,6 +43,7 @@ final class RecentAppends {
     private final AtomicLong unpacedBytes = new AtomicLong(); // since the last step
     private volatile CompletableFuture<?> step; // the last one; null before the first
     private volatile long floodedUntilNanos;
+    private volatile long copiedUntilNanos;
     private volatile Generation previous;
     private volatile Generation current;
     private long bytes; // of the current generation
@@ -53,6 +54,7 @@ final class RecentAppends {
     RecentAppends(WritePacing pacing, boolean isEmpty, long nowNanos) {
         this.pacing = pacing;
         floodedUntilNanos = nowNanos;
+        copiedUntilNanos = nowNanos;
         current = new Generation(0, isEmpty ? nowNanos : nowNanos - 2 * GENERATION_NANOS);
         previous = current;
         slowUntilNanos = nowNanos;
@@ -67,7 +69,7 @@ final class RecentAppends {
         if (bytes >= GENERATION_BYTES || endNanos - current.startNanos >= GENERATION_NANOS) {
             if (endNanos - current.startNanos < FLOOD_NANOS) {
                 floodedUntilNanos = endNanos + 4 * FLOOD_NANOS;
-            } else if (endNanos - floodedUntilNanos >= 0) {
+            } else if (endNanos - floodedUntilNanos >= 0 && endNanos - copiedUntilNanos >= 0) {
                 unpacedBytes.set(0); // the operating system writes them in time
             }
             previous = current;
@@ -93,6 +95,14 @@ final class RecentAppends {
         return offset >= oldest.firstOffset && oldest.isCached(nowNanos);
     }
 
+    /**
+     * The log is a replica that catches up. It is paced whatever its rate, because many do so together. Nor does that wait for light
+     * traffic, which a broker that has just started is yet to see.
+     */
+    void copied(long nowNanos) {
+        copiedUntilNanos = nowNanos + 4 * FLOOD_NANOS;
+    }
+
     /** What a producer has to wait for before it appends. It never fails: the append reports a log that is out of service. */
     Optional<CompletableFuture<?>> pause(Supplier<CompletableFuture<Void>> sync, LongSupplier nanoTime) {
         CompletableFuture<?> last = step;
@@ -102,17 +112,21 @@ final class RecentAppends {
         if (unpacedBytes.get() < WritePacing.STEP_BYTES) {
             return Optional.empty();
         }
-        long startNanos = nanoTime.getAsLong();
-        if (startNanos - floodedUntilNanos >= 0 || !pacing.applies(startNanos)) {
+        long nowNanos = nanoTime.getAsLong();
+        boolean isDue = nowNanos - copiedUntilNanos < 0
+                ? pacing.isSlow(nowNanos)
+                : nowNanos - floodedUntilNanos < 0 && pacing.applies(nowNanos);
+        if (!isDue) {
             return Optional.empty();
         }
-        long syncedBytes = unpacedBytes.getAndSet(0);
-        CompletableFuture<?> next = sync.get().handle((done, failure) -> {
-            pacing.synced(syncedBytes, startNanos, nanoTime.getAsLong());
-            return null;
-        });
+        CompletableFuture<?> next = pacing.step(() -> unpacedBytes.getAndSet(0), sync, nanoTime);
         step = next;
         return Optional.of(next);
+    }
+
+    /** The next appends count as slow. A race with one that is slow may shorten that. */
+    void expectWaits(long nowNanos) {
+        slowUntilNanos = nowNanos + GENERATION_NANOS;
     }
 
     /** Whether an append has just been slow, or the log was idle, so that its file may be closed and its last page evicted. */

@@ -1,6 +1,10 @@
 package io.minikafka.broker.log;
 
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 
 /**
  * Backpressure: holds a flood of writes to the speed of a slow disk while other logs have light traffic. Otherwise the flood would later
@@ -24,6 +28,8 @@ public final class WritePacing {
 
     private volatile long lightUntilNanos = System.nanoTime();
     private volatile long fastUntilNanos = lightUntilNanos;
+    private final AtomicReference<CompletableFuture<Void>> lastStep =
+            new AtomicReference<>(CompletableFuture.completedFuture(null));
     private final Object measuring = new Object(); // guards the next two
     private long measuredBytes;
     private long measuredNanos;
@@ -42,10 +48,29 @@ public final class WritePacing {
 
     /** Whether flooded logs have to be synced in steps now. */
     boolean applies(long nowNanos) {
-        return nowNanos - lightUntilNanos < 0 && nowNanos - fastUntilNanos >= 0;
+        return nowNanos - lightUntilNanos < 0 && isSlow(nowNanos);
     }
 
-    void synced(long bytes, long startNanos, long endNanos) {
+    /** Whether the disk has not proved fast. */
+    boolean isSlow(long nowNanos) {
+        return nowNanos - fastUntilNanos >= 0;
+    }
+
+    /** Syncs a log after the steps of all others, so that the queue of the disk has only one. The future never fails. */
+    CompletableFuture<Void> step(
+            LongSupplier takeBytes, Supplier<CompletableFuture<Void>> sync, LongSupplier nanoTime) {
+        CompletableFuture<Void> done = new CompletableFuture<>();
+        lastStep.getAndSet(done)
+                .thenCompose(before -> {
+                    long startNanos = nanoTime.getAsLong();
+                    long bytes = takeBytes.getAsLong();
+                    return sync.get().thenRun(() -> synced(bytes, startNanos, nanoTime.getAsLong()));
+                })
+                .whenComplete((synced, failure) -> done.complete(null));
+        return done;
+    }
+
+    private void synced(long bytes, long startNanos, long endNanos) {
         synchronized (measuring) {
             measuredBytes += bytes;
             measuredNanos += endNanos - startNanos;

@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
@@ -37,6 +38,7 @@ public final class SteppedDisk extends ForwardingDisk {
     private final Queue<Step> waiting = new ArrayDeque<>(); // its monitor guards it and held
     private final LongAdder bytesRead = new LongAdder();
     private final LongAdder diskReads = new LongAdder();
+    private final Queue<Path> openedUncached = new ConcurrentLinkedQueue<>();
     private Predicate<Path> held = file -> false;
 
     public SteppedDisk() {
@@ -78,6 +80,9 @@ public final class SteppedDisk extends ForwardingDisk {
     @Override
     public FileChannel open(Path file, OpenOption... options) throws IOException {
         step(List.of(options).contains(StandardOpenOption.CREATE) ? "create" : "open", file);
+        if (List.of(options).contains(Option.UNCACHED)) {
+            openedUncached.add(file);
+        }
         return new SteppedChannel(file, below.open(file, options));
     }
 
@@ -127,6 +132,10 @@ public final class SteppedDisk extends ForwardingDisk {
     /** The time that reads have spent on the disk. */
     public long readNanos() {
         return diskReads.sum() * READ_NANOS;
+    }
+
+    public List<Path> openedUncached() {
+        return List.copyOf(openedUncached);
     }
 
     /** Of all files, from the cache or not. */

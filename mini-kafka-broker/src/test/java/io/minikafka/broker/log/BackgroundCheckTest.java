@@ -4,11 +4,11 @@ import static io.minikafka.broker.log.Keyed.batch;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.minikafka.broker.clock.TestClock;
+import io.minikafka.broker.disk.SteppedDisk;
 import io.minikafka.broker.log.cleaner.BackgroundCheck;
 import io.minikafka.broker.log.cleaner.CheckConfig;
 import io.minikafka.broker.log.segment.LogConfig;
 import io.minikafka.broker.storage.DataFolder;
-import io.minikafka.broker.storage.FileSystem;
 import io.minikafka.common.TopicPartition;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.netty.util.concurrent.EventExecutor;
@@ -35,12 +35,13 @@ final class BackgroundCheckTest {
     private final TestClock clock = TestClock.standing();
     private final EventExecutor cleaner = clock.newThread(new DefaultThreadFactory("cleaner"), 100);
     private final List<Long> steps = new CopyOnWriteArrayList<>();
+    private final SteppedDisk disk = new SteppedDisk();
     private DataFolder folder;
     private LogManager logs;
 
     @BeforeEach
     void write() {
-        folder = DataFolder.open(data, 1, FileSystem.local());
+        folder = DataFolder.open(data, 1, disk);
         logs = LogManager.open(folder, TestLogs.context(folder.files(), clock, Runnable::run));
         for (int partition = 0; partition < 3; partition++) {
             log(partition).append(batch(1, "a=" + "x".repeat(partition + 1)), 0);
@@ -88,5 +89,17 @@ final class BackgroundCheckTest {
         clock.advance(Duration.ofHours(1));
 
         assertThat(log(2).damage().all()).containsExactly(new Damage(0, 1, Damage.Kind.CORRUPT));
+    }
+
+    @Test
+    void itDoesNotLockASegmentThatGrows() {
+        start();
+        log(2).append(batch(1, "a=live"), 0);
+
+        clock.advance(Duration.ofMinutes(10));
+
+        assertThat(steps).hasSize(3);
+        assertThat(disk.openedUncached()).map(Path::getParent).containsExactly(log(0).folder(), log(1).folder());
+        assertThat(log(1).appends.mayWait(batch(1, "a=next"))).isTrue();
     }
 }

@@ -2,6 +2,9 @@ package io.minikafka.broker.log;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
@@ -65,6 +68,31 @@ final class RecentAppendsTest {
         flood(40, 8);
 
         assertThat(flood(100, 1)).isBetween(1, 16);
+    }
+
+    @Test
+    void replicasThatCatchUpAreSyncedInTurnWithoutLightTraffic() {
+        List<CompletableFuture<Void>> syncs = new ArrayList<>();
+        List<CompletableFuture<?>> pauses = new ArrayList<>();
+        for (RecentAppends replica : List.of(log, other)) {
+            replica.added(0, 2 * MEGABYTE, true, nowNanos, nowNanos);
+            replica.copied(nowNanos);
+            CompletableFuture<Void> sync = new CompletableFuture<>();
+            pauses.add(replica.pause(
+                            () -> {
+                                syncs.add(sync);
+                                return sync;
+                            },
+                            () -> nowNanos)
+                    .orElseThrow());
+        }
+        assertThat(syncs).hasSize(1);
+
+        syncs.get(0).completeExceptionally(new IOException("the log is out of service"));
+
+        assertThat(syncs).hasSize(2);
+        assertThat(pauses.get(0)).isCompleted();
+        assertThat(pauses.get(1)).isNotDone();
     }
 
     @Test

@@ -88,7 +88,8 @@ final class CatchingUpTest {
                     });
         }
 
-        assertThat(held).contains("read on mini-kafka-reader", "write on mini-kafka-replica");
+        assertThat(held)
+                .contains("read on mini-kafka-reader", "write on mini-kafka-replica", "sync on mini-kafka-flush");
         assertThat(isr("live")).hasSize(2);
         Set<Client> ofLive = asked.stream()
                 .filter(one -> one.topic.equals("live"))

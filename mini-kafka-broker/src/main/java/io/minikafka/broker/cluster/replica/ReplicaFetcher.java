@@ -2,6 +2,7 @@ package io.minikafka.broker.cluster.replica;
 
 import io.minikafka.broker.health.OncePerMinute;
 import io.minikafka.broker.log.EpochEnd;
+import io.minikafka.broker.log.LogAppends;
 import io.minikafka.broker.log.PartitionLog;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.api.Fetch;
@@ -369,10 +370,13 @@ final class ReplicaFetcher implements AutoCloseable {
         }
     }
 
-    /** A flooded partition waits for the disk as its producers do. One that catches up does not: its records are at risk meanwhile. */
+    /** A flooded partition waits for the disk as its producers do, and so does one that catches up. */
     private boolean isPaced(Copy copy) {
-        Optional<CompletableFuture<?>> step =
-                this == main ? copy.role.log().appends.pause(loop) : Optional.empty();
+        LogAppends appends = copy.role.log().appends;
+        if (this != main) {
+            appends.copied();
+        }
+        Optional<CompletableFuture<?>> step = appends.pause(loop);
         if (step.isPresent()) {
             pause(copy);
             step.get().thenRunAsync(() -> goOn(copy), loop);

@@ -120,7 +120,9 @@ public final class BackgroundCheck {
 
     private Optional<LogCheck.Step> check(PartitionLog log) {
         try {
-            return Optional.of(new LogCheck(log).step(offset, STEP_BYTES));
+            boolean hasGrown = log.logEndOffset() > ends.get(log.partition());
+            LogCheck check = hasGrown ? new LogCheck(log).sparingAppends() : new LogCheck(log);
+            return Optional.of(check.step(offset, STEP_BYTES));
         } catch (RuntimeException e) { // the other logs have to be checked
             if (!log.isClosed() && log.durability().outOfService().isEmpty()) {
                 LOG.warn("{} is not checked before the next pass: {}", log.partition(), e.toString());
