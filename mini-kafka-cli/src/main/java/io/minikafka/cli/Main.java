@@ -2,12 +2,15 @@ package io.minikafka.cli;
 
 import io.minikafka.cli.demo.JavaProgram;
 import io.minikafka.cli.failure.CliException;
+import io.minikafka.cli.failure.ExitCode;
 import io.minikafka.cli.terminal.Interrupts;
 import io.minikafka.cli.terminal.SafeText;
 import io.minikafka.cli.terminal.Streams;
 import io.minikafka.cli.terminal.Terminals;
 import io.minikafka.common.rpc.NameCache;
+import io.minikafka.common.text.Arguments;
 import java.nio.file.Path;
+import java.util.Optional;
 
 /** The program behind {@code ./mini-kafka}: all commands but the broker. */
 public final class Main {
@@ -17,6 +20,11 @@ public final class Main {
     private Main() {}
 
     public static void main(String[] args) {
+        Optional<String> unreadable = Arguments.refusal(args);
+        if (unreadable.isPresent()) {
+            System.err.println(SafeText.of("mini-kafka: " + unreadable.get()));
+            System.exit(ExitCode.USAGE);
+        }
         NameCache.shorten();
         ClientLogging.set(args);
         JavaProgram self = new JavaProgram(

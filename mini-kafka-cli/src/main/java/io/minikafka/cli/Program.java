@@ -45,7 +45,11 @@ public final class Program {
             footer = {
                 "",
                 "COMMAND --help explains a command. Exit codes: 0 success, 1 failed, 2 wrong command line, 3 no broker,"
-                        + " 4 no such topic, group, subject or config, 5 not confirmed, 6 apply --dry-run found differences."
+                        + " 4 no such topic, group, subject or config, 5 not confirmed, 6 apply --dry-run found differences.",
+                "",
+                "MINI_KAFKA_BOOTSTRAP is the address of the broker, by default 127.0.0.1:9092.",
+                "MINI_KAFKA_CONTEXT names a cluster that mini-kafka context has saved.",
+                "MINI_KAFKA_OPTS has more options for the virtual machine, such as -Xmx2g."
             })
     static final class Root {
         @Option(

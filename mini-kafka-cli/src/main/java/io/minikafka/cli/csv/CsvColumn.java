@@ -58,7 +58,7 @@ final class CsvColumn {
             CellRules rules,
             TimeReader times) {
         List<FieldKind> types = allowed.stream()
-                .filter(one -> one != FieldKind.NULL && one != FieldKind.ABSENT)
+                .filter(one -> one != FieldKind.NULL && one != FieldKind.ABSENT && one != FieldKind.WHOLE)
                 .toList();
         boolean isText =
                 settings.textColumns().contains(name) || settings.textColumns().contains("*");
@@ -70,7 +70,12 @@ final class CsvColumn {
         this.isInferred = kind == null;
         this.takesJson = isInferred && allowed.equals(ANY);
         this.rules = rules;
-        this.numbers = new NumberCells(name, settings.decimal(), delimiter == ',', isInferred && !rules.isExport());
+        this.numbers = new NumberCells(
+                name,
+                settings.decimal(),
+                delimiter == ',',
+                isInferred && !rules.isExport(),
+                allowed.contains(FieldKind.WHOLE));
         this.times = times;
     }
 

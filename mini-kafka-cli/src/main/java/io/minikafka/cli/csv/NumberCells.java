@@ -20,17 +20,28 @@ final class NumberCells {
     /** Such as 12E3, which may be a code. */
     private static final Pattern BARE_EXPONENT = Pattern.compile("-?(0|[1-9]\\d*)[eE]\\d{1,3}");
 
+    /**
+     * How programs export an integer column with gaps. Three zeros may be a thousand, and a longer number may have been rounded.
+     */
+    private static final Pattern ZERO_FRACTION = Pattern.compile("-?\\d{1,15}\\.(0{1,2}|0{4,})");
+
     private final String column;
     private final boolean isCommaDelimited;
     private final boolean mayBeCodes;
     private final int maxDigits;
+    private final boolean isWhole;
 
     private DecimalMark mark; // null until it is known
     private final Set<DecimalMark> possible = EnumSet.allOf(DecimalMark.class);
     private String doubtful; // describes the first cell whose value depends on the mark; null if there is none
 
-    /** @param mayBeCodes whether neither a schema nor missing quotes show that the cells are meant as numbers */
-    NumberCells(String column, Optional<DecimalMark> given, boolean isCommaDelimited, boolean mayBeCodes) {
+    /**
+     * @param mayBeCodes whether neither a schema nor missing quotes show that the cells are meant as numbers
+     * @param isWhole whether the schema takes no fraction
+     */
+    NumberCells(
+            String column, Optional<DecimalMark> given, boolean isCommaDelimited, boolean mayBeCodes, boolean isWhole) {
+        this.isWhole = isWhole;
         this.column = column;
         this.mark = given.orElse(null);
         this.isCommaDelimited = isCommaDelimited;
@@ -52,7 +63,7 @@ final class NumberCells {
             return true;
         }
         Optional<String> json = (mark == null ? learn(text, row, cell) : mark.json(text)).filter(this::isShortEnough);
-        json.ifPresent(out::add);
+        json.map(this::withoutZeroFraction).ifPresent(out::add);
         return json.isPresent();
     }
 
@@ -64,6 +75,10 @@ final class NumberCells {
                     "--decimal . or --decimal , names the decimal mark, and --text " + ShellWord.of(column)
                             + " keeps the column as text");
         }
+    }
+
+    private String withoutZeroFraction(String json) {
+        return isWhole && ZERO_FRACTION.matcher(json).matches() ? json.substring(0, json.indexOf('.')) : json;
     }
 
     private boolean isShortEnough(String json) {
@@ -81,7 +96,7 @@ final class NumberCells {
         boolean isShown = isCommaDelimited ? first == DecimalMark.POINT : possible.size() == 1;
         if (isShown && text.indexOf(first.sign) >= 0) {
             mark = first;
-        } else if (doubtful == null && (text.contains(".") || !text.equals(json.orElseThrow()))) {
+        } else if (doubtful == null && (text.contains(".") || text.contains(","))) {
             doubtful = row.describe(cell, column);
         }
         return json;
@@ -95,7 +110,11 @@ final class NumberCells {
             return false;
         }
         if (end < to
-                && (mark == null || bytes[end] != mark.sign || end + 1 == to || endOfDigits(bytes, end + 1, to) < to)) {
+                && (mark == null
+                        || isWhole
+                        || bytes[end] != mark.sign
+                        || end + 1 == to
+                        || endOfDigits(bytes, end + 1, to) < to)) {
             return false;
         }
         out.add(bytes, from, end);

@@ -19,6 +19,8 @@ import java.util.regex.Pattern;
 public record TimeReader(Optional<ZoneId> zone, Optional<DateOrder> order) {
     private static final Pattern YEAR_LAST = Pattern.compile("(\\d\\d?)[-./](\\d\\d?)[-./](\\d{4}),?( .*|)");
 
+    private static final Pattern YEAR_FIRST_WITH_SLASHES = Pattern.compile("(\\d{4})/(\\d\\d)/(\\d\\d)([ T].*|)");
+
     /** Whether the day or the month comes first. */
     public enum DateOrder {
         DMY,
@@ -33,8 +35,12 @@ public record TimeReader(Optional<ZoneId> zone, Optional<DateOrder> order) {
                 .orElseThrow(() -> refusal(time, what.get()));
     }
 
-    /** Returns a text of any other form as it is. */
+    /** Gives a date the form of ISO 8601. Returns a text of any other form as it is. */
     String withYearFirst(String text, Supplier<String> what) {
+        Matcher slashed = YEAR_FIRST_WITH_SLASHES.matcher(text.strip());
+        if (slashed.matches()) {
+            return slashed.replaceFirst("$1-$2-$3$4");
+        }
         Matcher date = YEAR_LAST.matcher(text.strip());
         if (!date.matches()) {
             return text.strip();

@@ -58,7 +58,7 @@ public final class BrokerJar {
     public Process startBehindTerminal(List<String> jvmOptions, List<String> args, Path log) throws IOException {
         List<String> command = new ArrayList<>();
         if (File.separatorChar == '/') {
-            command.addAll(List.of("sh", "-c", "trap '' INT; exec \"$@\"", "sh"));
+            command.addAll(List.of("/bin/sh", "-c", "trap '' INT; exec \"$@\"", "sh"));
         }
         command.addAll(command(jvmOptions, args));
         return new ProcessBuilder(command)

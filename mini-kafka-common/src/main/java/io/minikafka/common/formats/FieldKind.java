@@ -12,5 +12,7 @@ public enum FieldKind {
     DATE,
     INSTANT,
     /** An object or an array. */
-    STRUCTURE
+    STRUCTURE,
+    /** Beside {@link #NUMBER}: the field takes no fraction, not even {@code .0}. */
+    WHOLE
 }

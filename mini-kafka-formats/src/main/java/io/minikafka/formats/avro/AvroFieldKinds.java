@@ -16,12 +16,22 @@ final class AvroFieldKinds {
             Schema.Field field = record.getType() == Schema.Type.RECORD ? record.getField(name) : null;
             if (field != null) {
                 branches(field.schema()).forEach(branch -> kinds.add(kind(branch)));
+                if (kinds.contains(FieldKind.NUMBER)
+                        && branches(field.schema()).stream().noneMatch(AvroFieldKinds::takesFractions)) {
+                    kinds.add(FieldKind.WHOLE);
+                }
                 if (field.hasDefaultValue()) {
                     kinds.add(FieldKind.ABSENT);
                 }
             }
         }
         return kinds;
+    }
+
+    private static boolean takesFractions(Schema type) {
+        return kind(type) == FieldKind.NUMBER
+                && type.getType() != Schema.Type.INT
+                && type.getType() != Schema.Type.LONG;
     }
 
     private static List<Schema> branches(Schema schema) {
