@@ -116,6 +116,10 @@ keycloak() {
 # Installs the large programs that only this suite needs.
 install_tools_of() {
     case $1 in
+        browser)
+            [ -x /usr/sbin/nginx ] || install nginx
+            [ -d "$NODE_PATH/axe-core" ] || as_root npm install --global --no-audit --no-fund --ignore-scripts axe-core@4.10.3
+            ;;
         disk)
             have gcc || install gcc libc6-dev
             have pkg-config || install pkg-config

@@ -8,16 +8,24 @@ try {
     // Storage is off: the system's theme it is.
 }
 
-// If the broker stops while the page loads, the page lacks a part. It says so, and loads anew when the broker answers.
+// If the page lacks a part, it says why. The broker may have stopped meanwhile, or refuse what a proxy sends.
 addEventListener('error', ({ target }) => {
     if (!(target instanceof HTMLScriptElement || target instanceof HTMLLinkElement)) return;
-    const again = () => fetch(target.src || target.href, { cache: 'no-store' })
-        .then((answer) => answer.ok && location.reload(), () => setTimeout(again, 1000));
-    const tell = () => {
-        document.getElementById('main').textContent = 'The broker stopped answering while this page was loading. '
-            + 'The page loads again as soon as the broker answers.';
-        setTimeout(again, 1000);
+    const say = (text) => (document.getElementById('main').textContent = text);
+    const check = async () => {
+        try {
+            // Like the request for a module, and unlike a plain GET, a POST names its origin.
+            const probe = await fetch('rpc', { method: 'POST' });
+            if (probe.status === 403) return say(`The broker refuses this page: ${(await probe.json()).error.message}`);
+            const answer = await fetch(target.src || target.href, { cache: 'no-store' });
+            if (answer.ok) return setTimeout(() => location.reload(), 1000);
+            if (answer.status < 500) return say(`This page cannot load ${answer.url}: status ${answer.status}.`);
+        } catch {
+            // The broker is away.
+        }
+        say('The broker stopped answering while this page was loading. The page loads again as soon as the broker answers.');
+        return setTimeout(check, 1000);
     };
-    if (document.readyState === 'loading') addEventListener('DOMContentLoaded', tell);
-    else tell();
+    if (document.readyState === 'loading') addEventListener('DOMContentLoaded', check);
+    else check();
 }, true); // these events do not bubble

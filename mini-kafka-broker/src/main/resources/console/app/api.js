@@ -12,6 +12,7 @@ import { currentUser, toLogin } from './session.js';
  */
 
 const TIMEOUT_MS = 20_000;
+const NAMES_AT_ONCE = 500;
 let lastId = 0;
 
 /** What the broker answered instead of a result: its words are for people. */
@@ -57,6 +58,24 @@ export async function callForOne(method, params, list, signal) {
     return elements[0];
 }
 
+/**
+ * A call about any number of things, in parts that keep each response small.
+ *
+ * @param {string} method
+ * @param {string} field of the params, which takes the names
+ * @param {string[]} names
+ * @param {string} list the field of the result that has the elements
+ * @param {AbortSignal} [signal]
+ * @returns {Promise<any[]>}
+ */
+export async function callForAll(method, field, names, list, signal) {
+    const elements = [];
+    for (let at = 0; at < names.length; at += NAMES_AT_ONCE) {
+        elements.push(...(await call(method, { [field]: names.slice(at, at + NAMES_AT_ONCE) }, signal))[list]);
+    }
+    return elements;
+}
+
 /** @param {{error?: RpcError}[]} elements */
 export function throwFirstError(elements) {
     const failed = elements.find((element) => element.error);
@@ -65,7 +84,7 @@ export function throwFirstError(elements) {
 
 /** @returns {Promise<{status: string, problems?: string[]}>} */
 export async function readiness() {
-    return request('/health/ready', {}, undefined);
+    return request('health/ready', {}, undefined);
 }
 
 /**
@@ -74,7 +93,7 @@ export async function readiness() {
  */
 export async function readTime(text) {
     const zone = Intl.DateTimeFormat().resolvedOptions().timeZone;
-    const { timeMs, error } = await request(`/time?${new URLSearchParams({ text, zone })}`, {}, undefined);
+    const { timeMs, error } = await request(`time?${new URLSearchParams({ text, zone })}`, {}, undefined);
     if (error) throw new Error(error.message);
     return timeMs;
 }
@@ -100,20 +119,25 @@ async function request(path, init, signal) {
     }
 }
 
+/** @param {string} path relative, since a proxy may serve the console below a path */
+export function urlOf(path) {
+    return new URL(`./${path}`, location.href).href;
+}
+
 /** @param {string | undefined} broker */
 function rpcPath(broker) {
-    return broker ? `/rpc?broker=${broker}` : '/rpc';
+    return broker ? `rpc?broker=${broker}` : 'rpc';
 }
 
 /** @param {Call} rpc as a command for a shell */
 export function curlOf({ method, params, broker }) {
     const body = JSON.stringify({ jsonrpc: '2.0', id: 1, method, params });
-    return `curl -s${asUser()} ${quoted(location.origin + rpcPath(broker))} -H 'Content-Type: application/json' \\\n  -d ${quoted(body)}`;
+    return `curl -s${asUser()} ${quoted(urlOf(rpcPath(broker)))} -H 'Content-Type: application/json' \\\n  -d ${quoted(body)}`;
 }
 
 /** @param {string} path of a stream */
 export function curlOfStream(path) {
-    return `curl -sN${asUser()} ${quoted(location.origin + path)}`;
+    return `curl -sN${asUser()} ${quoted(urlOf(path))}`;
 }
 
 /** curl asks for the password. */

@@ -18,10 +18,11 @@ export const CLUSTER_CALLS = [{ method: 'describeCluster', params: {} }, { metho
 
 /**
  * @param {Disk[]} disks of the brokers that answer
+ * @param {{topics: any[]}} metadata
  * @returns {Promise<Cluster>}
  */
-export async function loadCluster(disks) {
-    const [cluster, { topics }] = await Promise.all(CLUSTER_CALLS.map(({ method, params }) => call(method, params)));
+export async function loadCluster(disks, { topics }) {
+    const cluster = await call('describeCluster', {});
     /** @type {Replicas[]} */
     const partitions = topics.flatMap((/** @type {any} */ t) => t.partitions.map((/** @type {any} */ p) => ({ topic: t.name, ...p })));
     return {

@@ -14,7 +14,7 @@ form.addEventListener('submit', async (event) => {
     try {
         const refusal = await logIn();
         if (refusal === '') {
-            location.replace(`/${location.hash}`);
+            location.replace(`./${location.hash}`);
             return;
         }
         setText(failure, refusal);
@@ -27,7 +27,7 @@ form.addEventListener('submit', async (event) => {
 
 /** @returns {Promise<string>} why it failed; empty if it did not */
 async function logIn() {
-    const answer = await fetch('/login', {
+    const answer = await fetch('login', {
         method: 'POST',
         headers: { 'Content-Type': 'application/json' },
         body: JSON.stringify(Object.fromEntries(new FormData(form))),

@@ -1,5 +1,6 @@
 // @ts-check
 import { banner } from './components/banner.js';
+import { outageNote } from './components/outage.js';
 import { staleNote } from './components/stale.js';
 import { connection } from './connection.js';
 import { fill, h, setText } from './dom.js';
@@ -47,6 +48,7 @@ document.getElementById('skip')?.addEventListener('click', (event) => {
 
 banner(/** @type {HTMLElement} */ (document.getElementById('banner')));
 staleNote(/** @type {HTMLElement} */ (document.getElementById('stale')));
+outageNote(/** @type {HTMLElement} */ (document.getElementById('outage')));
 connection.addEventListener('back', showUser); // it may have other settings now
 showUser();
 startSampling();

@@ -1,8 +1,9 @@
 // @ts-check
-import { call } from './api.js';
+import { BrokerError, call, callForAll } from './api.js';
 import { addBacklogs } from './backlog.js';
 import { loadCluster } from './cluster.js';
 import { describeLogs } from './logs.js';
+import { isOffline, outagesOf } from './outages.js';
 import { poll } from './poll.js';
 
 /**
@@ -26,16 +27,17 @@ import { poll } from './poll.js';
  *   timeMs: number, dir: string, totalBytes: number, usableBytes: number,
  *   partitions: LogDir[], topics: Map<string, TopicSum>, groups: Group[], queues: import('./components/queues.js').Queue[],
  *   hasRates: boolean, recordsPerS: number, bytesPerS: number, consumedPerS: number | null,
- *   cluster: import('./cluster.js').Cluster | null,
- * }} Sample rates are those since the sample before; the first has none, as 0
- * @typedef {{name: string, partitions: number, records: number, sizeBytes: number, endOffsets: number,
- *   recordsPerS: number}} TopicSum
+ *   cluster: import('./cluster.js').Cluster | null, metadata: Metadata, groupsProblem: string, outages: import('./outages.js').Outage[],
+ * }} Sample rates are those since the sample before; the first has none, as 0. `groupsProblem` says why some groups are missing
+ * @typedef {{controllerId: number, brokers: {id: number, host: string, port: number}[], hasSchemas?: boolean, topics: {name: string,
+ *   replicationFactor: number, mirror?: string, tiered?: boolean, partitions: import('./outages.js').Partition[]}[]}} Metadata
+ * @typedef {{name: string, partitions: number, offline: number, unknown: number, records: number, sizeBytes: number, endOffsets: number,
+ *   recordsPerS: number}} TopicSum the sums lack the partitions that are `unknown`
  */
 
 const EVERY_MS = 2000;
 const GAP_MS = 15_000; // without samples of its own for so long, the console asks the broker for its history
 const KEPT = 450; // 15 minutes
-const GROUPS_AT_ONCE = 200;
 
 export const samples = new (class extends EventTarget {
     /** @type {{timeMs: number, recordsPerS: number, bytesPerS: number, consumedPerS: number | null,
@@ -82,19 +84,20 @@ export function onSamples(signal, onSample, onError = () => {}) {
 }
 
 async function sample() {
-    const [logs, { groups, queues }] = await Promise.all([describeLogs(call, {}), allGroups()]);
-    const cluster = logs.dirs ? await loadCluster(logs.dirs) : null;
+    const [logs, metadata, { groups, queues, groupsProblem }] = await Promise.all([describeLogs(call, {}), call('metadata', {}), allGroups()]);
+    const cluster = logs.dirs ? await loadCluster(logs.dirs, metadata) : null;
     const timeMs = Date.now();
     await addBacklogs(queues);
     const before = samples.last;
     const hasHistory = logs.totalBytes >= 0; // who may not see the disks may not see it either
     if (hasHistory && (!before || timeMs - before.timeMs > GAP_MS)) await loadHistory(timeMs);
     const seconds = before ? (timeMs - before.timeMs) / 1000 : 0;
-    const topics = sumsByTopic(logs.partitions);
+    const topics = sumsByTopic(metadata, logs.partitions);
     let records = 0;
     let size = 0;
     for (const sum of topics.values()) {
         const old = before?.topics.get(sum.name);
+        if (old && old.unknown !== sum.unknown) continue; // a partition that comes back was not written just now
         // A topic that was deleted and created again, or cleaned up, would count backwards.
         const written = old ? Math.max(0, sum.endOffsets - old.endOffsets) : before ? sum.endOffsets : 0;
         sum.recordsPerS = seconds > 0 ? written / seconds : 0;
@@ -108,6 +111,9 @@ async function sample() {
         usableBytes: logs.usableBytes,
         partitions: logs.partitions,
         cluster,
+        metadata,
+        groupsProblem,
+        outages: outagesOf({ metadata, cluster, groupsProblem }),
         topics,
         groups,
         queues,
@@ -148,10 +154,19 @@ async function loadHistory(untilMs) {
     }
 }
 
-/** @returns {Promise<Pick<Sample, 'groups' | 'queues'>>} consumer groups, except for those of redrives and copies, and share groups */
+/**
+ * Consumer groups, except for those of redrives and copies, and share groups.
+ *
+ * @returns {Promise<Pick<Sample, 'groups' | 'queues' | 'groupsProblem'>>}
+ */
 async function allGroups() {
+    let groupsProblem = '';
     /** @type {{groups: Group[]}} */
-    const listed = await call('listGroups', {});
+    const listed = await call('listGroups', { requireAll: true }).catch((e) => {
+        if (!(e instanceof BrokerError)) throw e;
+        groupsProblem = e.message;
+        return call('listGroups', {});
+    });
     const shareGroups = listed.groups.filter((group) => group.type === 'share');
     const redrives = new Set(shareGroups.map((group) => `${group.groupId}.redrive`));
     const isPosition = (/** @type {Group} */ { state, groupId }) => state === 'empty' && (redrives.has(groupId) || groupId.includes('.copy-of.'));
@@ -159,7 +174,8 @@ async function allGroups() {
         described('describeGroups', listed.groups.filter((group) => group.type !== 'share' && !isPosition(group))),
         described('describeQueues', shareGroups),
     ]);
-    return { groups, queues: queues.filter((queue) => !queue.error) }; // deleted meanwhile
+    groupsProblem ||= [...groups, ...queues].find((each) => each.error?.data?.retriable)?.error.message ?? '';
+    return { groups, queues: queues.filter((queue) => !queue.error), groupsProblem }; // a queue may be deleted meanwhile
 }
 
 /**
@@ -167,25 +183,24 @@ async function allGroups() {
  * @param {Group[]} groups
  * @returns {Promise<any[]>}
  */
-async function described(method, groups) {
-    const aliveFirst = [...groups.filter((group) => group.state !== 'empty'), ...groups.filter((group) => group.state === 'empty')];
-    const chosen = new Set(aliveFirst.slice(0, GROUPS_AT_ONCE));
-    const ids = groups.filter((group) => chosen.has(group)).map((group) => group.groupId);
-    return ids.length === 0 ? [] : (await call(method, { groups: ids })).groups;
+function described(method, groups) {
+    return callForAll(method, 'groups', groups.map((group) => group.groupId), 'groups');
 }
 
-/** @param {LogDir[]} partitions */
-function sumsByTopic(partitions) {
-    /** @type {Map<string, TopicSum>} */
-    const sums = new Map();
-    for (const p of partitions) {
-        if (p.error) continue;
-        let sum = sums.get(p.topic);
-        if (!sum) {
-            sum = { name: p.topic, partitions: 0, records: 0, sizeBytes: 0, endOffsets: 0, recordsPerS: 0 };
-            sums.set(p.topic, sum);
-        }
-        sum.partitions++;
+/**
+ * @param {Metadata} metadata
+ * @param {LogDir[]} logs
+ * @returns {Map<string, TopicSum>}
+ */
+function sumsByTopic({ topics }, logs) {
+    const sums = new Map(topics.map(({ name, partitions }) => [name, {
+        name, partitions: partitions.length, offline: partitions.filter(isOffline).length, unknown: partitions.length,
+        records: 0, sizeBytes: 0, endOffsets: 0, recordsPerS: 0,
+    }]));
+    for (const p of logs) {
+        const sum = sums.get(p.topic);
+        if (p.error || !sum) continue;
+        sum.unknown--;
         sum.records += p.logEndOffset - p.logStartOffset;
         sum.endOffsets += p.logEndOffset;
         sum.sizeBytes += p.sizeBytes;

@@ -20,7 +20,7 @@ export function currentUser() {
  * @returns {Promise<{user: string, canLogOut: boolean}>}
  */
 export async function loadSession() {
-    const answer = await fetch('/session');
+    const answer = await fetch('session');
     if (answer.status === 401) await toLogin();
     /** @type {Session} */
     const { principal, cookie } = await answer.json();
@@ -29,7 +29,7 @@ export async function loadSession() {
 }
 
 export async function logOut() {
-    await fetch('/logout', { method: 'POST' });
+    await fetch('logout', { method: 'POST' });
     await toLogin();
 }
 
@@ -39,7 +39,7 @@ export async function logOut() {
  * @returns {Promise<never>} never completes: this page is over
  */
 export function toLogin() {
-    location.replace(`/login${location.hash}`);
+    location.replace(`login${location.hash}`);
     return new Promise(() => {});
 }
 

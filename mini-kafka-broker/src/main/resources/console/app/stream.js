@@ -28,6 +28,7 @@ import { toLogin } from './session.js';
  */
 
 const LONGEST_WAIT_MS = 15_000;
+const PROXY_FAILURES = [502, 504];
 
 /**
  * @param {string} topic
@@ -35,7 +36,7 @@ const LONGEST_WAIT_MS = 15_000;
  */
 export function streamPath(topic, params) {
     const query = new URLSearchParams(Object.entries(params).filter(([, value]) => value !== ''));
-    return `/topics/${encodeURIComponent(topic)}/stream?${query}`;
+    return `topics/${encodeURIComponent(topic)}/stream?${query}`;
 }
 
 /**
@@ -57,6 +58,7 @@ export async function readStream(path, listener, signal, lastId = '') {
                 signal,
             });
             if (answer.status === 401) await toLogin();
+            if (PROXY_FAILURES.includes(answer.status)) throw new Error('the proxy does not reach the broker');
             reached();
             misses = 0;
             if (answer.status === 204) {

@@ -3,6 +3,7 @@ import { CLUSTER_CALLS } from '../cluster.js';
 import { h, setText } from '../dom.js';
 import { bytes, count } from '../format.js';
 import { link } from '../router.js';
+import { showBadge } from './mirrors.js';
 import { panel } from './panel.js';
 import { table } from './table.js';
 import { isInternal } from './topics.js';
@@ -12,7 +13,7 @@ import { isInternal } from './topics.js';
 const STATES = /** @type {Record<string, {text: string, kind: string}>} */ ({
     active: { text: 'running', kind: 'good' },
     stopping: { text: 'stopping', kind: 'warn' },
-    fenced: { text: 'not running', kind: 'plain' },
+    fenced: { text: 'not running', kind: 'bad' },
     unreachable: { text: 'does not answer', kind: 'warn' },
 });
 
@@ -72,7 +73,10 @@ export function lackingPanel() {
         columns: [
             { title: 'Topic', wide: true, create: (t) => h('a', { href: link(['topics', t.topic, 'partitions']) }, t.topic) },
             { title: 'Partitions', numeric: true, text: (t) => `${count(t.lacking)} of ${count(t.partitions)}` },
-            { title: 'No leader', numeric: true, text: (t) => count(t.leaderless) },
+            {
+                title: 'No leader', numeric: true, create: () => h('span', { class: 'badge' }),
+                update: (cell, t) => showBadge(cell.firstElementChild, [count(t.leaderless), t.leaderless > 0 ? 'bad' : 'plain']),
+            },
             { title: 'Not in sync', text: (t) => `broker ${t.missing.join(', ')}` },
         ],
         key: (t) => t.topic,

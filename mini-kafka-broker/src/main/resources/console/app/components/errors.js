@@ -18,7 +18,7 @@ export function errorBox(error) {
         return h('div', { class: 'error refused', role: 'status' },
             h('strong', {}, /** @type {string} */ (NO_ERRORS.get(error.code))), ' ', error.message);
     }
-    const what = error instanceof BrokerError ? `${error.error || 'Error'} (${error.code})` : 'Failed';
+    const what = error instanceof BrokerError && error.code !== undefined ? `${error.error || 'Error'} (${error.code})` : 'Failed';
     const text = error instanceof AwayError ? 'The broker does not answer. Nothing was shown or done.' : error.message;
     return h('div', { class: 'error', role: 'alert' }, h('strong', {}, what), ' ', text);
 }

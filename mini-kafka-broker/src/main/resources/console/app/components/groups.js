@@ -6,7 +6,7 @@ import { link } from '../router.js';
 import { refresh } from '../samples.js';
 import { confirmByName } from './form-dialog.js';
 import { notify } from './notices.js';
-import { needsAttention } from './verdict.js';
+import { attentionRank, needsAttention } from './verdict.js';
 
 /** What the pages about groups share. */
 
@@ -23,6 +23,16 @@ export function stateBadge(badge, group) {
     setText(badge, state === 'dead' ? 'no such group' : state.replaceAll('_', ' '));
     badge.dataset.kind = state === 'stable' && !needsAttention(group) ? 'good'
         : state === 'not_ready' ? 'bad' : MOVING.includes(state) ? 'warn' : 'plain';
+}
+
+/**
+ * The groups that need attention come first, and then those with members, so that a long list begins with what matters.
+ *
+ * @param {import('../samples.js').Group} a
+ * @param {import('../samples.js').Group} b
+ */
+export function byUrgency(a, b) {
+    return attentionRank(a) - attentionRank(b) || Math.sign(b.members.length) - Math.sign(a.members.length);
 }
 
 /** @param {{lag: number, lagUnknown?: boolean}[]} parts partitions or tasks */

@@ -126,6 +126,7 @@ export function queuesTable(caption, most) {
         caption,
         columns,
         key: (q) => q.groupId,
+        filter: most === undefined && 'Find a queue or topic',
         empty: 'No queues. One comes with its first worker, by the button on the page Queues, or with: mini-kafka queues create GROUP TOPIC',
         cards: true,
         most,

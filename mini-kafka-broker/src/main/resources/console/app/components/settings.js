@@ -2,7 +2,8 @@
 import { callForOne } from '../api.js';
 import { h, setLabel, setText } from '../dom.js';
 import { poll } from '../poll.js';
-import { field } from './fields.js';
+import { choicesOf, settingValue, shortest, unitsHint, withUnit } from '../setting-text.js';
+import { field, select } from './fields.js';
 import { formDialog } from './form-dialog.js';
 import { notify } from './notices.js';
 import { panel } from './panel.js';
@@ -11,22 +12,12 @@ import { table } from './table.js';
 /**
  * Settings with where their values come from and what they mean, of a topic, a group or the broker.
  *
- * @typedef {{name: string, value: string, default: string, source: string, readOnly: boolean, doc: string, sensitive?: boolean}} Entry
+ * @typedef {{name: string, value: string, default: string, source: string, readOnly: boolean, doc: string, type?: string,
+ *   sensitive?: boolean}} Entry
  */
 
 const TIERED = 'remote.storage.enable';
-const UNITS_MS = { ms: 1, s: 1000, m: 60_000, h: 3_600_000, d: 86_400_000 };
 
-/**
- * What the broker gets for a setting. Times may be written as durations such as `90s`, `12h` or `7d`.
- *
- * @param {string} name
- * @param {string} text
- */
-export function settingValue(name, text) {
-    const [, number, unit] = (name.endsWith('.ms') && /^(\d{1,9})(ms|s|m|h|d)$/.exec(text.trim())) || [];
-    return unit ? String(Number(number) * UNITS_MS[/** @type {keyof typeof UNITS_MS} */ (unit)]) : text;
-}
 
 /**
  * @param {string} title
@@ -45,8 +36,8 @@ export function settingsPanel(title, calls, action) {
             {
                 title: 'Value',
                 update: (cell, e) => {
-                    setText(cell, e.sensitive ? '(hidden)' : e.value === '' ? '(empty)' : e.value);
-                    setLabel(cell, 'title', e.source === 'default' ? '' : `else ${e.default || 'empty'}`);
+                    setText(cell, e.sensitive ? '(hidden)' : e.value === '' ? '(empty)' : withUnit(e.name, e.value));
+                    setLabel(cell, 'title', e.source === 'default' ? '' : `else ${withUnit(e.name, e.default) || 'empty'}`);
                 },
             },
             {
@@ -62,6 +53,7 @@ export function settingsPanel(title, calls, action) {
             ...(action ? [{ title: '', create: action }] : []),
         ],
         key: (e) => e.name,
+        filter: false,
         empty: 'No such setting.',
         cards: true,
     });
@@ -115,8 +107,7 @@ export function editableSettings(kind, name, signal, onEntries = (entries) => en
  * @param {() => void} done
  */
 function changeDialog(kind, name, entry, done) {
-    const value = h('input', { type: 'text', name: 'value', value: entry.value, autocomplete: 'off', spellcheck: 'false', autofocus: true });
-    const times = entry.name.endsWith('.ms') ? ' Durations such as 90s, 12h or 7d are possible.' : '';
+    const value = valueField(entry);
     const unset = h('input', { type: 'checkbox', name: 'unset', onchange: () => (value.disabled = unset.checked) });
     const force = h('input', { type: 'checkbox', name: 'force' });
     /** @type {HTMLElement} */
@@ -125,7 +116,7 @@ function changeDialog(kind, name, entry, done) {
         title: `Change ${entry.name}`,
         fields: [
             h('p', {}, entry.doc),
-            field('Value', value, `The broker’s: ${entry.default || 'none'}.${times}`),
+            field('Value', value, `The broker’s: ${withUnit(entry.name, entry.default) || 'none'}. ${unitsHint(entry.name)}`),
             ['topic', 'group'].includes(entry.source) && h('label', { class: 'check' }, unset, 'Go by the broker again'),
             consent,
         ],
@@ -133,7 +124,7 @@ function changeDialog(kind, name, entry, done) {
         calls: () => {
             const change = unset.checked
                 ? { unset: [entry.name] }
-                : { set: { [entry.name]: value.value.split(',').map((/** @type {string} */ part) => settingValue(entry.name, part)).join() } };
+                : { set: { [entry.name]: settingValue(entry.name, value.value) } };
             return { method: 'alterConfigs', params: { [kind]: [{ name, ...change }] } };
         },
         run: async ({ method, params }) => {
@@ -147,6 +138,17 @@ function changeDialog(kind, name, entry, done) {
             done();
         },
     });
+}
+
+/**
+ * @param {Entry} entry
+ * @returns {HTMLInputElement | HTMLSelectElement}
+ */
+function valueField(entry) {
+    const props = { name: 'value', value: shortest(entry.name, entry.value), autofocus: true };
+    const choices = choicesOf(entry);
+    return choices ? select([...new Set([...choices, entry.value])].map((choice) => [choice, choice || '(empty)']), props)
+        : h('input', { ...props, type: 'text', autocomplete: 'off', spellcheck: 'false' });
 }
 
 /**

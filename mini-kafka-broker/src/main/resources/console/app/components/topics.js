@@ -17,6 +17,11 @@ export function rateText(topic) {
     return samples.last?.hasRates ? short(topic.recordsPerS) : '–';
 }
 
+/** @param {import('../samples.js').TopicSum} topic */
+export function recordsText({ records, unknown, partitions }) {
+    return unknown === partitions ? 'unknown' : `${unknown > 0 ? '≥ ' : ''}${count(records)}`;
+}
+
 /**
  * @param {{partitions: {replicas: number[]}[], replicationFactor: number}} topic of the answer to `metadata`
  * @returns {{missing: boolean, text: string}} `1`, or `1 of 3` if two are missing

@@ -59,4 +59,5 @@ export const VERDICT_COLUMN = {
     create: () => h('span', { class: 'badge' }),
     update: (/** @type {HTMLElement} */ cell, /** @type {{verdict?: Verdict}} */ group) => verdictBadge(cell.firstElementChild, group.verdict),
     sort: rank,
+    find: ({ verdict }) => verdict ? verdictName(verdict.code) : '',
 };

@@ -75,6 +75,7 @@ export function accessPage({ root, signal, title }) {
         ],
         key: (u) => u.name,
         empty: 'There are no users.',
+        filter: 'Find a user',
         cards: true,
     });
     const configured = table({
@@ -108,6 +109,7 @@ export function accessPage({ root, signal, title }) {
             },
         ],
         key: keyOf,
+        filter: 'Find an ACL',
         empty: 'There are no ACLs: only administrators may do anything.',
         cards: true,
     });

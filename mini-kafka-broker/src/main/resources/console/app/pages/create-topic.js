@@ -3,10 +3,10 @@ import { call, callForOne } from '../api.js';
 import { formDialog } from '../components/form-dialog.js';
 import { field, integer } from '../components/fields.js';
 import { notify } from '../components/notices.js';
-import { settingValue } from '../components/settings.js';
 import { fill, h } from '../dom.js';
 import { link } from '../router.js';
 import { refresh } from '../samples.js';
+import { settingValue } from '../setting-text.js';
 
 /** Any topic has the same settings, with their meaning and what the broker would take: the internal one is always there. */
 const A_TOPIC = '__consumer_offsets';

@@ -1,5 +1,5 @@
 // @ts-check
-import { ageOf, groupLink, stateBadge, totalLagText } from '../components/groups.js';
+import { ageOf, byUrgency, groupLink, stateBadge, totalLagText } from '../components/groups.js';
 import { heading, panel } from '../components/panel.js';
 import { table } from '../components/table.js';
 import { VERDICT_COLUMN } from '../components/verdict.js';
@@ -31,16 +31,20 @@ function groupsPage({ root, signal, title }) {
                 create: (g) => h('span', {}, groupLink(g), h('small', {})),
                 update: (cell, g) => setText(/** @type {Node} */ (cell.querySelector('small')), streamsNote(g)),
             },
-            { title: 'State', create: () => h('span', { class: 'badge' }), update: (cell, g) => stateBadge(cell.firstElementChild, g) },
+            {
+                title: 'State', find: (g) => g.state,
+                create: () => h('span', { class: 'badge' }), update: (cell, g) => stateBadge(cell.firstElementChild, g),
+            },
             VERDICT_COLUMN,
             { title: 'Members', numeric: true, text: (g) => count(g.members.length), sort: (g) => g.members.length },
             { title: 'Lag', numeric: true, text: (g) => totalLagText(g.partitions), sort: (g) => lagOf(g) },
             {
                 title: 'Oldest unread', numeric: true, text: (g) => ageOf(oldestOf(g)), sort: (g) => oldestOf(g) ?? -1,
             },
-            { title: 'Topics', text: (g) => topicsOf(g) },
+            { title: 'Topics', text: (g) => topicsOf(g), find: (g) => g.partitions.map((p) => p.topic).join(' ') },
         ],
         key: (g) => g.groupId,
+        filter: 'Find a group or topic',
         empty: 'No groups. One comes with its first member, or its first committed offset.',
         cards: true,
     });
@@ -52,7 +56,7 @@ function groupsPage({ root, signal, title }) {
     onSamples(signal, (s) => {
         all.works();
         ids = s.groups.map((g) => g.groupId);
-        groups.update(s.groups);
+        groups.update([...s.groups].sort(byUrgency));
         queues.hidden = s.queues.length === 0;
         setText(queues, `${counted(s.queues.length, 'share group')} under Queues`);
     }, all.fail);

@@ -43,6 +43,7 @@ function mirrorsPage({ root, signal, title }) {
             { title: 'Problem', wide: true, text: (m) => errorsOf(m)[0] ?? m.warnings?.[0] ?? '–' },
         ]),
         key: (m) => m.name,
+        filter: 'Find a mirror',
         empty: 'No mirror here. mini-kafka mirror create copies the topics of another cluster, with the same offsets.',
         cards: true,
     });

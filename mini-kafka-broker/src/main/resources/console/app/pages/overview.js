@@ -10,7 +10,7 @@ import { figure, heading, panel } from '../components/panel.js';
 import { describeQueues, queuesTable, total } from '../components/queues.js';
 import { table } from '../components/table.js';
 import { attentionRank, needsAttention, VERDICT_COLUMN } from '../components/verdict.js';
-import { isInternal, rateText } from '../components/topics.js';
+import { isInternal, rateText, recordsText } from '../components/topics.js';
 import { connection } from '../connection.js';
 import { fill, h, setText } from '../dom.js';
 import { bytes, clock, count, counted, short } from '../format.js';
@@ -59,11 +59,12 @@ export function overviewPage({ root, signal, title }) {
         columns: [
             { title: 'Topic', wide: true, create: (t) => h('a', { href: link(['topics', t.name]) }, t.name) },
             { title: 'Records/s', numeric: true, text: rateText },
-            { title: 'Records', numeric: true, text: (t) => count(t.records) },
+            { title: 'Records', numeric: true, text: recordsText },
             { title: 'On disk', numeric: true, text: (t) => bytes(t.sizeBytes) },
         ],
         key: (t) => t.name,
         empty: 'There are no topics yet.',
+        filter: false,
         most: 8,
     });
     const behind = table({
@@ -77,6 +78,7 @@ export function overviewPage({ root, signal, title }) {
         ],
         key: (g) => g.groupId,
         empty: 'There are no groups yet.',
+        filter: false,
         cards: true,
         most: 8,
     });
@@ -119,15 +121,14 @@ export function overviewPage({ root, signal, title }) {
 
     onSamples(signal, (s) => {
         recordsPanel.works();
+        showHealth();
         brokers.update(s.cluster);
         lacking.update(s.cluster);
         setText(rate.value, s.hasRates ? perS(s.recordsPerS) : '–');
         setText(rate.note, s.hasRates ? `${bytes(s.bytesPerS)}/s to disk` : 'measuring…');
         const own = [...s.topics.values()].filter((t) => !isInternal(t.name));
         setText(topics.value, count(own.length));
-        // Those without a leader have no sizes, and are only in the metadata of the cluster.
-        const partitions = (s.cluster?.partitions ?? s.partitions).filter((p) => !isInternal(p.topic));
-        setText(topics.note, counted(partitions.length, 'partition'));
+        setText(topics.note, counted(own.reduce((all, t) => all + t.partitions, 0), 'partition'));
         setText(groups.value, count(s.groups.length));
         const inTrouble = s.groups.filter(needsAttention).length;
         groups.root.dataset.state = inTrouble > 0 ? 'warn' : '';
@@ -147,7 +148,10 @@ export function overviewPage({ root, signal, title }) {
         behind.update([...s.groups].sort((a, b) => attentionRank(a) - attentionRank(b) || lagOf(b) - lagOf(a)));
         queuesPanel.root.hidden = s.queues.length === 0;
         queues.update([...s.queues].sort((a, b) => total(b.partitions, 'lag') - total(a.partitions, 'lag')));
-    }, recordsPanel.fail);
+    }, (error) => {
+        recordsPanel.fail(error);
+        showHealth();
+    });
 
     const showAway = () => {
         if (connection.awaySince === 0) return; // the next answer says how it is
@@ -167,12 +171,15 @@ export function overviewPage({ root, signal, title }) {
     }, { everyMs: 3000, signal });
 
     function showHealth() {
-        if (answer === null) return;
+        if (answer === null || (samples.last === null && samples.error === null)) return;
+        const outages = samples.error ? [{ kind: 'bad', text: 'The state of the cluster cannot be read.' }] : samples.last?.outages ?? [];
         const troubles = [
+            ...outages.slice(0, 1).map((outage) => outage.text.replace(/[:.].*/s, '')),
             ...(troubled > 0 ? [`${counted(troubled, 'mirror')} in trouble`] : []),
             ...(isBackupTroubled ? ['backup in trouble'] : []),
         ];
-        const [text, state] = !answer.isReady ? ['Not ready', 'bad'] : troubles.length > 0 ? ['Needs attention', 'warn'] : ['Ready', 'good'];
+        const [text, state] = !answer.isReady ? ['Not ready', 'bad'] : outages[0]?.kind === 'bad' ? ['Outage', 'bad']
+            : troubles.length > 0 ? ['Needs attention', 'warn'] : ['Ready', 'good'];
         setText(health.value, text);
         health.root.dataset.state = state;
         setText(health.note, [...troubles, answer.broker].join('\n'));

@@ -1,5 +1,5 @@
 // @ts-check
-import { call } from '../api.js';
+import { call, urlOf } from '../api.js';
 import { heading, panel } from '../components/panel.js';
 import { table } from '../components/table.js';
 import { SCHEMA_TYPES } from '../decode.js';
@@ -43,8 +43,8 @@ function subjectsPage({ root, query, signal, title }) {
         { title: 'Mode', sort: (r) => r.mode, text: (r) => r.mode },
     ];
     const subjects = table({
-        caption: 'Subjects', columns, key: (r) => r.deleted ? `${r.subject}\ndeleted` : r.subject, cards: true,
-        empty: `No subject here. Add a schema, or let serializers add theirs with schema.registry.url=${location.origin}.`,
+        caption: 'Subjects', columns, key: (r) => r.deleted ? `${r.subject}\ndeleted` : r.subject, cards: true, filter: false,
+        empty: `No subject here. Add a schema, or let serializers add theirs with schema.registry.url=${urlOf('').replace(/\/$/, '')}.`,
     });
     const filter = h('input', { type: 'search', name: 'filter', placeholder: 'Filter by name', 'aria-label': 'Filter by name', oninput: show });
     const withDeleted = h('input', { type: 'checkbox', name: 'deleted', onchange: show });

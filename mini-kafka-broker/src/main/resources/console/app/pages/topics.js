@@ -1,10 +1,11 @@
 // @ts-check
 import { call } from '../api.js';
 import { watchBucket } from '../components/bucket.js';
+import { showBadge } from '../components/mirrors.js';
 import { heading, panel } from '../components/panel.js';
 import { table } from '../components/table.js';
 import { loadSubjects, marksByTopic, showMarks } from '../components/topic-marks.js';
-import { deleteTopic, isInternal, rateText, replicasOf } from '../components/topics.js';
+import { deleteTopic, isInternal, rateText, recordsText, replicasOf } from '../components/topics.js';
 import { fill, h } from '../dom.js';
 import { bytes, count } from '../format.js';
 import { poll } from '../poll.js';
@@ -41,12 +42,13 @@ function topicsPage({ root, query, signal, title }) {
         columns: [
             {
                 title: 'Topic', sort: (t) => t.name,
-                create: (t) => h('a', { href: link(['topics', t.name]) }, t.name),
+                create: (t) => h('span', {}, h('a', { href: link(['topics', t.name]) }, t.name), h('span', { class: 'badge after' })),
+                update: (cell, t) => showBadge(cell.querySelector('.badge'), [t.offline > 0 ? `${count(t.offline)} offline` : '', 'bad']),
             },
             { title: 'Related', update: (cell, t) => showMarks(cell, marks.get(t.name) ?? [], MOST_MARKS) },
             { title: 'Partitions', numeric: true, text: (t) => count(t.partitions), sort: (t) => t.partitions },
             { title: 'Replicas', numeric: true, text: (t) => replicas.get(t.name) ?? '' },
-            { title: 'Records', numeric: true, text: (t) => count(t.records), sort: (t) => t.records },
+            { title: 'Records', numeric: true, text: recordsText, sort: (t) => t.records },
             { title: 'Records/s', numeric: true, text: rateText, sort: (t) => t.recordsPerS },
             { title: 'On disk', numeric: true, text: (t) => bytes(t.sizeBytes), sort: (t) => t.sizeBytes },
             {
@@ -58,6 +60,7 @@ function topicsPage({ root, query, signal, title }) {
             },
         ],
         key: (t) => t.name,
+        filter: false,
         empty: 'No topic here. One is created by the button above, or by the first record that is sent to it.',
         cards: true,
     });
@@ -74,8 +77,6 @@ function topicsPage({ root, query, signal, title }) {
     let known = [];
     /** @type {Map<string, string>} */
     let replicas = new Map();
-    /** @type {import('../components/topic-marks.js').Metadata} */
-    let metadata = { topics: [] };
     /** @type {string[]} */
     let subjects = [];
     /** @type {ReturnType<typeof marksByTopic>} */
@@ -83,13 +84,14 @@ function topicsPage({ root, query, signal, title }) {
     /** @type {Map<string, number>} */
     let inBucket = new Map();
     function show() {
-        marks = marksByTopic(metadata.topics, subjects, samples.last, inBucket);
+        marks = marksByTopic(samples.last?.metadata.topics ?? [], subjects, samples.last, inBucket);
         const wanted = filter.value.trim().toLowerCase();
         topics.update(known.filter((t) => (internal.checked || !isInternal(t.name)) && t.name.toLowerCase().includes(wanted)));
     }
     onSamples(signal, (s) => {
         all.works();
         known = [...s.topics.values()];
+        replicas = new Map(s.metadata.topics.map((t) => [t.name, replicasOf(t).text]));
         show();
     }, all.fail);
     watchBucket(signal, 10_000, (bucket) => {
@@ -97,10 +99,7 @@ function topicsPage({ root, query, signal, title }) {
         show();
     }, () => inBucket.clear());
     poll(async () => {
-        metadata = await call('metadata', {}, signal);
-        replicas = new Map(metadata.topics.map((/** @type {any} */ t) => [t.name, replicasOf(t).text]));
-        show();
-        subjects = await loadSubjects(metadata, signal);
+        subjects = await loadSubjects(await call('metadata', { topics: [] }, signal), signal);
         show();
     }, { everyMs: 2000, signal });
 }

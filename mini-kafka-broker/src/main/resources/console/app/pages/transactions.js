@@ -1,5 +1,5 @@
 // @ts-check
-import { call } from '../api.js';
+import { call, callForAll } from '../api.js';
 import { formDialog } from '../components/form-dialog.js';
 import { groupName } from '../components/groups.js';
 import { notify } from '../components/notices.js';
@@ -19,7 +19,6 @@ import { onSamples, waitsForTransaction } from '../samples.js';
  * @typedef {{topic: string, partition: number}} Partition
  */
 
-const MOST_DESCRIBED = 200;
 const MOST_NAMED = 4;
 
 /** @type {import('../router.js').Page} */
@@ -52,6 +51,7 @@ export function transactionsPage({ root, signal, title }) {
             },
         ],
         key: (t) => t.transactionalId,
+        filter: false,
         empty: 'No open transaction here.',
         cards: true,
     });
@@ -70,12 +70,9 @@ export function transactionsPage({ root, signal, title }) {
         const asked = list();
         const now = await call(asked.method, asked.params, signal);
         const open = now.transactions.filter(isOpen).sort((/** @type {Listed} */ a, /** @type {Listed} */ b) => a.startMs - b.startMs);
-        described = new Map(open.slice(0, MOST_DESCRIBED).map((/** @type {Listed} */ t) => [t.transactionalId, { partitions: [] }]));
-        if (described.size > 0) {
-            const { method, params } = describe();
-            const answer = await call(method, params, signal);
-            for (const t of answer.transactions) described.set(t.transactionalId, t);
-        }
+        const ids = open.map((/** @type {Listed} */ t) => t.transactionalId);
+        const details = await callForAll('describeTransactions', 'transactionalIds', ids, 'transactions', signal);
+        described = new Map(details.map((t) => [t.transactionalId, t]));
         listed = [...open, ...now.transactions.filter((/** @type {Listed} */ t) => !isOpen(t))];
         all.works();
         show();

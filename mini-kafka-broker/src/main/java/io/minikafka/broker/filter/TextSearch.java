@@ -13,6 +13,11 @@ import java.util.Locale;
  * Knuth, Morris and Pratt).
  */
 public final class TextSearch {
+    /** What follows the backslash in the short escapes of JSON, and what each stands for. */
+    private static final String ESCAPES = "\"\\/bfnrt";
+
+    private static final String ESCAPED = "\"\\/\b\f\n\r\t";
+
     private final boolean matchCase;
     private final boolean isAscii;
     private final byte[] text;
@@ -71,17 +76,26 @@ public final class TextSearch {
         return false;
     }
 
-    /** Also finds letters that JSON spells with their number, as Python writes all outside ASCII. Null contains nothing. */
+    /** Also finds characters that JSON spells as escapes, as Python, PHP and Go write them. Null contains nothing. */
     boolean isIn(byte[] data) {
         if (data == null) {
             return false;
         }
         if (isAscii) {
-            return isIn(ByteBuffer.wrap(data));
+            return isIn(ByteBuffer.wrap(data))
+                    || (hasBackslash(data) && isIn(unescape(new String(data, StandardCharsets.UTF_8))));
         }
         String whole = new String(data, StandardCharsets.UTF_8);
-        String plain = whole.contains("\\u") ? unescape(whole) : whole;
-        return !isAscii(plain) && isIn(plain);
+        return (!isAscii(whole) && isIn(whole)) || (whole.indexOf('\\') >= 0 && isIn(unescape(whole)));
+    }
+
+    private static boolean hasBackslash(byte[] data) {
+        for (byte next : data) {
+            if (next == '\\') {
+                return true;
+            }
+        }
+        return false;
     }
 
     boolean isIn(String whole) {
@@ -91,9 +105,17 @@ public final class TextSearch {
     private static String unescape(String json) {
         StringBuilder plain = new StringBuilder(json.length());
         for (int at = 0; at < json.length(); at++) {
-            boolean isEscape = isUnicodeEscape(json, at);
-            plain.append(isEscape ? (char) HexFormat.fromHexDigits(json, at + 2, at + 6) : json.charAt(at));
-            at += isEscape ? 5 : 0;
+            int shortEscape =
+                    json.charAt(at) == '\\' && at + 1 < json.length() ? ESCAPES.indexOf(json.charAt(at + 1)) : -1;
+            if (shortEscape >= 0) {
+                plain.append(ESCAPED.charAt(shortEscape));
+                at++;
+            } else if (isUnicodeEscape(json, at)) {
+                plain.append((char) HexFormat.fromHexDigits(json, at + 2, at + 6));
+                at += 5;
+            } else {
+                plain.append(json.charAt(at));
+            }
         }
         return plain.toString();
     }

@@ -250,7 +250,7 @@ public final class HttpCall {
 
     /** Sends the head of a response of unknown length. {@link #writeBody} and {@link #end} continue it. */
     public void begin(HttpAnswer head) {
-        connection.begin(this, head);
+        connection.begin(this, head.with("X-Accel-Buffering", "no")); // or nginx holds the parts back
     }
 
     /** Takes ownership of {@code part}. {@link #flush} sends it. */

@@ -61,9 +61,16 @@ public final class HttpLogins {
         Login login = cookie(call)
                 .flatMap(value -> logins.withCookie(call.sasl(), value, host(call)))
                 .orElseThrow(() -> isForPage(call) && call.sasl().takesPasswords()
-                        ? new HttpRefusal(HttpResponseStatus.SEE_OTHER, HOW, Map.of(HttpHeaderNames.LOCATION, PAGE))
+                        ? new HttpRefusal(
+                                HttpResponseStatus.SEE_OTHER, HOW, Map.of(HttpHeaderNames.LOCATION, pageFrom(call)))
                         : unauthorized(call, call.sasl().takesPasswords() ? HOW : SaslConfig.ONLY_JWTS));
         return CompletableFuture.completedFuture(sender(login, true));
+    }
+
+    /** A relative address, because a proxy may serve the console below a path. */
+    private static String pageFrom(HttpCall call) {
+        long depth = call.path().chars().filter(c -> c == '/').count() - 1;
+        return "../".repeat((int) Math.max(0, depth)) + PAGE.substring(1);
     }
 
     /** The value of {@link #FORWARDED_USER}. */
@@ -171,6 +178,12 @@ public final class HttpLogins {
 
     private String cookie(HttpCall call, String value, long maxAgeSeconds) {
         return logins.cookieName() + "=" + value + "; Path=/; Max-Age=" + maxAgeSeconds + "; HttpOnly; SameSite=Strict"
-                + (Encryption.isOn(call.channel()) ? "; Secure" : "");
+                + (usesHttps(call) ? "; Secure" : "");
+    }
+
+    /** Whether the browser does, also if a proxy ends TLS. */
+    private static boolean usesHttps(HttpCall call) {
+        return Encryption.isOn(call.channel())
+                || call.header(HttpHeaderNames.ORIGIN).orElse("").startsWith("https://");
     }
 }

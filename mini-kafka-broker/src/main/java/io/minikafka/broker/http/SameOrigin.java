@@ -96,7 +96,9 @@ public final class SameOrigin {
         throw new HttpRefusal(
                 HttpResponseStatus.FORBIDDEN,
                 "Origin is \"" + HttpRefusal.shortened(origin) + "\"; allowed: " + scheme + host
-                        + (proxied ? ", https://" + host : ""));
+                        + (proxied ? ", https://" + host : "")
+                        + ". A proxy must pass on the browser's Host with its port (nginx: proxy_set_header Host $http_host),"
+                        + " and http.allowed.hosts must contain that name");
     }
 
     /**

@@ -5,6 +5,7 @@ import { decode } from '../../decode.js';
 import { fill, h, setText } from '../../dom.js';
 import { clock } from '../../format.js';
 import { preview } from '../../forms.js';
+import { unreadableText } from '../../outages.js';
 import { poll } from '../../poll.js';
 import { link } from '../../router.js';
 import { onSamples, samples } from '../../samples.js';
@@ -99,6 +100,7 @@ export function deadLetters(groupId, maySettle, signal) {
             setText(note, own.length > 0
                 ? `The newest in ${topic}${older.length > 0 ? ', and the oldest pending ones' : ''}. A settled one has been retried or discarded.`
                 : `This queue has none in ${browser.hasMore ? `the last ${READ} records of ` : ''}${topic}.`);
+            if (browser.unreadable.length > 0) throw new Error(`Dead letters are missing, because ${unreadableText(topic, browser.unreadable)}.`);
         }
         box.works();
         readAt = now;

@@ -1,5 +1,5 @@
 // @ts-check
-import { settingValue } from '../../components/settings.js';
+import { settingValue } from '../../setting-text.js';
 
 /**
  * A time that a user has typed, in milliseconds. It needs a unit, because a bare 5 would be 5 ms.

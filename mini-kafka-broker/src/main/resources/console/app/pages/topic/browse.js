@@ -1,22 +1,29 @@
 // @ts-check
 import { call, throwFirstError } from '../../api.js';
+import { sizeOf } from '../../byte-strings.js';
 import { decode } from '../../decode.js';
+import { bytes } from '../../format.js';
 import { describeLogs } from '../../logs.js';
+import { isOffline } from '../../outages.js';
+import { BackwardLane, ForwardLane } from './lanes.js';
+import { byTime } from './matches.js';
 
 /**
- * Reads pages of records by `fetch`, over one partition or all of a topic, forwards or back from the end. What it keeps
- * between pages is where each partition goes on.
+ * Reads pages of records by `fetch`, over one partition or all of a topic, forwards or back from the end. It merges the partitions
+ * by the timestamps of their next records, so each partition keeps its order, whatever its timestamps are.
  *
  * @typedef {import('../../stream.js').StreamRecord} StreamRecord
  * @typedef {import('../../api.js').Call} Call
+ * @typedef {import('./lanes.js').Lane} Lane
+ * @typedef {import('./lanes.js').Range} Range
  * @typedef {{kind: 'earliest' | 'latest'} | {kind: 'offset', offset: number} | {kind: 'time', timeMs: number}} From
- * @typedef {{partition: number, start: number, end: number}} Range
  */
 
-const PARTITION_BYTES = 256 * 1024;
 const ANSWER_BYTES = 256 * 1024;
-const MOST_ROUNDS = 12;
-const MOST_ANSWERS = 192;
+const PARTITIONS_AT_ONCE = 32;
+const LEAST_HELD_RECORDS = 4;
+const MOST_PAGE_BYTES = 32 * 1024 * 1024;
+const MOST_HELD_BYTES = 256 * 1024 * 1024;
 
 /**
  * A stream sends long records without their content; this reads it.
@@ -37,10 +44,12 @@ export async function wholeRecord(topic, record, signal) {
 export class Browser {
     /** @type {Call[]} what the last page was made of */
     calls = [];
-    /** @type {Range[]} */
-    #ranges = [];
-    /** @type {Map<number, number>} by partition: where the next page begins, or, backwards, ends */
-    #next = new Map();
+    /** @type {number[]} the chosen partitions that cannot be read now, and are left out */
+    unreadable = [];
+    /** Whether the filter has left out records that it could not test. */
+    hasUntested = false;
+    /** @type {Range[][]} what was left to read before each page up to the current one, and after that */
+    #rests = [];
     #backwards = false;
 
     /**
@@ -48,12 +57,14 @@ export class Browser {
      * @param {number | null} partition null for all
      * @param {number} pageSize
      * @param {AbortSignal} signal
+     * @param {{search?: string, where?: string, matchCase?: boolean}} [filter]
      */
-    constructor(topic, partition, pageSize, signal) {
+    constructor(topic, partition, pageSize, signal, filter = {}) {
         this.topic = topic;
         this.partition = partition;
         this.pageSize = pageSize;
         this.signal = signal;
+        this.filter = filter;
     }
 
     /**
@@ -63,139 +74,106 @@ export class Browser {
     async first(from) {
         this.calls = [];
         this.#backwards = from.kind === 'latest';
-        const { partitions } = await describeLogs((method, params) => this.#call(method, params), { topics: [this.topic] });
-        throwFirstError(partitions);
-        this.#ranges = partitions
-            .filter((/** @type {any} */ p) => this.partition === null || p.partition === this.partition)
-            .map((/** @type {any} */ p) => ({ partition: p.partition, start: p.logStartOffset, end: p.highWatermark }));
-        this.#next = await this.#begin(from);
-        return this.#page();
+        return this.#page([await this.#from(from, await this.#ranges())]);
     }
 
-    /** @returns {Promise<StreamRecord[]>} */
     async more() {
         this.calls = [];
-        return this.#page();
+        return this.#page(this.#rests);
     }
 
-    /** Whether there is anything after the page, as of its first one. */
+    async previous() {
+        this.calls = [];
+        return this.#page(this.#rests.slice(0, -2));
+    }
+
+    /** Whether there is anything after the page, as of the first one. */
     get hasMore() {
-        return this.#ranges.some((range) => this.#left(range) > 0);
+        return this.#rests.at(-1)?.some(({ start, end }) => start < end) ?? false;
     }
 
-    /** @param {Range} range */
-    #left(range) {
-        const next = this.#next.get(range.partition) ?? range.end;
-        return this.#backwards ? next - range.start : range.end - next;
+    get hasPrevious() {
+        return this.#rests.length > 2;
     }
 
-    /** @param {From} from */
-    async #begin(from) {
-        switch (from.kind) {
-            case 'earliest':
-                return new Map(this.#ranges.map((r) => [r.partition, r.start]));
-            case 'latest':
-                return new Map(this.#ranges.map((r) => [r.partition, r.end]));
-            case 'offset':
-                return new Map(this.#ranges.map((r) => [r.partition, Math.min(Math.max(from.offset, r.start), r.end)]));
-            case 'time': {
-                const { partitions } = await this.#call('listOffsets', {
-                    partitions: this.#ranges.map((r) => ({ topic: this.topic, partition: r.partition, timestamp: from.timeMs })),
-                });
-                throwFirstError(partitions);
-                return new Map(this.#ranges.map((r, i) => [r.partition, partitions[i].offset < 0 ? r.end : partitions[i].offset]));
-            }
-        }
-    }
-
-    /** @returns {Promise<StreamRecord[]>} */
-    async #page() {
-        // Compacted topics have gaps, and a window backwards may have nothing in it: then a wider one.
-        for (let round = 0, window = this.pageSize; round < MOST_ROUNDS && this.hasMore; round++, window *= 4) {
-            const windows = this.#ranges.filter((r) => this.#left(r) > 0).map((r) => this.#window(r, window));
-            const records = await this.#read(windows);
-            if (records === null) { // a page of what was read would pass over records
-                if (this.pageSize === 1) throw new Error('The partitions have too much to read for one page. Choose one of them.');
-                this.pageSize = Math.ceil(this.pageSize / 4);
-                return this.#page();
-            }
-            const page = this.#chosen(records);
-            for (const w of windows) this.#advance(w, records, page);
-            if (page.length > 0) return page;
-        }
-        return [];
+    /** @returns {Promise<Range[]>} */
+    async #ranges() {
+        const params = { topics: [this.topic] };
+        const [{ topics }, logs] = await Promise.all([this.#call('metadata', params), describeLogs((...args) => this.#call(...args), params)]);
+        throwFirstError(topics);
+        const isChosen = (/** @type {number} */ partition) => this.partition === null || partition === this.partition;
+        const readable = logs.partitions.filter((/** @type {any} */ p) => isChosen(p.partition) && !isOffline(topics[0].partitions[p.partition]));
+        throwFirstError(readable);
+        const found = new Set(readable.map((/** @type {any} */ p) => p.partition));
+        this.unreadable = [...topics[0].partitions.keys()].filter((partition) => isChosen(partition) && !found.has(partition));
+        return readable.map((/** @type {any} */ p) => ({ partition: p.partition, start: p.logStartOffset, end: p.highWatermark }));
     }
 
     /**
-     * @param {Range} range
-     * @param {number} size
-     * @returns {Range}
+     * @param {From} from
+     * @param {Range[]} ranges
      */
-    #window(range, size) {
-        const next = /** @type {number} */ (this.#next.get(range.partition));
-        return this.#backwards
-            ? { partition: range.partition, start: Math.max(range.start, next - size), end: next }
-            : { partition: range.partition, start: next, end: range.end };
+    async #from(from, ranges) {
+        if (from.kind === 'offset') return ranges.map((r) => ({ ...r, start: Math.max(from.offset, r.start) }));
+        if (from.kind !== 'time' || ranges.length === 0) return ranges;
+        const { partitions } = await this.#call('listOffsets', {
+            partitions: ranges.map((r) => ({ topic: this.topic, partition: r.partition, timestamp: from.timeMs })),
+        });
+        throwFirstError(partitions);
+        return ranges.map((r, i) => ({ ...r, start: partitions[i].offset < 0 ? r.end : partitions[i].offset }));
     }
 
     /**
-     * @param {Range[]} windows
-     * @returns {Promise<StreamRecord[] | null>} backwards all that are in the windows, else a page of each at least; null if that is too much
+     * @param {Range[][]} rests the page begins with the last of them
+     * @returns {Promise<StreamRecord[]>}
      */
-    async #read(windows) {
-        const open = new Map(windows.map((w) => [w.partition, { ...w, read: 0 }]));
-        /** @type {StreamRecord[]} */
-        const records = [];
-        // The old records of a tiered topic may arrive for one partition at a time.
-        for (let round = 0; round < MOST_ANSWERS + 2 * windows.length && open.size > 0; round++) {
-            const { partitions } = await this.#call('fetch', {
-                format: 'json', maxWaitMs: 0, minBytes: 0, maxBytes: ANSWER_BYTES,
-                partitions: [...open.values()].map((w) => ({
-                    topic: this.topic, partition: w.partition, offset: w.start, maxBytes: PARTITION_BYTES,
-                })),
-            });
-            throwFirstError(partitions);
-            let isEmpty = true;
-            for (const answer of partitions) {
-                isEmpty &&= answer.records.length === 0;
-                const w = /** @type {Range & {read: number}} */ (open.get(answer.partition));
-                for (const record of answer.records) {
-                    if (record.offset >= w.end) break;
-                    records.push({ partition: w.partition, ...record });
-                    w.start = record.offset + 1;
-                    w.read++;
-                }
-                const beyond = answer.records.length > 0 && answer.records.at(-1).offset >= w.end;
-                if (w.start >= w.end || beyond || (!this.#backwards && w.read >= this.pageSize)) open.delete(w.partition);
-            }
-            if (isEmpty) return records; // compacted away up to the end
-        }
-        return [...open.values()].some((w) => w.read === 0 || this.#backwards) ? null : records;
-    }
-
-    /** @param {StreamRecord[]} records */
-    #chosen(records) {
+    async #page(rests) {
+        const ranges = rests[rests.length - 1].filter(({ start, end }) => start < end);
+        const held = Math.min(this.pageSize, Math.max(LEAST_HELD_RECORDS, Math.ceil(2 * this.pageSize / ranges.length)));
+        const lanes = ranges.map((range) => new (this.#backwards ? BackwardLane : ForwardLane)(range, held));
         const sign = this.#backwards ? -1 : 1;
-        return records
-            .sort((a, b) => sign * (a.partition === b.partition
-                ? a.offset - b.offset
-                : a.timestamp - b.timestamp || a.partition - b.partition))
-            .slice(0, this.pageSize);
+        const page = [];
+        for (let size = 0; page.length < this.pageSize && size < MOST_PAGE_BYTES;) {
+            await this.#fill(lanes);
+            const open = lanes.filter((lane) => lane.ready.length > 0);
+            if (open.length === 0) break;
+            const next = open.reduce((best, lane) => sign * byTime(lane.ready[0], best.ready[0]) < 0 ? lane : best);
+            const record = /** @type {StreamRecord} */ (next.ready.shift());
+            page.push(record);
+            size += weightOf(record);
+        }
+        this.#rests = [...rests, lanes.map((lane) => lane.rest())];
+        return page;
     }
 
-    /**
-     * @param {Range} window
-     * @param {StreamRecord[]} read
-     * @param {StreamRecord[]} page
-     */
-    #advance(window, read, page) {
-        const own = (/** @type {StreamRecord} */ record) => record.partition === window.partition;
-        const shown = page.filter(own).map((record) => record.offset);
-        if (shown.length > 0) {
-            this.#next.set(window.partition, this.#backwards ? Math.min(...shown) : Math.max(...shown) + 1);
-        } else if (!read.some(own)) {
-            this.#next.set(window.partition, this.#backwards ? window.start : window.end);
+    /** @param {Lane[]} lanes afterwards, each has its next record or has none left */
+    async #fill(lanes) {
+        for (let asked; (asked = lanes.filter((lane) => lane.needsFetch).slice(0, PARTITIONS_AT_ONCE)).length > 0;) {
+            await this.#fetch(asked);
+            if (lanes.flatMap((lane) => lane.ready).reduce((sum, record) => sum + weightOf(record), 0) > MOST_HELD_BYTES) {
+                throw new Error(`The next records of these partitions exceed ${bytes(MOST_HELD_BYTES)}. Choose one partition.`);
+            }
         }
+    }
+
+    /** @param {Lane[]} lanes */
+    async #fetch(lanes) {
+        /** @type {{partitions: {records: StreamRecord[], nextOffset?: number, skipped?: number, incomparable?: number, error?: any}[]}} */
+        const { partitions } = await this.#call('fetch', {
+            format: 'json', maxWaitMs: 0, minBytes: 0, maxBytes: ANSWER_BYTES, ...this.filter,
+            partitions: lanes.map(({ partition, fetchAt }) => ({
+                topic: this.topic, partition, offset: fetchAt, maxBytes: Math.floor(ANSWER_BYTES / lanes.length),
+            })),
+        });
+        throwFirstError(partitions);
+        const reached = partitions.map(({ records, nextOffset }, i) => nextOffset ?? (records.at(-1)?.offset ?? lanes[i].fetchAt - 1) + 1);
+        // A full response leaves partitions out. Only one without any progress shows that they have no further records.
+        const isAtEnd = lanes.every((lane, i) => reached[i] <= lane.fetchAt);
+        partitions.forEach(({ records, skipped = 0, incomparable = 0 }, i) => {
+            const { partition } = lanes[i];
+            lanes[i].receive(records.map((record) => ({ ...record, partition })), isAtEnd ? Infinity : reached[i]);
+            this.hasUntested ||= skipped + incomparable > 0;
+        });
     }
 
     /**
@@ -206,4 +184,15 @@ export class Browser {
         this.calls.push({ method, params });
         return call(method, params, this.signal);
     }
+}
+
+/** @type {WeakMap<StreamRecord, number>} */
+const weights = new WeakMap();
+
+/** @param {StreamRecord} record its bytes */
+function weightOf(record) {
+    const { key, value, headers = [] } = record;
+    const weight = weights.get(record) ?? headers.reduce((sum, header) => sum + sizeOf(header.value), sizeOf(key) + sizeOf(value));
+    weights.set(record, weight);
+    return weight;
 }

@@ -2,14 +2,20 @@
 import { showDialog } from '../../components/dialog.js';
 import { errorBox } from '../../components/errors.js';
 import { field, select } from '../../components/fields.js';
+import { decode } from '../../decode.js';
 import { fill, h, setText } from '../../dom.js';
 import { bytes, count, counted } from '../../format.js';
-import { readStream, streamPath } from '../../stream.js';
+import { unreadableText } from '../../outages.js';
 import { wholeRecord } from './browse.js';
 import { FILES } from './files.js';
 
-/** @typedef {import('../../stream.js').StreamRecord} StreamRecord */
+/**
+ * @typedef {import('../../stream.js').StreamRecord} StreamRecord
+ * @typedef {(pageSize: number, signal: AbortSignal) => Promise<{browser: import('./browse.js').Browser, page: StreamRecord[]}>} Selection
+ *   reads the first page of all that the fields of the page select, from the oldest on
+ */
 
+const PAGE = 1000;
 const MOST_RECORDS = 10_000;
 const MOST_BYTES = 32 * 1024 * 1024;
 const LIMIT = `${count(MOST_RECORDS)} records or ${MOST_BYTES / 1024 / 1024} MiB`;
@@ -17,7 +23,7 @@ const LIMIT = `${count(MOST_RECORDS)} records or ${MOST_BYTES / 1024 / 1024} MiB
 /**
  * @param {string} topic
  * @param {StreamRecord[]} shown
- * @param {() => Promise<Record<string, string>>} selection the parameters of a stream of all that the fields of the page select
+ * @param {Selection} selection
  * @param {import('./view.js').View} view
  * @param {AbortSignal} pageSignal
  */
@@ -43,8 +49,8 @@ export function downloadDialog(topic, shown, selection, view, pageSignal) {
         button.disabled = true;
         try {
             const file = FILES[kind.value];
-            const { records, isAll } = which.value === 'shown'
-                ? { records: shown, isAll: true } : await matches(topic, await selection(), (text) => fill(status, text), signal);
+            const { records, isAll, isSure } = which.value === 'shown'
+                ? { records: shown, isAll: true, isSure: true } : await matches(topic, selection, (text) => fill(status, text), signal);
             const lines = [];
             for (let size = 0; lines.length < records.length && size < MOST_BYTES;) {
                 lines.push(new TextEncoder().encode(file.line(await wholeRecord(topic, records[lines.length], signal), view, topic)));
@@ -54,7 +60,8 @@ export function downloadDialog(topic, shown, selection, view, pageSignal) {
             const content = new Blob([file.head(view), ...lines], { type: file.type });
             save(`${topic}.${file.ending}`, content);
             fill(status, `${counted(lines.length, 'record')} saved, ${bytes(content.size)}. `,
-                !(isAll && lines.length === records.length) && h('p', { class: 'hint' }, 'There are more records than the limit allows.'));
+                !(isAll && lines.length === records.length) && h('p', { class: 'hint' }, 'There are more records than the limit allows.'),
+                !isSure && h('p', { class: 'hint' }, 'Some records may be missing, because the filter could not test them.'));
         } catch (e) {
             if (!signal.aborted) fill(status, errorBox(/** @type {Error} */ (e)));
         }
@@ -64,28 +71,26 @@ export function downloadDialog(topic, shown, selection, view, pageSignal) {
 
 /**
  * @param {string} topic
- * @param {Record<string, string>} params
+ * @param {Selection} selection
  * @param {(text: string) => void} tell
  * @param {AbortSignal} signal
  */
-async function matches(topic, params, tell, signal) {
-    /** @type {Map<string, StreamRecord>} by position, since a stream that breaks can repeat records */
-    const records = new Map();
-    const full = new AbortController();
-    let failure;
-    let size = 0;
+async function matches(topic, selection, tell, signal) {
     tell('Reading…');
-    await readStream(streamPath(topic, { ...params, limit: '' }), {
-        record: (record) => {
-            if (records.size === MOST_RECORDS || size >= MOST_BYTES) return full.abort();
-            records.set(`${record.partition}:${record.offset}`, record);
-            size += record.size ?? JSON.stringify(record).length;
-        },
-        progress: (p) => tell(`${count(p.scanned)} records searched, ${count(p.matched)} found.`),
-        failed: (error) => (failure = error),
-    }, AbortSignal.any([signal, full.signal]));
-    if (failure) throw failure;
-    return { records: [...records.values()], isAll: !full.signal.aborted };
+    const { browser, page } = await selection(PAGE, signal);
+    if (browser.unreadable.length > 0) throw new Error(`${unreadableText(topic, browser.unreadable)}. Choose a partition that can be read.`);
+    const records = [...page];
+    let size = JSON.stringify(page).length;
+    while (browser.hasMore && records.length <= MOST_RECORDS && size < MOST_BYTES) {
+        tell(`${counted(records.length, 'record')} read…`);
+        const next = await browser.more();
+        records.push(...next);
+        size += JSON.stringify(next).length;
+    }
+    const isAll = !browser.hasMore && records.length <= MOST_RECORDS;
+    records.splice(MOST_RECORDS);
+    await decode(records, signal);
+    return { records, isAll, isSure: !browser.hasUntested };
 }
 
 /**

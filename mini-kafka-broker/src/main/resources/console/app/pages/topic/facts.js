@@ -1,7 +1,7 @@
 // @ts-check
 import { BrokerError, callForOne } from '../../api.js';
 import { h, setText } from '../../dom.js';
-import { bytes, counted, duration } from '../../format.js';
+import { bytes, count, counted, duration } from '../../format.js';
 import { poll } from '../../poll.js';
 import { onSamples } from '../../samples.js';
 
@@ -20,7 +20,8 @@ export function topicFacts(topic, signal) {
     const retention = h('span', {});
     onSamples(signal, ({ topics }) => {
         const sum = topics.get(topic);
-        setText(amount, !sum ? '' : `${counted(sum.records, 'record')} in ${counted(sum.partitions, 'partition')}`
+        setText(amount, !sum ? '' : `${sum.unknown > 0 ? 'At least ' : ''}${counted(sum.records, 'record')} in ${counted(sum.partitions, 'partition')}`
+            + (sum.offline > 0 ? `, ${count(sum.offline)} offline` : '')
             + (sum.sizeBytes < 0 ? '' : ` · ${bytes(sum.sizeBytes)} on disk`));
     });
     poll(async () => {

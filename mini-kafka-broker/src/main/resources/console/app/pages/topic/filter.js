@@ -27,6 +27,8 @@ export function filterFields(query) {
         ],
         isEmpty: () => search.value === '' && where.value.trim() === '',
         params: () => ({ search: search.value, where: where.value.trimEnd(), matchCase: matchCase.checked ? 'true' : '' }),
+        /** The same for `fetch`. */
+        fetchParams: () => ({ search: search.value || undefined, where: where.value.trim() || undefined, matchCase: matchCase.checked || undefined }),
         /** @param {Error} error of a stream; if it names a place in the condition, that is marked and gets the cursor */
         explain: (error) => {
             const box = errorBox(error);

@@ -1,5 +1,5 @@
 // @ts-check
-import { ageOf, groupLink, stateBadge, totalLagText } from '../../components/groups.js';
+import { ageOf, byUrgency, groupLink, stateBadge, totalLagText } from '../../components/groups.js';
 import { panel } from '../../components/panel.js';
 import { describeQueues, queuesTable } from '../../components/queues.js';
 import { table } from '../../components/table.js';
@@ -45,7 +45,7 @@ export function groupsTab({ root, topic, signal }) {
         all.works();
         const readers = readersOf(topic, s.groups);
         ids = readers.map((g) => g.groupId);
-        groups.update(readers);
+        groups.update(readers.sort(byUrgency));
         shareGroups = readersOf(topic, s.queues);
         queues.update(shareGroups);
         queuesPanel.root.hidden = shareGroups.length === 0;

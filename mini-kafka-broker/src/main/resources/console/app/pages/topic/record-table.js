@@ -59,6 +59,19 @@ export function recordTable(caption, most, actions) {
             body.append(...records.slice(-most).map(rowOf));
             while (rows(body) > most) removeRow(body.firstElementChild);
         },
+        /** @param {StreamRecord[]} records in place of those that are there. One that was there before stays open */
+        replace: (records) => {
+            const wanted = new Set(records);
+            const kept = new Map();
+            for (const tr of [...body.children]) {
+                const record = shown.get(tr);
+                if (record && wanted.has(record) && tr.getAttribute('data-transaction') === (record.transaction ?? null)) kept.set(record, tr);
+                else if (record) removeRow(tr);
+            }
+            /** @type {Element | null} */
+            let next = null;
+            for (const record of [...records].reverse()) next = kept.get(record) ?? body.insertBefore(rowOf(record), next);
+        },
         /** @param {StreamRecord[]} records above those that are there: the last one comes first */
         prepend: (records) => {
             body.prepend(...records.slice(-most).reverse().map(rowOf));

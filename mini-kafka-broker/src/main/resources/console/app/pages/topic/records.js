@@ -1,5 +1,5 @@
 // @ts-check
-import { curlOfStream } from '../../api.js';
+import { call, curlOfStream } from '../../api.js';
 import { errorBox } from '../../components/errors.js';
 import { field, select } from '../../components/fields.js';
 import { panel } from '../../components/panel.js';
@@ -7,15 +7,18 @@ import { isInternal } from '../../components/topics.js';
 import { decode } from '../../decode.js';
 import { fill, h, setText } from '../../dom.js';
 import { count, counted, duration } from '../../format.js';
+import { isOffline, unreadableText } from '../../outages.js';
 import { link, remember } from '../../router.js';
 import { readStream, streamPath } from '../../stream.js';
 import { batches } from './batches.js';
 import { Browser, wholeRecord } from './browse.js';
 import { countDialog } from './count.js';
 import { downloadDialog } from './download.js';
-import { filterFields, untestedText } from './filter.js';
+import { filterFields } from './filter.js';
+import { Matches } from './matches.js';
 import { produceDialog } from './produce.js';
 import { recordTable } from './record-table.js';
+import { runSearch } from './search.js';
 import { startFields } from './start-fields.js';
 import { viewFields } from './view-fields.js';
 
@@ -28,7 +31,7 @@ import { viewFields } from './view-fields.js';
 
 const PAGE = 100;
 const MOST_ROWS = 500;
-const SEARCH_LIMIT = 200;
+const SEARCH_PAGE = 200;
 
 /** @param {import('./topic.js').Tab} tab */
 export function recordsTab({ root, topic, partitions, isMirrored, query, signal }) {
@@ -45,16 +48,20 @@ export function recordsTab({ root, topic, partitions, isMirrored, query, signal 
     const progress = h('progress', { max: 1, 'aria-label': 'How much has been searched', hidden: true });
     const stop = h('button', { type: 'button', class: 'quiet', hidden: true, id: 'stop', onclick: () => stopped(`Stopped${searched}`) }, 'Stop');
     const failure = h('div', {});
+    const missing = h('p', { id: 'missing', class: 'error', role: 'status', hidden: true });
+    const previous = h('button', { type: 'button', id: 'previous', hidden: true });
     const more = h('button', { type: 'button', id: 'more', hidden: true });
     const records = recordTable(`Records of ${topic}`, MOST_ROWS,
         (record) => isMirrored()
             ? h('small', {}, 'It cannot be sent again while the topic is mirrored.')
             : !isInternal(topic) && h('button', { type: 'button', onclick: () => sendAgain(record) }, 'Send again'));
     const view = viewFields(query, records, rememberFields);
-    const action = (/** @type {string} */ text, /** @type {typeof countDialog} */ dialog) => h('button', {
-        type: 'button', class: 'quiet', id: text.toLowerCase(),
-        onclick: () => dialog(topic, records.all(), () => streamParams(false), view.chosen(), signal),
-    }, text);
+    const action = (/** @type {string} */ text, /** @type {() => void} */ onclick) =>
+        h('button', { type: 'button', class: 'quiet', id: text.toLowerCase(), onclick }, text);
+    const actions = [
+        action('Count', () => countDialog(topic, records.all(), () => streamParams(false), view.chosen(), signal)),
+        action('Download', () => downloadDialog(topic, records.all(), selection, view.chosen(), signal)),
+    ];
 
     /** @type {() => Promise<import('../../components/curl.js').Calls>} */
     let curl = async () => curlOfStream(streamPath(topic, await streamParams(false)));
@@ -67,14 +74,15 @@ export function recordsTab({ root, topic, partitions, isMirrored, query, signal 
     let work = new AbortController();
     signal.addEventListener('abort', () => work.abort());
 
-    const all = panel('Records', { id: 'records', calls: () => curl(), actions: [action('Count', countDialog), action('Download', downloadDialog)] },
+    const all = panel('Records', { id: 'records', calls: () => curl(), actions },
         h('form', { class: 'bar records-bar', onsubmit: submitted },
             unfold, field('Partition', partition), from.fields, filter.fields, show, follow),
         view.root,
         h('div', { class: 'bar status' }, progress, status, stop),
+        missing,
         failure,
         records.root,
-        h('div', { class: 'bar' }, more));
+        h('div', { class: 'bar' }, previous, more));
     fill(root, all.root);
     document.addEventListener('produced', shownAnew, { signal });
     start();
@@ -129,7 +137,7 @@ export function recordsTab({ root, topic, partitions, isMirrored, query, signal 
     }
 
     function start() {
-        begin(() => filter.isEmpty() ? browsing() : searching(''));
+        begin(() => filter.isEmpty() ? browsing() : searching([]));
     }
 
     /**
@@ -143,14 +151,13 @@ export function recordsTab({ root, topic, partitions, isMirrored, query, signal 
         const mine = work.signal;
         records.clear();
         idle();
+        showMissing([]);
+        flush = () => {};
         rememberFields();
         try {
             await task();
         } catch (e) {
-            if (!mine.aborted) {
-                setText(status, '');
-                fill(failure, errorBox(/** @type {Error} */ (e)));
-            }
+            if (!mine.aborted) failed(/** @type {Error} */ (e));
         }
     }
 
@@ -158,7 +165,7 @@ export function recordsTab({ root, topic, partitions, isMirrored, query, signal 
         fill(failure);
         progress.hidden = true;
         stop.hidden = true;
-        more.hidden = true;
+        more.hidden = previous.hidden = true;
         follow.setAttribute('aria-pressed', 'false');
         setText(follow, 'Follow live');
     }
@@ -171,11 +178,48 @@ export function recordsTab({ root, topic, partitions, isMirrored, query, signal 
         setText(status, `${why}. ${counted(records.count(), 'record')} shown.`);
     }
 
+    /** @param {number[]} unreadable partitions */
+    function showMissing(unreadable) {
+        missing.hidden = unreadable.length === 0;
+        setText(missing, missing.hidden ? '' : `Records are missing, because ${unreadableText(topic, unreadable)}.`);
+    }
+
+    /**
+     * @param {(() => void) | false} back shows the page before, if there is one
+     * @param {(() => void) | false} on shows the next one
+     */
+    function offerPages(back, on) {
+        const [before, after] = from.isNewest() ? ['Newer', 'Older'] : ['Older', 'Newer'];
+        for (const [button, text, turn] of [[previous, before, back], [more, after, on]]) {
+            button.hidden = !turn;
+            button.onclick = turn || null;
+            setText(button, `${text} records`);
+        }
+    }
+
+    /** Reads the start, and puts the instant that it means into the address. */
+    async function readStart() {
+        const start = await from.read();
+        if (!signal.aborted) rememberFields();
+        return start;
+    }
+
+    /** @type {import('./download.js').Selection} */
+    async function selection(pageSize, until) {
+        const start = await from.read();
+        const browser = new Browser(topic, chosenPartition(), pageSize, until, filter.fetchParams());
+        return { browser, page: await browser.first(start.kind === 'latest' ? { kind: 'earliest' } : start) };
+    }
+
+    function chosenPartition() {
+        return partition.value === '' ? null : Number(partition.value);
+    }
+
     async function browsing() {
-        const browser = new Browser(topic, partition.value === '' ? null : Number(partition.value), PAGE, work.signal);
+        const browser = new Browser(topic, chosenPartition(), PAGE, work.signal);
         curl = async () => browser.calls;
         setText(status, 'Reading…');
-        await showPage(browser, await browser.first(await from.read()));
+        await showPage(browser, await browser.first(await readStart()));
     }
 
     /**
@@ -192,16 +236,20 @@ export function recordsTab({ root, topic, partitions, isMirrored, query, signal 
         linked = '';
         setText(status, page.length === 0 ? 'No records here.' : `${counted(page.length, 'record')}, ${
             from.isNewest() ? 'newest first' : 'oldest first'}.`);
-        more.hidden = !browser.hasMore;
-        setText(more, from.isNewest() ? 'Older records' : 'Newer records');
-        more.onclick = async () => {
+        showMissing(browser.unreadable);
+        const turn = (/** @type {() => Promise<StreamRecord[]>} */ read) => async () => {
+            more.onclick = previous.onclick = null; // a second click would pass over a page
             try {
-                await showPage(browser, await browser.more());
+                await showPage(browser, await read());
                 all.root.scrollIntoView({ block: 'start' });
             } catch (e) {
-                if (!browser.signal.aborted) fill(failure, errorBox(/** @type {Error} */ (e)));
+                if (browser.signal.aborted) return;
+                fill(failure, errorBox(/** @type {Error} */ (e)));
+                offer();
             }
         };
+        const offer = () => offerPages(browser.hasPrevious && turn(() => browser.previous()), browser.hasMore && turn(() => browser.more()));
+        offer();
     }
 
     /**
@@ -209,7 +257,7 @@ export function recordsTab({ root, topic, partitions, isMirrored, query, signal 
      * @returns {Promise<Record<string, string>>} those of a stream of what the fields select
      */
     async function streamParams(forever) {
-        const start = await from.read();
+        const start = await readStart();
         const begins = start.kind === 'offset' ? String(start.offset)
             : start.kind === 'time' ? new Date(start.timeMs).toISOString()
             : start.kind;
@@ -220,60 +268,54 @@ export function recordsTab({ root, topic, partitions, isMirrored, query, signal 
             ...filter.params(),
             decode: 'true',
             follow: String(forever),
-            limit: forever || start.kind === 'latest' ? '' : String(SEARCH_LIMIT),
         };
     }
 
     /**
-     * Fails if other work begins meanwhile.
+     * Leaves out the partitions that cannot be read, and names them. Fails if other work begins meanwhile.
      *
      * @param {boolean} forever
      */
     async function pathOfWork(forever) {
         const mine = work.signal;
-        const path = streamPath(topic, await streamParams(forever));
+        const [params, { topics }] = await Promise.all([streamParams(forever), call('metadata', { topics: [topic] }, mine)]);
         mine.throwIfAborted();
+        /** @type {import('../../outages.js').Partition[]} */
+        const chosen = params.partition === '' ? topics[0].partitions : [];
+        const readable = chosen.filter((p) => !isOffline(p)).map((p) => p.partition);
+        showMissing(chosen.filter(isOffline).map((p) => p.partition));
+        const path = streamPath(topic, readable.length < chosen.length ? { ...params, partition: readable.join() } : params);
         curl = async () => curlOfStream(path);
         return path;
     }
 
-    /** @param {string} lastId where an earlier search stopped */
-    async function searching(lastId) {
+    /** @param {StreamRecord[]} before the last record of each page before this one */
+    async function searching(before) {
+        const mine = work.signal;
         const path = await pathOfWork(false);
-        const newestFirst = from.isNewest();
-        const rows = batches(records, newestFirst ? records.prepend : records.append, work.signal);
-        flush = rows.flush;
+        const matches = new Matches(SEARCH_PAGE, from.isNewest(), before.at(-1));
+        const show = () => records.replace(matches.page());
+        flush = show;
         progress.hidden = false;
         progress.removeAttribute('value');
         stop.hidden = false;
         setText(status, 'Searching…');
         searched = '';
-        let limited = false;
-        const id = await readStream(path, {
-            record: rows.add,
-            transaction: rows.end,
-            progress: (p) => {
-                const left = p.partitions.reduce((sum, of) => sum + Math.max(0, of.end - of.offset), 0);
-                progress.value = p.scanned / Math.max(1, p.scanned + left);
-                searched = ` after ${count(p.scanned)} of ${counted(p.scanned + left, 'record')}`;
-                setText(status, `${count(p.scanned)} of ${count(p.scanned + left)} records searched, ${count(p.matched)} found.`);
-            },
-            end: (p) => {
-                limited = p.reason === 'limit';
-                rows.flush();
-                idle();
-                setText(status, `${counted(p.scanned, 'record')} searched, ${count(p.matched)} found`
-                    + `${p.matched > records.count() ? `; the newest ${count(records.count())} are shown` : ''}.`
-                    + untestedText(p));
-            },
-            failed,
+        const summary = await runSearch(path, matches, {
+            show,
             broken,
-        }, work.signal, lastId);
-        if (limited) {
-            more.hidden = false;
-            setText(more, 'Search on');
-            more.onclick = () => begin(() => searching(id));
-        }
+            progress: (scanned, total) => {
+                progress.value = scanned / Math.max(1, total);
+                searched = ` after ${count(scanned)} of ${counted(total, 'record')}`;
+                setText(status, `${count(scanned)} of ${count(total)} records searched, ${count(matches.total)} found.`);
+            },
+        }, mine);
+        show();
+        idle();
+        setText(status, summary);
+        const page = matches.page();
+        offerPages(before.length > 0 && (() => begin(() => searching(before.slice(0, -1)))),
+            matches.earlier + page.length < matches.total && (() => begin(() => searching([...before, ...page.slice(-1)]))));
     }
 
     async function following() {

@@ -27,7 +27,7 @@ export function startFields(query) {
         params: () => ({
             from: from.value === 'latest' ? '' : from.value,
             offset: from.value === 'offset' ? offset.value : '',
-            at: from.value === 'time' ? at.text() : '',
+            at: from.value === 'time' ? at.shared() : '',
         }),
         /** @returns {Promise<import('./browse.js').From>} */
         async read() {

@@ -112,6 +112,18 @@ final class RecordFilterTest {
     }
 
     @Test
+    void aSearchFindsWhatJsonSpellsAsEscapes() {
+        String json = "{\"a\":\"shop.example\\/cart tea\\u0026milk \\u5c71\\/\\\"x\\\" C:\\\\u0041\"}";
+
+        for (String text : List.of("SHOP.example/cart", "tea&milk", "山/\"x\"", "tea\\u0026milk", "C:\\u0041")) {
+            assertThat(search(text, false, json)).as(text).isEqualTo(Verdict.MATCH);
+        }
+        assertThat(search("C:\\A", true, json))
+                .as("an escaped backslash begins no escape")
+                .isEqualTo(Verdict.NO_MATCH);
+    }
+
+    @Test
     void anErrorPointsAtItsPlace() {
         WRONG.lines()
                 .map(line -> line.split(" \\| ", -1))

@@ -159,6 +159,13 @@ final class Browser implements AutoCloseable {
         field.sendKeys(text);
     }
 
+    void logIn(String user, String password) {
+        type("input[name=user]", user);
+        type("input[name=password]", password);
+        click("#login button");
+        awaitText("#user", user);
+    }
+
     void choose(String css, String value) {
         find(css + " option[value='" + value + "']").click();
     }
@@ -173,6 +180,12 @@ final class Browser implements AutoCloseable {
         Object text =
                 script("const e = document.querySelector(arguments[0]); return e === null ? '' : e.textContent;", css);
         return (String) text;
+    }
+
+    /** Waits until there is such an element, shown or not. */
+    void awaitAny(String css) {
+        await().withMessage(css)
+                .until(d -> Boolean.TRUE.equals(script("return document.querySelector(arguments[0]) !== null", css)));
     }
 
     void awaitGone(String css) {

@@ -158,7 +158,7 @@ final class ConsoleBucketTest extends ConsoleTestBase {
             if (unset) {
                 browser.click("dialog [name=unset]");
             } else {
-                browser.type("dialog [name=value]", "FALSE");
+                browser.choose("dialog [name=value]", "false");
             }
 
             browser.click("dialog [type=submit]");

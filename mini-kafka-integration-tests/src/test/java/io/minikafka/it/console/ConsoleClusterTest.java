@@ -2,9 +2,12 @@ package io.minikafka.it.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.minikafka.broker.TestCluster;
 import io.minikafka.broker.metadata.BrokerImage;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -167,11 +170,16 @@ final class ConsoleClusterTest {
         open(2, "topics/copied/partitions");
         browser.awaitText("tr[data-key='5'] td[data-title='In sync']", "3");
 
+        for (int partition = 0; partition < PARTITIONS; partition++) {
+            rpc.produce("single", partition, "[{'value':'needle'}]");
+        }
+        rpc.produce("copied", 0, "[{'value':'a'}]");
         cluster.stop(3);
         cluster.awaitState(3, BrokerImage.State.FENCED);
 
         open(2, "overview");
-        browser.awaitText("#brokers tr[data-key='3'] .badge[data-kind=plain]", "not running"); // grey
+        browser.awaitText("#brokers tr[data-key='3'] .badge[data-kind=bad]", "not running");
+        browser.awaitText("#health", "Outage");
         browser.awaitText("#lacking tr[data-key='copied']", "6 of 6");
         browser.awaitText("#lacking tr[data-key='single']", "2 of 6");
         browser.clickText("#brokers", "Broker 3");
@@ -179,6 +187,39 @@ final class ConsoleClusterTest {
         open(2, "topics/single/partitions");
         browser.awaitText("tbody", "none");
         assertThat(browser.all("tbody tr")).hasSize(PARTITIONS);
+        eachPageNamesWhatIsDown();
         browser.assertNoComplaints();
+        recordsOfTheOtherPartitionsAreShown();
+    }
+
+    private void eachPageNamesWhatIsDown() {
+        for (Pages.Page page : Pages.of("copied", "group-0")) {
+            open(2, page.address());
+            browser.awaitAny(page.shown());
+            browser.awaitText("#outage", "cannot be read or written: single-");
+            browser.awaitText("#outage", "Broker 3 is not running.");
+        }
+        open(2, "topics");
+        browser.awaitText("tr[data-key=single] .badge", "2 offline");
+        browser.awaitText("tr[data-key=single] [data-title=Records]", "≥ 4");
+    }
+
+    private void recordsOfTheOtherPartitionsAreShown() {
+        List<String> offline = new ArrayList<>();
+        for (JsonNode each : rpc.call("metadata", "{'topics':['single']}").at("/topics/0/partitions")) {
+            if (each.get("leader").asInt() < 0) {
+                offline.add("single-" + each.get("partition"));
+            }
+        }
+        for (String query : List.of("", "?search=needle")) {
+            open(2, "topics/single" + query);
+            browser.awaitText("#record-status", "4 records");
+            browser.awaitText("#missing", String.join(", ", offline) + " cannot be read");
+            browser.awaitText("#facts", "At least 4 records in 6 partitions, 2 offline");
+        }
+        browser.click("#download");
+        browser.choose("dialog [name=which]", "all");
+        browser.click("dialog [type=submit]");
+        browser.awaitText("dialog .error", String.join(", ", offline) + " cannot be read");
     }
 }

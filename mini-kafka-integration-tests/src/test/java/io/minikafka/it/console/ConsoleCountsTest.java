@@ -19,6 +19,33 @@ final class ConsoleCountsTest extends ConsoleTestBase {
     }
 
     @Test
+    void aLinkToATimeMeansTheSameInstantInAnotherZone() {
+        rpc.call("createTopics", "{'topics':[{'name':'zoned','partitions':1,'configs':{'retention.ms':'-1'}}]}");
+        rpc.produce(
+                "zoned",
+                0,
+                "[{'timestamp':1767528000000,'value':'12:00'},{'timestamp':1767531600000,'value':'13:00'}]");
+        try {
+            useZone("Asia/Tokyo");
+            open("topics/zoned?from=time&at=2026-01-04+21:50");
+            browser.awaitText("#record-status", "1 record");
+            String link = browser.driver().getCurrentUrl();
+
+            useZone("UTC");
+            browser.open(link);
+
+            browser.awaitText("td.value", "13:00");
+            assertThat(browser.find("[name=at]").getDomProperty("value")).isEqualTo("2026-01-04 12:50");
+        } finally {
+            useZone("");
+        }
+    }
+
+    private void useZone(String zone) {
+        browser.driver().executeCdpCommand("Emulation.setTimezoneOverride", Map.of("timezoneId", zone));
+    }
+
+    @Test
     void committedRecordsAreCountedInAllOrByAField() throws IOException {
         rpc.call("createTopics", "{'topics':[{'name':'shop','configs':{'max.message.bytes':'2000000'}}]}");
         produce(

@@ -103,6 +103,7 @@ final class SharedChromium implements BeforeAllCallback {
                 "--disable-sync",
                 "--hide-scrollbars",
                 "--no-proxy-server",
+                "--host-resolver-rules=MAP tools.example.com 127.0.0.1", // the proxy in the manual
                 "--window-size=" + Browser.WIDTH + "," + Browser.HEIGHT,
                 "--user-data-dir=" + profile);
         LoggingPreferences logs = new LoggingPreferences();

@@ -178,7 +178,7 @@ final class HttpLoginTest {
         Response page = http.get(path, "Accept: text/html,*/*");
 
         assertThat(page.status()).isEqualTo(status);
-        assertThat(page.header("Location")).isEqualTo(status == 303 ? "/login" : "");
+        assertThat(page.header("Location")).isEqualTo(status == 303 ? "login" : "");
     }
 
     @Test

@@ -1,0 +1,30 @@
+package io.minikafka.it.console;
+
+import java.util.List;
+
+/** The pages of the console, for tests that visit all of them. */
+final class Pages {
+    private Pages() {}
+
+    /** @param shown what is there when the page has its data */
+    record Page(String address, String shown) {}
+
+    /** Those that any broker with this topic and this group has. */
+    static List<Page> of(String topic, String group) {
+        return List.of(
+                new Page("overview", "main tbody tr"),
+                new Page("topics", "#topics tbody tr"),
+                new Page("topics/" + topic, "tr[data-record]"),
+                new Page("topics/" + topic + "/partitions", "main tbody tr"),
+                new Page("topics/" + topic + "/groups", "main tbody tr"),
+                new Page("topics/" + topic + "/schemas", "main :is(tbody tr, .rest .note:not(:empty))"),
+                new Page("topics/" + topic + "/settings", "main tbody tr"),
+                new Page("groups", "main tbody tr"),
+                new Page("groups/" + group, "main tbody tr"),
+                new Page("queues", "main :is(tbody tr, .rest .note:not(:empty))"),
+                new Page("schemas", "main :is(tbody tr, .rest .note:not(:empty))"),
+                new Page("transactions", "main :is(tbody tr, .rest .note:not(:empty))"),
+                new Page("mirrors", "main :is(tbody tr, .rest .note:not(:empty))"),
+                new Page("broker", "#threads tbody tr"));
+    }
+}
