@@ -1,6 +1,6 @@
 // @ts-check
 import { byteStringOf, bytesOf, firstBytes, hexOf, isBinary, sizeOf } from './byte-strings.js';
-import { tokensOf } from './json.js';
+import { tokensOf, withCharacters } from './json.js';
 
 /**
  * The forms in which people read and type keys and values. Numbers are big-endian, as Kafka's serializers write them.
@@ -18,6 +18,9 @@ import { tokensOf } from './json.js';
  */
 
 const UUID = /^(\w{8})-?(\w{4})-?(\w{4})-?(\w{4})-?(\w{12})$/;
+const ESCAPE_CHARS = 6;
+/** How many characters of a preview fit a common screen. */
+const VISIBLE_CHARS = 60;
 const FLOAT = /^(-?(\d+\.?\d*|\.\d+)(e[-+]?\d+)?|NaN|-?Infinity)$/;
 
 /** @type {Record<string, Form>} */
@@ -82,7 +85,27 @@ export function reading(value, decoded, form = '', most) {
  * @param {string} [form]
  */
 export function preview(value, most, decoded, form) {
-    return value === null ? 'null' : oneLine(reading(value, decoded, form, most).text, most);
+    return previewOf(value, most, decoded, form).text;
+}
+
+/**
+ * The same with its language. It begins shortly before the first match, if that would be out of sight.
+ *
+ * @param {ByteString} value
+ * @param {number} most characters
+ * @param {Decoded} [decoded]
+ * @param {string} [form]
+ * @param {RegExp} [pattern]
+ * @returns {{text: string, language: 'json' | 'text'}}
+ */
+export function previewOf(value, most, decoded, form, pattern) {
+    if (value === null) return { text: 'null', language: 'text' };
+    const read = reading(value, decoded, form, most);
+    const isJson = ['schema', 'json'].includes(read.form) || (read.form === 'text' && form !== 'text' && /^\s*(\{\s*"|\[\s*[[{"\d-]|")/.test(read.text));
+    const text = isJson ? withCharacters(pattern ? read.text : read.text.slice(0, ESCAPE_CHARS * (most + 1))) : read.text;
+    const found = pattern ? text.search(pattern) : -1;
+    return found > VISIBLE_CHARS ? { text: `…${oneLine(text.slice(found - VISIBLE_CHARS / 3), most)}`, language: 'text' }
+        : { text: oneLine(text, most), language: isJson ? 'json' : 'text' };
 }
 
 /**

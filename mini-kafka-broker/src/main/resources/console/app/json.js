@@ -21,6 +21,15 @@ export function tokensOf(text) {
 }
 
 /**
+ * Writes the characters that JSON spells as escapes, such as `\u5c71` and `\/`. Quotes, backslashes and control characters stay escaped.
+ *
+ * @param {string} json or its beginning
+ */
+export function withCharacters(json) {
+    return json.replace(/(?:\\u[0-9a-f]{4})+|\\./gi, (escape) => /^\\(u.|\/)/.test(escape) ? JSON.stringify(JSON.parse(`"${escape}"`)).slice(1, -1) : escape);
+}
+
+/**
  * @param {string[]} tokens of an object or a list
  * @returns {Map<string, string[]>} the tokens of each member, by its name or index
  */

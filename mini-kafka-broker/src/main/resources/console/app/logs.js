@@ -1,12 +1,7 @@
 // @ts-check
-import { BrokerError } from './api.js';
+import { may } from './permissions.js';
 
 /** Where the logs of partitions begin and end, also for users who may only see their own topics. */
-
-const CLUSTER_AUTHORIZATION_FAILED = 31;
-
-/** Asked once: each refusal is in the broker's audit log. */
-let maySeeDisks = true;
 
 /**
  * The result of `describeLogDirs`. Who may not call it gets the offsets of the topics that he may see, and -1 for all sizes.
@@ -15,14 +10,7 @@ let maySeeDisks = true;
  * @param {{topics?: string[]}} params
  */
 export async function describeLogs(call, params) {
-    if (maySeeDisks) {
-        try {
-            return await call('describeLogDirs', params);
-        } catch (e) {
-            if (!(e instanceof BrokerError) || e.code !== CLUSTER_AUTHORIZATION_FAILED) throw e;
-            maySeeDisks = false;
-        }
-    }
+    if (await may('DESCRIBE', 'cluster')) return call('describeLogDirs', params);
     const { topics } = await call('metadata', params);
     /** @type {{topic: string, partition: number, error?: object}[]} */
     const all = topics.flatMap((/** @type {any} */ t) => t.error

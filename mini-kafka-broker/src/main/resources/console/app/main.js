@@ -13,6 +13,7 @@ import { queuesPages } from './pages/queues.js';
 import { schemasPages } from './pages/schemas.js';
 import { topicsPages } from './pages/topics.js';
 import { transactionsPage } from './pages/transactions.js';
+import { offer } from './permissions.js';
 import { startRouter } from './router.js';
 import { startSampling } from './samples.js';
 import { loadSession, logOut } from './session.js';
@@ -37,6 +38,7 @@ const links = Object.entries(NAMES).map(([name, text]) => h('a', {
     href: `#/${name}`, 'data-page': name, hidden: name === 'access',
 }, text));
 fill(nav, links);
+for (const a of links.filter((each) => ['mirrors', 'broker', 'access'].includes(each.dataset.page))) offer(a, 'DESCRIBE', 'cluster');
 
 const user = h('span', { id: 'user' });
 const leave = h('button', { type: 'button', class: 'quiet', id: 'log-out', hidden: true, onclick: logOut }, 'Log out');

@@ -9,9 +9,17 @@ const NOBODY = 'User:ANONYMOUS';
 
 /** The user's name; empty if the broker has no logins. */
 let user = '';
+/** @type {Promise<unknown> | undefined} */
+let loading;
 
 export function currentUser() {
     return user;
+}
+
+/** Like {@link currentUser}, but it waits for the broker's answer. */
+export async function hasLogins() {
+    await loading;
+    return user !== '';
 }
 
 /**
@@ -19,7 +27,13 @@ export function currentUser() {
  *
  * @returns {Promise<{user: string, canLogOut: boolean}>}
  */
-export async function loadSession() {
+export function loadSession() {
+    const session = readSession();
+    loading = session.catch(() => {});
+    return session;
+}
+
+async function readSession() {
     const answer = await fetch('session');
     if (answer.status === 401) await toLogin();
     /** @type {Session} */

@@ -15,7 +15,7 @@ export function themeButton() {
     const button = h('button', { class: 'quiet', type: 'button', id: 'theme', onclick: next });
     const show = () => {
         setText(button, { system: '◐ System', light: '○ Light', dark: '● Dark' }[chosen()]);
-        button.setAttribute('aria-label', `Theme: ${chosen()}`);
+        button.setAttribute('aria-label', `Theme: ${button.textContent}`);
     };
     function next() {
         const theme = NAMES[(NAMES.indexOf(chosen()) + 1) % NAMES.length];

@@ -4,7 +4,8 @@ import { SCHEMA_TYPES } from '../decode.js';
 import { fill, h } from '../dom.js';
 import { bytes } from '../format.js';
 import { FORMS, reading } from '../forms.js';
-import { prettyJson } from '../json.js';
+import { prettyJson, withCharacters } from '../json.js';
+import { code } from './code.js';
 import { copyButton } from './copy.js';
 
 const SHOWN_CHARS = 4000;
@@ -16,14 +17,15 @@ const SHOWN_CHARS = 4000;
  * @param {import('../byte-strings.js').ByteString} value
  * @param {import('../forms.js').Decoded} [decoded]
  * @param {string} [chosen] the form to begin with
+ * @param {RegExp} [pattern] what to mark
  */
-export function byteView(name, value, decoded, chosen) {
+export function byteView(name, value, decoded, chosen, pattern) {
     if (value === null) return h('div', { class: 'bytes' }, h('h3', {}, name, ' ', h('small', {}, 'null')));
     /** @type {Record<string, () => string>} */
     const forms = {};
     for (const of of ['schema', 'json', 'text', 'number', 'float', 'uuid']) {
         const text = of === 'text' && typeof value !== 'string' && chosen !== of ? undefined : FORMS[of].read(value, decoded);
-        if (text !== undefined) forms[of] = () => of === 'schema' || of === 'json' ? prettyJson(text) : text;
+        if (text !== undefined) forms[of] = () => isJson(of) ? withCharacters(prettyJson(text)) : text;
     }
     forms.hex = () => hexDump(bytesOf(value));
     let form = reading(value, decoded, chosen, 1).form;
@@ -44,7 +46,7 @@ export function byteView(name, value, decoded, chosen) {
         all = whole;
         const text = forms[form]();
         const cut = !all && text.length > SHOWN_CHARS;
-        fill(pre, cut ? `${text.slice(0, SHOWN_CHARS)}…` : text);
+        fill(pre, code(cut ? `${text.slice(0, SHOWN_CHARS)}…` : text, isJson(form) ? 'json' : 'text', pattern));
         more.hidden = !cut;
         fill(more, `Show all ${bytes(sizeOf(value))}`);
         for (const button of buttons) button.setAttribute('aria-pressed', String(button.dataset.form === form));
@@ -58,6 +60,11 @@ export function byteView(name, value, decoded, chosen) {
             copyButton(() => forms[form]())),
         pre,
         more);
+}
+
+/** @param {string} form */
+function isJson(form) {
+    return form === 'schema' || form === 'json';
 }
 
 /** @param {import('../forms.js').Decoded} decoded */

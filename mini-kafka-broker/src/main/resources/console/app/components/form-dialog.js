@@ -19,14 +19,18 @@ import { errorBox } from './errors.js';
  *   run: (call: Request) => Promise<void>,
  *   shown?: () => Promise<import('../api.js').Call[]>,
  *   ready?: () => boolean,
+ *   dangers?: (call: Request) => Promise<string[]>,
  * }} form `calls` is what submitting calls, as the fields are now, and throws where they are wrong; `run` does it; `ready`,
- *   asked after each input, says whether it can be submitted. If `run` makes several calls, `shown` lists them for `curl`
+ *   asked after each input, says whether it can be submitted. If `run` makes several calls, `shown` lists them for `curl`.
+ *   If `dangers` finds any, the dialog shows them, and makes the call only after the user has accepted them
  */
-export function formDialog({ title, fields, submit, danger = false, calls, run, shown, ready = () => true }) {
+export function formDialog({ title, fields, submit, danger = false, calls, run, shown, ready = () => true, dangers }) {
+    const consent = consentField();
     const failure = h('div', {});
     const button = h('button', { type: 'submit', class: danger ? 'danger' : 'primary' }, submit);
     const form = h('form', { class: 'stack', onsubmit: send, oninput: update },
         fields,
+        consent.root,
         failure,
         h('footer', {},
             curlButton(shown ?? calls),
@@ -42,7 +46,9 @@ export function formDialog({ title, fields, submit, danger = false, calls, run, 
         fill(failure);
         try {
             const call = await calls();
-            if (!dialog.open) return;
+            const found = dangers && !consent.covers(call) ? await dangers(call) : [];
+            if (found.length > 0) consent.ask(call, found);
+            if (!dialog.open || found.length > 0) return;
             await run(call);
             dialog.close();
         } catch (e) {
@@ -60,24 +66,55 @@ export function formDialog({ title, fields, submit, danger = false, calls, run, 
     return { dialog, update };
 }
 
+/** A consent holds only for the call that it was asked for. */
+function consentField() {
+    const root = h('div', { id: 'dangers', class: 'stack', hidden: true });
+    const force = h('input', { type: 'checkbox', name: 'force' });
+    let asked = '';
+    return {
+        root,
+        covers: (/** @type {unknown} */ call) => force.checked && asked === JSON.stringify(call),
+        ask: (/** @type {unknown} */ call, /** @type {string[]} */ found) => {
+            asked = JSON.stringify(call);
+            force.checked = root.hidden = false;
+            fill(root, dangerList(found), h('label', { class: 'check' }, force, 'Nothing has changed yet. I accept this'));
+            force.focus();
+        },
+    };
+}
+
+/** @param {string[]} found */
+function dangerList(found) {
+    return h('div', { class: 'hint', role: 'alert' }, h('ul', {}, found.map((text) => h('li', {}, text))));
+}
+
 /**
  * Asks to type a name before something is gone for good.
  *
  * @param {{title: string, warning: import('../dom.js').Child, name: string, submit: string, call: import('../api.js').Call,
- *   run: (call: import('../api.js').Call) => Promise<void>}} what
+ *   run: (call: import('../api.js').Call) => Promise<void>, dangers?: Promise<string[]>}} what it cannot be confirmed before
+ *   the `dangers` are shown
  */
-export function confirmByName({ title, warning, name, submit, call, run }) {
+export function confirmByName({ title, warning, name, submit, call, run, dangers }) {
     const typed = h('input', { type: 'text', name: 'confirm', autocomplete: 'off', spellcheck: 'false', required: true, autofocus: true });
-    formDialog({
+    const effects = dangers && h('div', { id: 'dangers' }, 'Checking what this affects…');
+    let isChecked = !dangers;
+    const { update } = formDialog({
         title,
         fields: [
             h('p', {}, warning),
+            effects,
             h('label', { class: 'field' }, h('span', {}, 'Type ', h('code', {}, name), ' to confirm'), typed),
         ],
         submit,
         danger: true,
         calls: () => call,
         run,
-        ready: () => typed.value === name || typed.value === escaped(name), // the dialog shows the latter
+        ready: () => isChecked && (typed.value === name || typed.value === escaped(name)), // the dialog shows the latter
+    });
+    dangers?.then((found) => {
+        fill(effects, found.length > 0 && dangerList(found));
+        isChecked = true;
+        update();
     });
 }

@@ -2,6 +2,7 @@
 import { callForOne } from '../api.js';
 import { h, setText } from '../dom.js';
 import { count, duration } from '../format.js';
+import { lossesOf } from '../losses.js';
 import { link } from '../router.js';
 import { refresh } from '../samples.js';
 import { confirmByName } from './form-dialog.js';
@@ -65,6 +66,7 @@ export function confirmGroupDeletion(groupId, kind, warning) {
     confirmByName({
         title: `Delete a ${kind}`,
         warning,
+        dangers: kind === 'queue' ? lossesOf({ deleteQueues: [groupId] }) : undefined,
         name,
         submit: `Delete the ${kind}`,
         call: { method: 'deleteGroups', params: { groups: [groupId] } },

@@ -1,6 +1,8 @@
 // @ts-check
 import { callForOne } from '../api.js';
 import { h, setLabel, setText } from '../dom.js';
+import { lossesOf } from '../losses.js';
+import { offer } from '../permissions.js';
 import { poll } from '../poll.js';
 import { choicesOf, settingValue, shortest, unitsHint, withUnit } from '../setting-text.js';
 import { field, select } from './fields.js';
@@ -15,9 +17,6 @@ import { table } from './table.js';
  * @typedef {{name: string, value: string, default: string, source: string, readOnly: boolean, doc: string, type?: string,
  *   sensitive?: boolean}} Entry
  */
-
-const TIERED = 'remote.storage.enable';
-
 
 /**
  * @param {string} title
@@ -89,10 +88,10 @@ export function settingsPanel(title, calls, action) {
  */
 export function editableSettings(kind, name, signal, onEntries = (entries) => entries) {
     const describe = { method: 'describeConfigs', params: { [kind]: [name] } };
-    const settings = settingsPanel('Settings', () => describe, (entry) => !entry.readOnly && h('button', {
+    const settings = settingsPanel('Settings', () => describe, (entry) => !entry.readOnly && offer(h('button', {
         type: 'button', class: 'quiet', 'aria-label': `Change ${entry.name}`,
         onclick: () => changeDialog(kind, name, settings.get(entry.name) ?? entry, reload),
-    }, 'Change'));
+    }, 'Change'), 'ALTER_CONFIGS', kind === 'topics' ? 'topic' : 'group', name));
     const reload = poll(async () => {
         const { configs } = await callForOne(describe.method, describe.params, kind, signal);
         settings.update(onEntries(configs));
@@ -109,16 +108,12 @@ export function editableSettings(kind, name, signal, onEntries = (entries) => en
 function changeDialog(kind, name, entry, done) {
     const value = valueField(entry);
     const unset = h('input', { type: 'checkbox', name: 'unset', onchange: () => (value.disabled = unset.checked) });
-    const force = h('input', { type: 'checkbox', name: 'force' });
-    /** @type {HTMLElement} */
-    const consent = h('label', { class: 'check', hidden: true }, force, 'Delete these records');
     formDialog({
         title: `Change ${entry.name}`,
         fields: [
             h('p', {}, entry.doc),
             field('Value', value, `The broker’s: ${withUnit(entry.name, entry.default) || 'none'}. ${unitsHint(entry.name)}`),
             ['topic', 'group'].includes(entry.source) && h('label', { class: 'check' }, unset, 'Go by the broker again'),
-            consent,
         ],
         submit: 'Change',
         calls: () => {
@@ -127,12 +122,8 @@ function changeDialog(kind, name, entry, done) {
                 : { set: { [entry.name]: settingValue(entry.name, value.value) } };
             return { method: 'alterConfigs', params: { [kind]: [{ name, ...change }] } };
         },
+        dangers: ({ params }) => lossesOf(params),
         run: async ({ method, params }) => {
-            const endsTiering = entry.name === TIERED && (unset.checked || !isTrue(value.value));
-            if (endsTiering && !force.checked && await deletesOnDisable(name)) {
-                consent.hidden = false;
-                throw new Error(`Turning off ${TIERED} deletes the records of ${name} that are only in the bucket.`);
-            }
             await callForOne(method, params, kind);
             notify(`${entry.name} of ${name} is changed.`);
             done();
@@ -149,20 +140,4 @@ function valueField(entry) {
     const choices = choicesOf(entry);
     return choices ? select([...new Set([...choices, entry.value])].map((choice) => [choice, choice || '(empty)']), props)
         : h('input', { ...props, type: 'text', autocomplete: 'off', spellcheck: 'false' });
-}
-
-/**
- * `remote.log.delete.on.disable` stays set after it was used, and the broker then turns tiering off without further consent.
- *
- * @param {string} topic
- */
-async function deletesOnDisable(topic) {
-    /** @type {{configs: Entry[]}} */
-    const { configs } = await callForOne('describeConfigs', { topics: [topic] }, 'topics');
-    return [TIERED, 'remote.log.delete.on.disable'].every((name) => configs.some((entry) => entry.name === name && isTrue(entry.value)));
-}
-
-/** @param {string} text */
-function isTrue(text) {
-    return text.trim().toLowerCase() === 'true';
 }

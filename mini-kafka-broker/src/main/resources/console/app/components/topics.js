@@ -1,6 +1,7 @@
 // @ts-check
 import { callForOne } from '../api.js';
 import { count, short } from '../format.js';
+import { lossesOf } from '../losses.js';
 import { samples } from '../samples.js';
 import { confirmByName } from './form-dialog.js';
 import { notify } from './notices.js';
@@ -39,7 +40,8 @@ export function replicasOf({ partitions, replicationFactor }) {
 export function deleteTopic(name, done) {
     confirmByName({
         title: 'Delete a topic',
-        warning: 'All of its records, and what groups have committed for it, are gone for good.',
+        warning: 'This deletes its records, and what groups have committed for it.',
+        dangers: lossesOf({ deleteTopics: [name] }),
         name,
         submit: 'Delete the topic',
         call: { method: 'deleteTopics', params: { topics: [name] } },

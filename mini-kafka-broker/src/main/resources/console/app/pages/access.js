@@ -8,21 +8,26 @@ import { heading, panel } from '../components/panel.js';
 import { table } from '../components/table.js';
 import { fill, h, setText } from '../dom.js';
 import { clock, count, time } from '../format.js';
+import { may, offer } from '../permissions.js';
 import { poll } from '../poll.js';
 import { userMistake } from '../user-names.js';
-import { ANY, sentence, what, who, words } from './access/acl-text.js';
+import { sentence, what, who } from './access/acl-text.js';
+import { aclsTable, keyOf } from './access/acls.js';
 import { addAclDialog } from './access/add-acl.js';
 import { addUserDialog } from './access/add-user.js';
 import { refuseLockout } from './access/lockout.js';
+import { quotaDialog, quotasTable } from './access/quotas.js';
+import { rowButton } from './access/row-button.js';
+import { tokensTable, userActions } from './access/users.js';
 
 /**
- * Who may do what: the users, the ACLs, and what was refused lately, which can be allowed here.
+ * Who may do what: the users, tokens, ACLs and quotas, and what was refused lately, which can be allowed here.
  *
  * @typedef {{type: string, pattern: string, name: string, principal: string, host: string, operation: string,
  *   permission: string}} Acl
  * @typedef {{timestampMs: number, host: string, missing: Acl}} Refusal `missing` would have allowed it
  * @typedef {{name: string, admin: boolean, passwordChangedMs: number, credentials: {mechanism: string}[],
- *   tokens: {id: string}[]}} User
+ *   tokens: {id: string, createdMs: number, expiresMs: number}[]}} User
  */
 
 const EVERY_MS = 3000;
@@ -42,10 +47,7 @@ export function accessPage({ root, signal, title }) {
             { title: 'Wanted to', wide: true, text: (r) => what(r.missing), sort: (r) => what(r.missing) },
             {
                 title: '', create: (r) => [
-                    h('button', {
-                        type: 'button', class: 'quiet', 'aria-label': `Allow ${who(r.missing)} to ${what(r.missing)}`,
-                        onclick: () => allowDialog(r.missing, () => again()),
-                    }, 'Allow this'),
+                    rowButton('Allow this', sentence(r.missing), () => allowDialog(r.missing, () => again())),
                     h('span', { class: 'badge', 'data-kind': 'good' }, 'allowed now')],
                 update: (cell, r) => {
                     const [button, badge] = /** @type {HTMLElement[]} */ ([...cell.children]);
@@ -72,6 +74,7 @@ export function accessPage({ root, signal, title }) {
             },
             { title: 'Password since', text: (u) => time(u.passwordChangedMs).slice(0, 16), sort: (u) => u.passwordChangedMs },
             { title: 'Tokens', numeric: true, text: (u) => count(u.tokens.length), sort: (u) => u.tokens.length },
+            { title: '', create: (u) => userActions(() => all.users.find((each) => each.name === u.name) ?? u, () => again()) },
         ],
         key: (u) => u.name,
         empty: 'There are no users.',
@@ -89,30 +92,11 @@ export function accessPage({ root, signal, title }) {
         cards: true,
     });
     const configuredPart = h('div', { id: 'configured-users' }, configured.root);
-    const acls = table({
-        caption: 'ACLs',
-        columns: [
-            { title: 'Who', text: who, sort: who },
-            { title: 'From', text: (a) => a.host === ANY ? 'everywhere' : a.host, sort: (a) => a.host },
-            {
-                title: 'Rule', create: (a) => warningOf(a)
-                    ? h('span', { class: 'badge', 'data-kind': 'warn' }, `${words(a.permission)}: ${warningOf(a)}`)
-                    : h('span', { class: 'badge', 'data-kind': a.permission === 'DENY' ? 'bad' : 'good' },
-                        a.permission === 'DENY' ? 'must not' : 'may'),
-            },
-            { title: 'What', wide: true, text: what, sort: what },
-            {
-                title: '', create: (a) => h('button', {
-                    type: 'button', class: 'quiet', 'aria-label': `Remove: ${sentence(a)}`,
-                    onclick: () => removeDialog(a, () => again()),
-                }, 'Remove'),
-            },
-        ],
-        key: keyOf,
-        filter: 'Find an ACL',
-        empty: 'There are no ACLs: only administrators may do anything.',
-        cards: true,
-    });
+    const acls = aclsTable('There are no ACLs: only administrators may do anything.', (acl) => warningOf(acl), () => again());
+    const tokens = tokensTable(() => again());
+    const tokensPart = h('div', { id: 'tokens' }, tokens.root);
+    const quotas = quotasTable(() => again());
+    const addQuota = h('button', { type: 'button', id: 'add-quota', onclick: () => quotaDialog(() => again()) }, 'Add a quota');
     /** @type {{users: User[], configuredUsers: {name: string}[], hasExternalUsers?: boolean}} */
     let all = { users: [], configuredUsers: [] };
     const knownUsers = () => [...all.users, ...all.configuredUsers];
@@ -124,23 +108,29 @@ export function accessPage({ root, signal, title }) {
         type: 'button', id: 'add-acl', onclick: () => addAclDialog(knownUsers(), all.hasExternalUsers === true, () => again()),
     }, 'Add an ACL');
     const parts = [
-        part('Users', 'users', 'describeUsers', h('div', {}, users.root, configuredPart), (result) => {
+        part('Users', 'users', 'describeUsers', h('div', {}, users.root, configuredPart, tokensPart), (result) => {
             all = { configuredUsers: [], ...result };
             users.update(all.users);
             configured.update(all.configuredUsers);
             configuredPart.hidden = !result.configuredUsers;
-        }, addUser),
+            tokens.update(all.users.flatMap((user) => user.tokens.map((token) => ({ ...token, user: user.name }))));
+            tokensPart.hidden = all.users.every((user) => user.tokens.length === 0);
+        }, offer(addUser, 'ALTER', 'cluster')),
         part('ACLs', 'acls', 'describeAcls', acls.root, (result) => {
             known = new Set(result.acls.map(keyOf));
             acls.update(result.acls);
-        }, addAcl),
+        }, offer(addAcl, 'ALTER', 'cluster')),
         part('Refused lately', 'refusals', 'describeRefusals', refusals.root, (result) => refusals.update(result.refusals)),
     ];
+    const quotasPart = part('Quotas', 'quotas', 'describeQuotas', quotas.root, (result) => quotas.update(result.quotas),
+        offer(addQuota, 'ALTER_CONFIGS', 'cluster'));
     const content = h('div', { class: 'page' });
     fill(root, heading('Access'), content);
     const again = poll(async () => {
         for (const { update } of parts) await update(signal);
-        if (!parts[0].root.isConnected) fill(content, parts.map((each) => each.root));
+        quotasPart.root.hidden = !await may('DESCRIBE_CONFIGS', 'cluster');
+        if (!quotasPart.root.hidden) await quotasPart.update(signal);
+        if (!parts[0].root.isConnected) fill(content, [...parts, quotasPart].map((each) => each.root));
     }, { everyMs: EVERY_MS, signal, onError: (e) => fill(content, errorBox(e)) });
 }
 
@@ -173,11 +163,6 @@ function part(title, id, method, content, show, action) {
     };
 }
 
-/** @param {Acl} acl */
-function keyOf(acl) {
-    return JSON.stringify([acl.principal, acl.host, acl.permission, acl.operation, acl.type, acl.pattern, acl.name]);
-}
-
 /**
  * @param {Acl} acl
  * @param {() => void} done
@@ -193,26 +178,6 @@ function allowDialog(acl, done) {
             await refuseLockout({ createAcls: [acl] });
             await call(method, params);
             notify(`${sentence(acl)} now.`);
-            done();
-        },
-    });
-}
-
-/**
- * @param {Acl} acl
- * @param {() => void} done
- */
-function removeDialog(acl, done) {
-    formDialog({
-        title: 'Remove an ACL',
-        fields: h('p', {}, `“${sentence(acl)}” will not count any more.`),
-        submit: 'Remove',
-        danger: true,
-        calls: () => ({ method: 'deleteAcls', params: { filters: [acl] } }),
-        run: async ({ method, params }) => {
-            await refuseLockout({ deleteAcls: [acl] });
-            await call(method, params);
-            notify('The ACL is removed.');
             done();
         },
     });

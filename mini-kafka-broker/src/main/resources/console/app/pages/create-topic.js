@@ -4,15 +4,22 @@ import { formDialog } from '../components/form-dialog.js';
 import { field, integer } from '../components/fields.js';
 import { notify } from '../components/notices.js';
 import { fill, h } from '../dom.js';
+import { may, offerIf } from '../permissions.js';
 import { link } from '../router.js';
 import { refresh } from '../samples.js';
-import { settingValue } from '../setting-text.js';
+import { settingValue, shortest, unitsHint } from '../setting-text.js';
 
 /** Any topic has the same settings, with their meaning and what the broker would take: the internal one is always there. */
 const A_TOPIC = '__consumer_offsets';
 
 /** @param {AbortSignal} signal */
-export function createTopicDialog(signal) {
+export function createTopicButton(signal) {
+    const button = h('button', { type: 'button', class: 'primary', id: 'create-topic', onclick: () => createTopicDialog(signal) }, 'Create a topic');
+    return offerIf(button, Promise.all([may('CREATE', 'topic'), may('CREATE', 'cluster')]).then((answers) => answers.includes(true)));
+}
+
+/** @param {AbortSignal} signal */
+function createTopicDialog(signal) {
     const name = h('input', { type: 'text', name: 'name', required: true, autocomplete: 'off', spellcheck: 'false', autofocus: true });
     const partitions = h('input', { type: 'number', name: 'partitions', min: 1, max: 10000, placeholder: 'the broker’s default' });
     const settings = h('div', { class: 'stack' });
@@ -28,8 +35,8 @@ export function createTopicDialog(signal) {
             autocomplete: 'off', spellcheck: 'false',
             oninput: () => {
                 const setting = known.get(key.value);
-                value.placeholder = setting?.default || 'value';
-                fill(hint, setting?.doc);
+                value.placeholder = shortest(key.value, setting?.default ?? '') || 'value';
+                fill(hint, setting?.doc, ' ', unitsHint(key.value));
             },
         });
         const row = h('div', { class: 'pair' }, key, value,
@@ -67,7 +74,9 @@ export function createTopicDialog(signal) {
             location.replace(link(['topics', name.value])); // in place of the dialog, see dialog.js
         },
     });
-    call('describeConfigs', { topics: [A_TOPIC] }, signal).then(({ topics: [topic] }) => {
+    may('DESCRIBE_CONFIGS', 'topic', A_TOPIC).then(async (isAllowed) => {
+        if (!isAllowed) return;
+        const { topics: [topic] } = await call('describeConfigs', { topics: [A_TOPIC] }, signal);
         for (const setting of topic.configs ?? []) known.set(setting.name, setting);
         fill(names, [...known.keys()].map((key) => h('option', { value: key })));
     }).catch(() => {}); // names can be typed without being proposed

@@ -11,6 +11,7 @@ import { heading, panel } from '../components/panel.js';
 import { table } from '../components/table.js';
 import { fill, h, setText } from '../dom.js';
 import { clock, count, duration } from '../format.js';
+import { offer } from '../permissions.js';
 import { poll } from '../poll.js';
 import { link } from '../router.js';
 
@@ -89,7 +90,7 @@ function mirrorPage({ root, path: [name], signal, title }) {
         }),
     }, 'Promote');
     fill(root, h('p', { class: 'crumbs' }, h('a', { href: '#/mirrors' }, 'Mirrors')),
-        heading([name, ' ', state], pause, resume, promote), outcome, all.root, copied.roots);
+        heading([name, ' ', state], [pause, resume, promote].map((button) => offer(button, 'ALTER', 'cluster'))), outcome, all.root, copied.roots);
 
     let shown = '';
     const again = poll(async () => {

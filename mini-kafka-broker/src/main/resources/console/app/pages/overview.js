@@ -17,6 +17,7 @@ import { bytes, clock, count, counted, short } from '../format.js';
 import { poll } from '../poll.js';
 import { link } from '../router.js';
 import { lagOf, oldestOf, onSamples, samples } from '../samples.js';
+import { firstStep } from './first-step.js';
 
 /** What one wants to see first: whether all is well, how much is going on, and how full the disk is. */
 
@@ -112,6 +113,7 @@ export function overviewPage({ root, signal, title }) {
         mirrors,
         brokers.root,
         lacking.root,
+        firstStep(signal),
         h('div', { class: 'columns' },
             recordsPanel.root,
             panel('Growth', { calls: () => CALLS[0] }, size.root).root,

@@ -2,6 +2,7 @@
 import { heading, panel } from '../components/panel.js';
 import { describeQueues, queuesTable } from '../components/queues.js';
 import { fill, h } from '../dom.js';
+import { offer } from '../permissions.js';
 import { onSamples, samples } from '../samples.js';
 import { createQueueDialog } from './queue/create.js';
 import { queuePage } from './queue/queue.js';
@@ -24,7 +25,7 @@ function queuesPage({ root, signal, title }) {
         calls: () => [{ method: 'listGroups', params: {} }, describeQueues(samples.last?.queues ?? [])],
     }, queues.root);
     const create = h('button', { type: 'button', class: 'primary', id: 'create-queue', onclick: createQueueDialog }, 'Create a queue');
-    fill(root, heading('Queues', create), all.root);
+    fill(root, heading('Queues', offer(create, 'ALTER_CONFIGS', 'group')), all.root);
     onSamples(signal, (s) => {
         all.works();
         queues.update(s.queues);

@@ -4,6 +4,7 @@ import { heading, panel } from '../components/panel.js';
 import { table } from '../components/table.js';
 import { SCHEMA_TYPES } from '../decode.js';
 import { fill, h } from '../dom.js';
+import { offer } from '../permissions.js';
 import { poll } from '../poll.js';
 import { link } from '../router.js';
 import { addDialog } from './schema/add.js';
@@ -52,7 +53,7 @@ function subjectsPage({ root, query, signal, title }) {
     const all = panel('Subjects', { id: 'subjects', calls: () => [LIST, DESCRIBE_SUBJECTS] },
         h('div', { class: 'bar' }, filter, h('label', { class: 'check' }, withDeleted, 'Show deleted subjects')), subjects.root);
     const add = h('button', { type: 'button', class: 'primary', id: 'add-schema', onclick: () => addDialog({}, signal) }, 'Add a schema');
-    fill(root, heading('Schemas', level, add), all.root);
+    fill(root, heading('Schemas', level, offer(add, 'WRITE', 'topic')), all.root);
     const again = poll(read, { everyMs: 5000, signal, onError: all.fail });
 
     async function read() {

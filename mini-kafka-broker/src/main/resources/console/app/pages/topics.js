@@ -8,10 +8,11 @@ import { loadSubjects, marksByTopic, showMarks } from '../components/topic-marks
 import { deleteTopic, isInternal, rateText, recordsText, replicasOf } from '../components/topics.js';
 import { fill, h } from '../dom.js';
 import { bytes, count } from '../format.js';
+import { offer } from '../permissions.js';
 import { poll } from '../poll.js';
 import { link, remember } from '../router.js';
 import { onSamples, refresh, samples } from '../samples.js';
-import { createTopicDialog } from './create-topic.js';
+import { createTopicButton } from './create-topic.js';
 import { topicPage } from './topic/topic.js';
 
 const MOST_MARKS = 4;
@@ -53,10 +54,10 @@ function topicsPage({ root, query, signal, title }) {
             { title: 'On disk', numeric: true, text: (t) => bytes(t.sizeBytes), sort: (t) => t.sizeBytes },
             {
                 title: '', create: (t) => h('span', { class: 'row-actions' },
-                    h('a', { class: 'button quiet', href: link(['topics', t.name, 'settings']),
-                        'aria-label': `Settings of ${t.name}` }, 'Settings'),
-                    !isInternal(t.name) && h('button', { type: 'button', class: 'quiet',
-                        'aria-label': `Delete ${t.name}`, onclick: () => deleteTopic(t.name, refresh) }, 'Delete')),
+                    offer(h('a', { class: 'button quiet', href: link(['topics', t.name, 'settings']),
+                        'aria-label': `Settings of ${t.name}` }, 'Settings'), 'DESCRIBE_CONFIGS', 'topic', t.name),
+                    !isInternal(t.name) && offer(h('button', { type: 'button', class: 'quiet',
+                        'aria-label': `Delete ${t.name}`, onclick: () => deleteTopic(t.name, refresh) }, 'Delete'), 'DELETE', 'topic', t.name)),
             },
         ],
         key: (t) => t.name,
@@ -68,9 +69,7 @@ function topicsPage({ root, query, signal, title }) {
         h('div', { class: 'bar' }, filter, h('label', { class: 'check' }, internal, 'internal ones too')),
         topics.root);
     fill(root,
-        heading('Topics', h('button', {
-            type: 'button', class: 'primary', id: 'create-topic', onclick: () => createTopicDialog(signal),
-        }, 'Create a topic')),
+        heading('Topics', createTopicButton(signal)),
         all.root);
 
     /** @type {import('../samples.js').TopicSum[]} */

@@ -8,6 +8,7 @@ import { table } from '../components/table.js';
 import { isInternal } from '../components/topics.js';
 import { fill, h, setLabel, setText } from '../dom.js';
 import { count, duration } from '../format.js';
+import { offer } from '../permissions.js';
 import { poll } from '../poll.js';
 import { link } from '../router.js';
 import { onSamples, waitsForTransaction } from '../samples.js';
@@ -43,10 +44,10 @@ export function transactionsPage({ root, signal, title }) {
             { title: 'Partitions', create: () => h('span', {}), update: (cell, t) => partitionLinks(cell, partitionsOf(t)) },
             { title: 'Who waits', text: (t) => waiting(groups, partitionsOf(t)) },
             {
-                title: '', create: (t) => h('button', {
+                title: '', create: (t) => offer(h('button', {
                     type: 'button', class: 'quiet', 'aria-label': `Abort the transaction of ${t.transactionalId}`,
                     onclick: () => abortDialog(t.transactionalId, again),
-                }, 'Abort'),
+                }, 'Abort'), 'ALTER', 'cluster'),
                 update: (cell, t) => { /** @type {HTMLElement} */ (cell.firstElementChild).hidden = t.state !== 'ongoing'; },
             },
         ],

@@ -1,5 +1,6 @@
 package io.minikafka.broker.http;
 
+import io.minikafka.broker.security.Access;
 import io.minikafka.broker.security.SaslConfig;
 import io.minikafka.common.config.Secret;
 import io.minikafka.common.error.BrokerException;
@@ -8,6 +9,7 @@ import io.minikafka.common.rpc.JsonBody;
 import io.minikafka.common.rpc.JsonObject;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpResponseStatus;
+import java.util.List;
 import java.util.Optional;
 
 /** {@code POST /login}: gives a browser a cookie for a password. With it come the other routes about logins. */
@@ -66,14 +68,23 @@ final class LoginRoute implements RouteHandler {
                 .with(HttpHeaderNames.SET_COOKIE, logins(call).noCookie(call)));
     }
 
-    /** {@code GET /session}: who is logged in. */
+    /** {@code GET /session}: who is logged in, and the answers to the parameters {@code may}. */
     void session(HttpCall call) {
-        String principal = call.newClient().access().principal();
+        Access access = call.newClient().access();
+        List<Boolean> may = PermissionQuestions.answer(call.query().getOrDefault("may", List.of()), access);
         boolean hasCookie = call.sender().filter(Sender::hasCookie).isPresent();
         call.answer(HttpAnswer.json(HttpResponseStatus.OK, out -> {
             out.writeStartObject();
-            out.writeStringField("principal", principal);
+            out.writeStringField("principal", access.principal());
             out.writeBooleanField("cookie", hasCookie);
+            if (!may.isEmpty()) {
+                out.writeBooleanField("unrestricted", access.isUnrestricted());
+                out.writeArrayFieldStart("may");
+                for (boolean isAllowed : may) {
+                    out.writeBoolean(isAllowed);
+                }
+                out.writeEndArray();
+            }
             out.writeEndObject();
         }));
     }

@@ -1,13 +1,12 @@
 // @ts-check
 import { checkName, resourceOf } from '../../acl-names.js';
 import { call } from '../../api.js';
-import { copyButton } from '../../components/copy.js';
-import { showDialog } from '../../components/dialog.js';
 import { field } from '../../components/fields.js';
 import { formDialog } from '../../components/form-dialog.js';
 import { notify } from '../../components/notices.js';
 import { h } from '../../dom.js';
 import { nameOf } from '../../session.js';
+import { showSecret } from './secret.js';
 
 const PLAIN = { type: 'text', autocomplete: 'off', autocapitalize: 'off', spellcheck: 'false' };
 
@@ -52,31 +51,11 @@ export function addUserDialog(configured, done) {
             const result = await call(method, params);
             notify(`User ${params.name} is added.`);
             done();
-            if (result.password) await showPassword(dialog, params.name, result.password);
+            if (result.password) await showSecret(dialog, `the password of ${params.name}`, result.password);
         },
     });
     dialog.addEventListener('input', () => {
         grants.hidden = admin.checked;
         namesake.hidden = !configured.includes(nameOf(name.value.trim()));
     });
-}
-
-/**
- * Shows a generated password in place of the form, or in a new dialog if that was closed meanwhile.
- *
- * @param {HTMLDialogElement} form
- * @param {string} user
- * @param {string} password
- * @returns {Promise<unknown>} completes when the dialog is closed
- */
-function showPassword(form, user, password) {
-    const dialog = form.open ? form : showDialog('Add a user', null);
-    const copy = copyButton(() => password);
-    dialog.querySelector('form')?.remove();
-    dialog.append(h('div', { class: 'stack' },
-        h('p', {}, 'This is the password of ', h('strong', {}, user), '. Copy it now: it cannot be shown again.'),
-        h('div', { class: 'command' }, h('pre', { id: 'new-password' }, password), copy),
-        h('footer', {}, h('span', { class: 'grow' }), h('button', { type: 'button', class: 'primary', onclick: () => dialog.close() }, 'Done'))));
-    copy.focus();
-    return new Promise((resolve) => dialog.addEventListener('close', resolve));
 }

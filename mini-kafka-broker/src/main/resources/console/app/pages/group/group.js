@@ -7,6 +7,7 @@ import { table } from '../../components/table.js';
 import { verdictBadge } from '../../components/verdict.js';
 import { fill, h, setText } from '../../dom.js';
 import { count, counted, short } from '../../format.js';
+import { offer } from '../../permissions.js';
 import { poll } from '../../poll.js';
 import { link } from '../../router.js';
 import { knownLagOf, oldestOf, onSamples, refresh, samples, waitsForTransaction } from '../../samples.js';
@@ -35,7 +36,7 @@ export function groupPage({ root, path, signal, title }) {
     const owners = board();
     const history = historyOf();
     const streams = streamsPanels(groupId, () => describe);
-    const verdict = verdictPanel(() => describe, (record) => group && resetDialog(group, reload, record));
+    const verdict = verdictPanel(groupId, () => describe, (record) => group && resetDialog(group, reload, record));
     const lagChart = chart({
         label: `Records that ${name} has not committed yet`,
         series: [{ name: 'records behind', colour: '--series-1' }],
@@ -44,8 +45,8 @@ export function groupPage({ root, path, signal, title }) {
         signal,
     });
     const actions = h('span', { class: 'row-actions', hidden: true },
-        h('button', { type: 'button', id: 'reset', onclick: () => group && resetDialog(group, reload) }, 'Reset offsets'),
-        h('button', { type: 'button', id: 'delete-group', onclick: deleteGroup }, 'Delete'));
+        offer(h('button', { type: 'button', id: 'reset', onclick: () => group && resetDialog(group, reload) }, 'Reset offsets'), 'READ', 'group', groupId),
+        offer(h('button', { type: 'button', id: 'delete-group', onclick: deleteGroup }, 'Delete'), 'DELETE', 'group', groupId));
     /** @type {import('../../samples.js').Group | null} */
     let group = null;
     /** @type {Map<string, string>} */

@@ -14,7 +14,7 @@ const SHOWN = 50;
 const MOVES_SHOWN = 6;
 
 export function historyOf() {
-    const list = h('ol', { class: 'history' });
+    const list = h('ol', { class: 'history', tabindex: '0', 'aria-label': 'Rebalances, newest first' });
     const note = h('p', { class: 'note' });
     let shown = '';
     return {

@@ -4,15 +4,17 @@ import { table } from '../../components/table.js';
 import { verdictBadge, verdictName } from '../../components/verdict.js';
 import { h, setText } from '../../dom.js';
 import { clock, count } from '../../format.js';
+import { offer } from '../../permissions.js';
 import { link } from '../../router.js';
 
 /**
  * The verdict of a group with its reason, and the partitions that need attention.
  *
+ * @param {string} groupId
  * @param {() => import('../../api.js').Call} calls
  * @param {(record: import('./reset.js').Skipped) => void} skip
  */
-export function verdictPanel(calls, skip) {
+export function verdictPanel(groupId, calls, skip) {
     const badge = h('span', { class: 'badge' });
     const detail = h('span', {});
     const rates = h('small', {});
@@ -30,10 +32,10 @@ export function verdictPanel(calls, skip) {
             {
                 // Without a commit, the consumer may have begun at the end, and would go back.
                 title: '',
-                create: (p) => p.code === 'stalled' && p.offset !== undefined && h('button', {
+                create: (p) => p.code === 'stalled' && p.offset !== undefined && offer(h('button', {
                     type: 'button', 'aria-label': `Skip this record: offset ${p.offset} of ${p.topic}-${p.partition}`,
                     onclick: () => skip(p),
-                }, 'Skip this record'),
+                }, 'Skip this record'), 'READ', 'group', groupId),
             },
         ],
         key: (p) => `${p.code}/${p.topic}-${p.partition}/${p.offset}`,

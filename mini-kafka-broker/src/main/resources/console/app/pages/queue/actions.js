@@ -7,6 +7,7 @@ import { notify } from '../../components/notices.js';
 import { WAITING, isLagUnknown, topicsOf, total } from '../../components/queues.js';
 import { fill, h, setText } from '../../dom.js';
 import { count, counted } from '../../format.js';
+import { offer } from '../../permissions.js';
 import { refresh } from '../../samples.js';
 import { produceDialog } from '../topic/produce.js';
 import { milliseconds } from './times.js';
@@ -32,15 +33,20 @@ export function queueActions(groupId, remove, isWritable, signal) {
     /** @type {Queue} */
     let queue = { groupId, state: '', members: [], partitions: [] };
     let shownTopics = '';
-    const topic = h('select', { name: 'job-topic', 'aria-label': 'Topic of the job' });
+    const topic = h('select', { name: 'job-topic', 'aria-label': 'Topic of the job', onchange: offerSending });
     const send = h('button', { type: 'button', class: 'primary', id: 'send-job', onclick: () => sendDialog(queue, topic.value, signal) }, 'Send a job');
     const dropped = h('strong', { id: 'dropped' }); // in the dialog, and current while that is open
     const purge = h('button', { type: 'button', id: 'purge-queue', onclick: () => purgeDialog(queue, dropped) }, 'Purge');
-    const root = h('span', { class: 'row-actions', hidden: true }, topic, send, purge, remove);
+    const root = h('span', { class: 'row-actions', hidden: true }, topic, send, offer(purge, 'READ', 'group', groupId), remove);
+
+    function offerSending() {
+        offer(send, 'WRITE', 'topic', topic.value);
+    }
 
     function showTopics() {
         const topics = topicsOf(queue).filter(isWritable);
         if (topics.join() !== shownTopics) fill(topic, topics.map((name) => h('option', { value: name }, name)));
+        if (topics.join() !== shownTopics) offerSending();
         shownTopics = topics.join();
         topic.hidden = topics.length < 2;
         send.hidden = topics.length === 0;
@@ -69,20 +75,16 @@ export function queueActions(groupId, remove, isWritable, signal) {
  * @param {string} topic
  * @param {AbortSignal} signal
  */
-async function sendDialog({ groupId, partitions }, topic, signal) {
+async function sendDialog({ groupId }, topic, signal) {
     const delay = h('input', { type: 'text', name: 'delay', placeholder: 'none', autocomplete: 'off', spellcheck: 'false' });
     const hint = h('span', {}, 'The time until its first delivery, such as 90s or 2h.');
-    produceDialog(topic, partitions.filter((p) => p.topic === topic).length, signal, undefined, undefined, {
-        title: `Send a job to ${topic}`,
-        submit: 'Send',
-        field: field('Delay', delay, hint),
-        headers: () => {
-            if (delay.disabled || delay.value.trim() === '') return [];
-            const ms = milliseconds('Delay', delay.value);
-            if (Number(ms) > MAX_DELAY_MS) throw new Error(`Delay is "${delay.value}"; allowed: at most 366d`);
-            return [{ key: 'x-delay', value: ms }];
-        },
-    });
+    const headers = () => {
+        if (delay.disabled || delay.value.trim() === '') return [];
+        const ms = milliseconds('Delay', delay.value);
+        if (Number(ms) > MAX_DELAY_MS) throw new Error(`Delay is "${delay.value}"; allowed: at most 366d`);
+        return [{ key: 'x-delay', value: ms }];
+    };
+    produceDialog(topic, signal, { title: `Send a job to ${topic}`, job: { field: field('Delay', delay, hint), headers } });
     try {
         /** @type {{configs: import('../../components/settings.js').Entry[]}} */
         const { configs } = await callForOne('describeConfigs', { groups: [groupId] }, 'groups', signal);

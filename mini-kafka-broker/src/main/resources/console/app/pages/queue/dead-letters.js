@@ -6,6 +6,7 @@ import { fill, h, setText } from '../../dom.js';
 import { clock } from '../../format.js';
 import { preview } from '../../forms.js';
 import { unreadableText } from '../../outages.js';
+import { offer } from '../../permissions.js';
 import { poll } from '../../poll.js';
 import { link } from '../../router.js';
 import { onSamples, samples } from '../../samples.js';
@@ -66,7 +67,7 @@ export function deadLetters(groupId, maySettle, signal) {
     const all = h('a', { class: 'button quiet', hidden: true }, 'All of them');
     const redrive = h('button', { type: 'button', id: 'redrive', hidden: true, onclick: () => settleDialog(groupId, 'Redrive', null) }, 'Redrive');
     const uncounted = h('p', { class: 'note' });
-    const box = panel('Dead letters', { id: 'dead-letters', actions: [redrive, all], calls: () => calls }, letters.root, note, uncounted);
+    const box = panel('Dead letters', { id: 'dead-letters', actions: [offer(redrive, 'READ', 'group', `${groupId}.redrive`), all], calls: () => calls }, letters.root, note, uncounted);
     const again = poll(read, { everyMs: 2000, signal, onError: box.fail });
     onSamples(signal, () => {
         const { isUpperLimit, error } = backlog() ?? {};
@@ -146,8 +147,8 @@ function stateBadge(cell, state) {
  * @param {StreamRecord} letter
  */
 function buttons(groupId, letter) {
-    return h('span', { class: 'row-actions' }, /** @type {const} */ (['Retry', 'Discard']).map((action) => h('button', {
+    return h('span', { class: 'row-actions' }, /** @type {const} */ (['Retry', 'Discard']).map((action) => offer(h('button', {
         type: 'button', class: 'quiet', 'aria-label': `${action} the dead letter ${key(letter)}`,
         onclick: () => settleDialog(groupId, action, letter),
-    }, action)));
+    }, action), 'READ', 'group', `${groupId}.redrive`)));
 }

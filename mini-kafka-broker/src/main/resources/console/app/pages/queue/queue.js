@@ -10,6 +10,7 @@ import { editableSettings } from '../../components/settings.js';
 import { table } from '../../components/table.js';
 import { fill, h, setText } from '../../dom.js';
 import { count, counted } from '../../format.js';
+import { offer } from '../../permissions.js';
 import { poll } from '../../poll.js';
 import { onSamples } from '../../samples.js';
 import { queueActions } from './actions.js';
@@ -54,7 +55,7 @@ export function queuePage({ root, path: [groupId], signal, title }) {
         actions.showTopics();
         letters.showActions();
     }, signal);
-    const actions = queueActions(groupId, remove, mirrored.isWritable, signal);
+    const actions = queueActions(groupId, offer(remove, 'DELETE', 'group', groupId), mirrored.isWritable, signal);
     const charts = queueCharts(groupId, signal);
     const failure = h('div', {});
     const problems = problemList();

@@ -3,6 +3,8 @@ import { call } from '../../api.js';
 import { field, select } from '../../components/fields.js';
 import { formDialog } from '../../components/form-dialog.js';
 import { h } from '../../dom.js';
+import { may } from '../../permissions.js';
+import { topicOf } from './version.js';
 
 /** @typedef {{compatibility: string, mode: string, isOwn: boolean}} Settings `isOwn`: the level is not the global one */
 
@@ -52,5 +54,7 @@ export function levelButton(subject, { compatibility, isOwn }, changed, signal) 
             run: ({ method, params }) => call(method, params, signal).then(changed),
         });
     }
-    return h('button', { type: 'button', id: 'level', onclick: change }, `Compatibility: ${compatibility}${isOwn ? '' : ' (global)'}`);
+    const button = h('button', { type: 'button', id: 'level', onclick: change }, `Compatibility: ${compatibility}${isOwn ? '' : ' (global)'}`);
+    may('ALTER_CONFIGS', subject ? 'topic' : 'cluster', topicOf(subject)).then((isAllowed) => (button.disabled = !isAllowed));
+    return button;
 }

@@ -1,5 +1,6 @@
 // @ts-check
 import { call } from '../../api.js';
+import { code } from '../../components/code.js';
 import { copyButton } from '../../components/copy.js';
 import { errorBox } from '../../components/errors.js';
 import { field, select } from '../../components/fields.js';
@@ -7,13 +8,14 @@ import { heading, panel } from '../../components/panel.js';
 import { table } from '../../components/table.js';
 import { SCHEMA_TYPES } from '../../decode.js';
 import { fill, h } from '../../dom.js';
+import { offer } from '../../permissions.js';
 import { link } from '../../router.js';
 import { addDialog } from './add.js';
 import { deleteDialog } from './delete.js';
 import { diffView } from './diff.js';
 import { DESCRIBE_SUBJECTS, levelButton, settingsOf } from './settings.js';
 import { topicsPanel } from './topics.js';
-import { badge, textOf, textWithReferences, versionLink } from './version.js';
+import { badge, textOf, textWithReferences, topicOf, versionLink } from './version.js';
 
 /**
  * One subject: `#/schemas/SUBJECT?version=3&with=1`. It shows the latest version, and compares it with the one before, unless the
@@ -52,8 +54,9 @@ export async function subjectPage(visit) {
             ?? versions.find((each) => each.version !== number))?.version);
         const [shown, other, latest] = await Promise.all([get(number), before ? get(before) : null, number === last ? null : get(last), showLevel()]);
         head.append(
-            h('button', { type: 'button', class: 'primary', id: 'add-version', onclick: () => addDialog({ latest: latest ?? shown }, signal) }, 'Add a version'),
-            h('button', { type: 'button', id: 'delete-subject', onclick: () => remove() }, 'Delete'));
+            offer(h('button', { type: 'button', class: 'primary', id: 'add-version', onclick: () => addDialog({ latest: latest ?? shown }, signal) },
+                'Add a version'), 'WRITE', 'topic', topicOf(subject)),
+            offer(h('button', { type: 'button', id: 'delete-subject', onclick: () => remove() }, 'Delete'), 'DELETE', 'topic', topicOf(subject)));
         /** @type {(name: string, value: number, address: (version: string) => Record<string, string>) => HTMLSelectElement} */
         const choice = (name, value, address) => select(
             versions.map((each) => [String(each.version), `${each.version} (id ${each.id}${each.deleted ? ', deleted' : ''})`]),
@@ -76,14 +79,15 @@ export async function subjectPage(visit) {
 function textPanel(shown, choice, remove) {
     const { subject, version, guid, schemaType, deleted } = shown;
     const calls = () => ({ method: 'getSchema', params: { subject, version, deleted } });
-    const actions = [h('button', { type: 'button', class: 'quiet', id: 'delete-version', onclick: remove }, 'Delete this version'), copyButton(() => textOf(shown))];
+    const button = h('button', { type: 'button', class: 'quiet', id: 'delete-version', onclick: remove }, 'Delete this version');
+    const actions = [offer(button, 'DELETE', 'topic', topicOf(subject)), copyButton(() => textOf(shown))];
     return panel('Schema', { id: 'schema', actions, calls },
         h('div', { class: 'bar records-bar' }, field('Version', choice),
             h('p', { class: 'check' }, badge(SCHEMA_TYPES[schemaType], 'set'), deleted && badge('deleted', 'warn'))),
         shown.unusable
             ? h('div', { class: 'error' }, `This version is unusable, so its records cannot be decoded, written or validated: ${shown.unusable}`)
             : shown.violations && h('div', { class: 'error' }, `This version would be refused as a new schema: ${shown.violations.join('; ')}`),
-        h('pre', { tabindex: '0', 'aria-label': 'Text of the schema' }, textOf(shown)),
+        h('pre', { tabindex: '0', 'aria-label': 'Text of the schema' }, code(textOf(shown), schemaType === 'PROTOBUF' ? 'protobuf' : 'json')),
         h('p', { class: 'note' }, `Guid ${guid}`)).root;
 }
 

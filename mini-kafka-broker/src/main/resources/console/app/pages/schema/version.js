@@ -16,6 +16,14 @@ const SUBJECT_NOT_FOUND = 40401;
 const SCHEMA_NOT_FOUND = 40403;
 const NOT_PERMITTED = 42205;
 
+/**
+ * @param {string} subject
+ * @returns {string | undefined} the topic whose permissions apply, unless only the registry can tell
+ */
+export function topicOf(subject) {
+    return /^(.+)-(?:key|value)$/.exec(subject)?.[1];
+}
+
 /** @param {Reference} version */
 export function versionLink({ subject, version }) {
     return link(['schemas', subject], { version: String(version) });

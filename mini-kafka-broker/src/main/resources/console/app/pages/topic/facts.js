@@ -1,12 +1,10 @@
 // @ts-check
-import { BrokerError, callForOne } from '../../api.js';
+import { callForOne } from '../../api.js';
 import { h, setText } from '../../dom.js';
 import { bytes, count, counted, duration } from '../../format.js';
+import { may } from '../../permissions.js';
 import { poll } from '../../poll.js';
 import { onSamples } from '../../samples.js';
-
-/** @type {Set<string>} the topics whose configs the user may not see. They are asked for once: each refusal is in the audit log. */
-const refused = new Set();
 
 /**
  * The line under a topic's name: how much it has, and how long it keeps that.
@@ -25,18 +23,11 @@ export function topicFacts(topic, signal) {
             + (sum.sizeBytes < 0 ? '' : ` · ${bytes(sum.sizeBytes)} on disk`));
     });
     poll(async () => {
-        if (refused.has(topic)) return;
+        if (!await may('DESCRIBE_CONFIGS', 'topic', topic)) return;
         /** @type {{configs: import('../../components/settings.js').Entry[]}} */
         const { configs } = await callForOne('describeConfigs', { topics: [topic] }, 'topics', signal);
         setText(retention, retentionText(Object.fromEntries(configs.map(({ name, value }) => [name, value]))));
-    }, {
-        everyMs: 5000,
-        signal,
-        onError: (e) => {
-            setText(retention, '');
-            if (e instanceof BrokerError && e.error === 'TOPIC_AUTHORIZATION_FAILED') refused.add(topic);
-        },
-    });
+    }, { everyMs: 5000, signal, onError: () => setText(retention, '') });
     return h('p', { id: 'facts' }, amount, retention);
 }
 

@@ -1,4 +1,5 @@
 // @ts-check
+import { patternOf } from '../../components/code.js';
 import { errorBox } from '../../components/errors.js';
 import { field } from '../../components/fields.js';
 import { h } from '../../dom.js';
@@ -29,6 +30,7 @@ export function filterFields(query) {
         params: () => ({ search: search.value, where: where.value.trimEnd(), matchCase: matchCase.checked ? 'true' : '' }),
         /** The same for `fetch`. */
         fetchParams: () => ({ search: search.value || undefined, where: where.value.trim() || undefined, matchCase: matchCase.checked || undefined }),
+        pattern: () => patternOf(search.value, matchCase.checked),
         /** @param {Error} error of a stream; if it names a place in the condition, that is marked and gets the cursor */
         explain: (error) => {
             const box = errorBox(error);

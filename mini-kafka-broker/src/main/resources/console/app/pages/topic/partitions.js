@@ -9,6 +9,8 @@ import { table } from '../../components/table.js';
 import { isInternal } from '../../components/topics.js';
 import { fill, h } from '../../dom.js';
 import { bytes, count } from '../../format.js';
+import { lossesOf } from '../../losses.js';
+import { offer } from '../../permissions.js';
 import { link } from '../../router.js';
 import { onSamples, refresh } from '../../samples.js';
 import { objectionToGrowing } from './streams-guard.js';
@@ -39,10 +41,10 @@ export function partitionsTab({ root, topic, signal }) {
             { title: 'On disk', numeric: true, text: (p) => known(bytes, p.sizeBytes), sort: (p) => p.sizeBytes },
             { title: 'Segments', numeric: true, text: (p) => known(count, p.segments), sort: (p) => p.segments },
             {
-                title: '', create: (p) => !isInternal(topic) && h('button', {
-                    type: 'button', class: 'quiet', 'aria-label': `Delete old records of partition ${p.partition}`,
+                title: '', create: (p) => !isInternal(topic) && offer(h('button', {
+                    type: 'button', class: 'quiet', 'aria-label': `Delete records of partition ${p.partition}`,
                     onclick: () => deleteRecordsDialog(topic, p.partition),
-                }, 'Delete records'),
+                }, 'Delete records'), 'DELETE', 'topic', topic),
             },
         ],
         key: (p) => String(p.partition),
@@ -52,9 +54,9 @@ export function partitionsTab({ root, topic, signal }) {
     const content = h('div', {});
     const all = panel('Partitions', {
         calls: () => ({ method: 'describeLogDirs', params: { topics: [topic] } }),
-        actions: !isInternal(topic) && h('button', {
+        actions: !isInternal(topic) && offer(h('button', {
             type: 'button', id: 'add-partitions', onclick: () => addPartitionsDialog(topic, total),
-        }, 'Add partitions'),
+        }, 'Add partitions'), 'ALTER', 'topic', topic),
     }, content);
     fill(root, all.root);
     onSamples(signal, (s) => {
@@ -146,6 +148,7 @@ function deleteRecordsDialog(topic, partition) {
         calls: () => ({
             method: 'deleteRecords', params: { partitions: [{ topic, partition, offset: integer(offset, 'The offset') }] },
         }),
+        dangers: ({ params }) => lossesOf({ deleteRecords: params.partitions }),
         run: async ({ method, params }) => {
             const { logStartOffset } = await callForOne(method, params, 'partitions');
             notify(`${topic}-${partition} begins at offset ${logStartOffset} now.`);

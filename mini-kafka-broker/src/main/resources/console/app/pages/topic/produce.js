@@ -3,56 +3,74 @@ import { call, callForOne } from '../../api.js';
 import { field, integer } from '../../components/fields.js';
 import { formDialog } from '../../components/form-dialog.js';
 import { notify } from '../../components/notices.js';
+import { isInternal } from '../../components/topics.js';
 import { decodedOf, schemaHeader } from '../../decode.js';
-import { fill, h } from '../../dom.js';
+import { fill, h, setLabel, setText } from '../../dom.js';
 import { FORMS } from '../../forms.js';
-import { refresh } from '../../samples.js';
+import { refresh, samples } from '../../samples.js';
+import { loadExample } from '../schema/example.js';
 import { candidatesOf } from '../schema/topics.js';
 import { byteField } from './byte-field.js';
 
 /** @typedef {import('../../stream.js').StreamRecord} StreamRecord */
 
+const MOST_ROWS = 14;
+
 /** The bytes of other forms may name a schema, and a null needs none. */
 const PLAIN_FORMS = ['text', 'json', 'number', 'float', 'uuid'];
 
 /**
- * A new record begins with the form "by schema" for the key or value that has a subject.
+ * A new record begins with the form "by schema", and an example, for the key or value that has a subject. A copy can go to any topic.
  *
- * @param {string} topic
- * @param {number} partitions how many it has
+ * @param {string} firstTopic empty if the user has to choose one
  * @param {AbortSignal} signal
- * @param {StreamRecord} [record] to be sent again
- * @param {import('./view.js').View} [view] in which that record was shown
- * @param {{title: string, submit: string, field: HTMLElement, headers: () => StreamRecord['headers']}} [job] for a queue: other
- *   words, and a field that adds headers
+ * @param {{title?: string, record?: StreamRecord, view?: import('./view.js').View,
+ *   job?: {field: HTMLElement, headers: () => StreamRecord['headers']}}} [options] the record to copy, with the view in which it was
+ *   shown; for a queue, a field that adds headers
  */
-export function produceDialog(topic, partitions, signal, record, view, job) {
+export function produceDialog(firstTopic, signal, { title = `Produce a record to ${firstTopic}`, record, view, job } = {}) {
+    const target = h('input', {
+        type: 'text', name: 'topic', list: 'target-topics', value: firstTopic, required: true, autocomplete: 'off', spellcheck: 'false',
+        autofocus: firstTopic === '',
+        onchange: () => {
+            partition.value = ''; // another topic has its own
+            subjectsKnown = loadSubjects();
+        },
+    });
+    const topic = () => target.value.trim();
     const key = partField(topic, 'key', { value: record?.key ?? null, decoded: record && decodedOf(record, 'key'), form: view?.key });
     const value = partField(topic, 'value', { value: record ? record.value : '', decoded: record && decodedOf(record, 'value'), form: view?.value });
     const partition = h('input', {
-        type: 'number', name: 'partition', min: 0, max: partitions - 1, placeholder: 'by its key, or in turn', value: record?.partition,
+        type: 'number', name: 'partition', min: 0, placeholder: 'by its key, or in turn', value: firstTopic === '' ? '' : record?.partition,
     });
     key.root.addEventListener('change', () => {
         if (!key.isUntouched() && partition.value === String(record?.partition)) partition.value = ''; // another key has its own
     });
     const headers = headerFields(record?.headers ?? []);
     const unknown = h('p', { class: 'hint', role: 'status', hidden: true });
-    const subjectsKnown = candidatesOf(topic, signal).then((versions) => {
-        for (const part of [key, value]) part.setSubjects(versions, !record);
-    }, (error) => {
-        fill(unknown, `It is not known whether this topic has a schema: ${error.message}`);
-        unknown.hidden = false;
-    });
+    let subjectsKnown = loadSubjects();
+    async function loadSubjects() {
+        try {
+            const versions = topic() === '' ? [] : await candidatesOf(topic(), signal);
+            await Promise.all([key, value].map((part) => part.setSubjects(versions, !record, signal)));
+            unknown.hidden = true;
+        } catch (e) {
+            fill(unknown, `It is not known whether this topic has a schema: ${/** @type {Error} */ (e).message}`);
+            unknown.hidden = false;
+        }
+    }
+    const topics = [...samples.last?.topics.keys() ?? []].filter((name) => !isInternal(name));
     formDialog({
-        title: job?.title ?? (record ? `Send ${topic}-${record.partition}, offset ${record.offset}, again` : `Produce a record to ${topic}`),
-        fields: [unknown, key.root, value.root, job?.field, headers.root, field('Partition', partition)],
-        submit: job?.submit ?? 'Produce',
+        title,
+        fields: [record && [field('Topic', target), h('datalist', { id: 'target-topics' }, topics.map((name) => h('option', { value: name })))],
+            unknown, key.root, value.root, job?.field, headers.root, field('Partition', partition)],
+        submit: job ? 'Send' : 'Produce',
         calls: () => subjectsKnown.then(async () => ({
             method: 'produce',
             params: {
                 acks: 'all',
                 partitions: [{
-                    topic,
+                    topic: topic(),
                     ...(partition.value !== '' && { partition: integer(partition, 'Partition') }),
                     records: [{
                         key: await key.read(signal),
@@ -64,10 +82,11 @@ export function produceDialog(topic, partitions, signal, record, view, job) {
             },
         })),
         run: async ({ method, params }) => {
+            await callForOne('metadata', { topics: [topic()] }, 'topics', signal); // or a mistyped topic would be created
             const written = await callForOne(method, params, 'partitions', signal);
-            notify(`Written to ${topic}-${written.partition} at offset ${written.baseOffset}.`);
+            notify(`Written to ${topic()}-${written.partition} at offset ${written.baseOffset}.`);
             refresh();
-            document.dispatchEvent(new CustomEvent('produced', { detail: topic }));
+            document.dispatchEvent(new CustomEvent('produced', { detail: topic() }));
         },
     });
 }
@@ -75,7 +94,7 @@ export function produceDialog(topic, partitions, signal, record, view, job) {
 /**
  * The key or the value, with the schema that encodes it.
  *
- * @param {string} topic
+ * @param {() => string} topic
  * @param {'key' | 'value'} part
  * @param {import('./byte-field.js').Start} start
  */
@@ -84,13 +103,13 @@ function partField(topic, part, start) {
     const label = part === 'key' ? 'Key' : 'Value';
     const text = h('textarea', { name: part, rows: part === 'key' ? 1 : 8, 'aria-label': label, spellcheck: 'false', autofocus: part === 'key' });
     const bytes = byteField(text, Object.keys(FORMS), start);
-    const subject = h('input', { type: 'text', name: `${part}-subject`, placeholder: `${topic}-${part}` });
+    const subject = h('input', { type: 'text', name: `${part}-subject` });
     const version = h('input', { type: 'number', name: `${part}-version`, min: 1, placeholder: decoded ? `as before, id ${decoded.id}` : 'latest' });
     const message = h('input', { type: 'text', name: `${part}-message`, placeholder: 'the first', value: decoded?.message });
     const messageField = field('Protobuf message', message);
     const schema = h('div', { class: 'schema-fields' }, field('Subject', subject), field('Version', version), messageField);
-    const warning = h('p', { id: `${part}-warning`, class: 'hint', role: 'status' },
-        `This topic has the schema ${topic}-${part}. Consumers that expect it cannot read a ${part} in this form; choose "by schema".`);
+    const warning = h('p', { id: `${part}-warning`, class: 'hint', role: 'status' });
+    const usual = () => `${topic()}-${part}`;
     /** @type {import('../schema/version.js').Version[]} */
     let latest = [];
     let hasSubject = false;
@@ -103,7 +122,7 @@ function partField(topic, part, start) {
     }
     function mayBeProtobuf() {
         if (decoded && isSame()) return decoded.schemaType === 'PROTOBUF';
-        const named = latest.find((each) => each.subject === (subject.value || `${topic}-${part}`));
+        const named = latest.find((each) => each.subject === (subject.value || usual()));
         return !named || named.schemaType === 'PROTOBUF' || !['', String(named.version)].includes(version.value); // another version may differ
     }
     const isSame = () => subject.value === '' && version.value === '';
@@ -115,13 +134,19 @@ function partField(topic, part, start) {
         /**
          * @param {typeof latest} versions the latest one of each subject that exists
          * @param {boolean} isNew whether the record is a new one
+         * @param {AbortSignal} signal
          */
-        setSubjects: (versions, isNew) => {
+        setSubjects: async (versions, isNew, signal) => {
             latest = versions;
-            hasSubject = latest.some((each) => each.subject === `${topic}-${part}`);
+            hasSubject = latest.some((each) => each.subject === usual());
+            setLabel(subject, 'placeholder', usual());
+            setText(warning, `This topic has the schema ${usual()}. Consumers that expect it cannot read a ${part} in this form; choose "by schema".`);
+            const example = hasSubject && isNew ? await loadExample(usual(), signal) : '';
             if (hasSubject && isNew && !isChosen) {
                 bytes.choice.value = 'schema';
                 bytes.choice.dispatchEvent(new Event('change'));
+                text.value ||= example;
+                text.rows = Math.min(MOST_ROWS, Math.max(text.rows, example.split('\n').length));
             }
             showSchema();
         },
@@ -132,7 +157,7 @@ function partField(topic, part, start) {
         read: async (signal) => {
             if (!isEncoded()) return bytes.read();
             const { values } = await call('encodeRecords', {
-                ...(isSame() && decoded ? { id: decoded.id } : { subject: subject.value || `${topic}-${part}` }),
+                ...(isSame() && decoded ? { id: decoded.id } : { subject: subject.value || usual() }),
                 version: version.value === '' ? undefined : integer(version, 'Version'),
                 message: message.value || undefined,
                 values: [text.value],

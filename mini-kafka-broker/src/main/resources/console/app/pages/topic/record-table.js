@@ -1,9 +1,13 @@
 // @ts-check
 import { sizeOf } from '../../byte-strings.js';
 import { byteView } from '../../components/byte-view.js';
-import { fill, h } from '../../dom.js';
+import { code } from '../../components/code.js';
+import { decodedOf } from '../../decode.js';
+import { escaped, fill, h } from '../../dom.js';
 import { bytes, count, time } from '../../format.js';
-import { oneLine, preview } from '../../forms.js';
+import { oneLine, previewOf } from '../../forms.js';
+import { withCharacters } from '../../json.js';
+import { headerText, headersView } from './headers.js';
 import { fieldsOf } from './view.js';
 
 /**
@@ -16,7 +20,7 @@ import { fieldsOf } from './view.js';
  * @typedef {(record: StreamRecord) => import('../../dom.js').Child} Actions what can be done with a record that is open
  */
 
-const PREVIEW_CHARS = 240;
+const PREVIEW_CHARS = 320;
 
 /**
  * @param {string} caption
@@ -28,6 +32,8 @@ export function recordTable(caption, most, actions) {
     const shown = new WeakMap();
     /** @type {View} */
     let view = { key: '', value: '', columns: [] };
+    /** @type {RegExp | undefined} */
+    let pattern;
     const head = h('tr', {});
     /** @type {HTMLElement} */
     const body = h('tbody', {});
@@ -35,7 +41,7 @@ export function recordTable(caption, most, actions) {
     const all = () => [...body.children].flatMap((tr) => shown.get(tr) ?? []);
     /** @param {StreamRecord} record */
     function rowOf(record) {
-        const tr = row(record, view, actions);
+        const tr = row(record, view, actions, pattern);
         shown.set(tr, record);
         return tr;
     }
@@ -45,6 +51,8 @@ export function recordTable(caption, most, actions) {
         most,
         all,
         clear: () => fill(body),
+        /** @param {RegExp} [searched] is marked in the records to come */
+        mark: (searched) => (pattern = searched),
         /** @param {View} chosen for the records that are there, and those to come */
         use: (chosen) => {
             view = chosen;
@@ -117,31 +125,37 @@ function removeRow(tr) {
  * @param {StreamRecord} record
  * @param {View} view
  * @param {Actions} actions
+ * @param {RegExp} [pattern]
  */
-function row(record, view, actions) {
+function row(record, view, actions, pattern) {
     const { partition, offset, timestamp, key, value, headers, transaction, producerId } = record;
     const button = h('button', {
-        type: 'button', class: 'expand', 'aria-expanded': 'false', 'aria-label': `Record at offset ${offset} of partition ${partition}`,
+        type: 'button', class: 'expand', 'aria-expanded': 'false', 'aria-label': `Record at offset ${count(offset)} of partition ${partition}`,
         onclick: toggle,
     }, count(offset));
+    const shown = (/** @type {'key' | 'value'} */ part, /** @type {number} */ most) => {
+        const { text, language } = previewOf(record[part], most, decodedOf(record, part), view[part], pattern);
+        return code(text, language, record[part] === null ? undefined : pattern);
+    };
     const tr = h('tr', {
+        onclick: (/** @type {Event} */ event) => event.target !== button && getSelection()?.isCollapsed && toggle(),
         'data-record': `${partition}:${offset}`, 'data-transaction': transaction, 'data-producer': `${partition}:${producerId}`,
     },
         h('td', { class: 'num', 'data-title': 'Partition' }, partition),
         h('td', { class: 'num', 'data-title': 'Offset' }, button),
         h('td', { class: 'time', 'data-title': 'Time' }, time(timestamp)),
-        h('td', { class: key === null ? 'none' : 'mono', 'data-title': 'Key' }, preview(key, 60, record.decodedKey, view.key)),
-        fieldsOf(record, view.columns).map((field) => field?.text).map((text, i) => h('td', { class: 'chosen mono', 'data-title': view.columns[i].title },
-            oneLine(text ?? '', 60))),
+        h('td', { class: key === null ? 'none' : 'mono', 'data-title': 'Key' }, shown('key', 60)),
+        fieldsOf(record, view.columns).map((field, i) => h('td', { class: 'chosen mono', 'data-title': view.columns[i].title },
+            oneLine(field?.isJson ? withCharacters(field.text) : field?.text ?? '', 60))),
         h('td', { class: `value ${value === null ? 'none' : 'mono'}`, 'data-title': 'Value' },
             transaction && transactionBadge(transaction),
-            record.truncated ? tooLong(record) : preview(value, PREVIEW_CHARS, record.decodedValue, view.value)),
-        h('td', { class: 'headers', 'data-title': 'Headers' }, headers?.length > 0 ? headersOf(headers) : ''));
+            record.truncated ? tooLong(record) : shown('value', PREVIEW_CHARS)),
+        h('td', { class: 'headers', 'data-title': 'Headers' }, headers?.length > 0 ? code(headersOf(headers), 'text', pattern) : ''));
     function toggle() {
         const open = button.getAttribute('aria-expanded') === 'true';
         button.setAttribute('aria-expanded', String(!open));
         if (open) tr.nextElementSibling?.remove();
-        else tr.after(h('tr', { class: 'details' }, h('td', { colspan: tr.cells.length }, details(record, view, actions))));
+        else tr.after(h('tr', { class: 'details' }, h('td', { colspan: tr.cells.length }, details(record, view, actions, pattern))));
     }
     return tr;
 }
@@ -169,7 +183,7 @@ function endTransaction(tr, committed) {
 
 /** @param {StreamRecord['headers']} headers in a line */
 function headersOf(headers) {
-    const text = headers.slice(0, 4).map((header) => `${header.key.slice(0, 40)}: ${preview(header.value, 40)}`).join(' · ');
+    const text = headers.slice(0, 4).map((header) => `${escaped(header.key.slice(0, 40))}: ${headerText(header, 40)}`).join(' · ');
     return headers.length > 4 ? `${text} · …` : text;
 }
 
@@ -182,8 +196,9 @@ function tooLong({ size = 0 }) {
  * @param {StreamRecord} record
  * @param {View} view
  * @param {Actions} actions
+ * @param {RegExp} [pattern]
  */
-function details(record, view, actions) {
+function details(record, view, actions, pattern) {
     const { partition, offset, timestamp, key, value, headers, truncated } = record;
     const sizes = truncated ? tooLong(record) : `key ${bytes(sizeOf(key))}, value ${bytes(sizeOf(value))}`;
     return [
@@ -191,9 +206,7 @@ function details(record, view, actions) {
             h('p', { class: 'note grow' }, `Partition ${partition}, offset ${offset}, ${time(timestamp)} (${timestamp}), ${sizes}`),
             actions(record)),
         record.reason && h('p', { class: 'note' }, `Not read by a schema: ${record.reason}`),
-        !truncated && [byteView('Key', key, record.decodedKey, view.key), byteView('Value', value, record.decodedValue, view.value)],
-        headers?.length > 0 && h('section', { class: 'bytes', 'aria-label': 'Headers' },
-            h('h3', {}, 'Headers'),
-            headers.map((header) => byteView(header.key || '(empty name)', header.value))),
+        !truncated && [byteView('Key', key, record.decodedKey, view.key, pattern), byteView('Value', value, record.decodedValue, view.value, pattern)],
+        headers?.length > 0 && headersView(headers, pattern),
     ];
 }

@@ -3,7 +3,6 @@ import { call, curlOfStream } from '../../api.js';
 import { errorBox } from '../../components/errors.js';
 import { field, select } from '../../components/fields.js';
 import { panel } from '../../components/panel.js';
-import { isInternal } from '../../components/topics.js';
 import { decode } from '../../decode.js';
 import { fill, h, setText } from '../../dom.js';
 import { count, counted, duration } from '../../format.js';
@@ -17,6 +16,7 @@ import { downloadDialog } from './download.js';
 import { filterFields } from './filter.js';
 import { Matches } from './matches.js';
 import { produceDialog } from './produce.js';
+import { recordActions } from './record-actions.js';
 import { recordTable } from './record-table.js';
 import { runSearch } from './search.js';
 import { startFields } from './start-fields.js';
@@ -48,13 +48,11 @@ export function recordsTab({ root, topic, partitions, isMirrored, query, signal 
     const progress = h('progress', { max: 1, 'aria-label': 'How much has been searched', hidden: true });
     const stop = h('button', { type: 'button', class: 'quiet', hidden: true, id: 'stop', onclick: () => stopped(`Stopped${searched}`) }, 'Stop');
     const failure = h('div', {});
-    const missing = h('p', { id: 'missing', class: 'error', role: 'status', hidden: true });
+    const missing = h('div', { id: 'missing', role: 'status' });
     const previous = h('button', { type: 'button', id: 'previous', hidden: true });
     const more = h('button', { type: 'button', id: 'more', hidden: true });
     const records = recordTable(`Records of ${topic}`, MOST_ROWS,
-        (record) => isMirrored()
-            ? h('small', {}, 'It cannot be sent again while the topic is mirrored.')
-            : !isInternal(topic) && h('button', { type: 'button', onclick: () => sendAgain(record) }, 'Send again'));
+        (record) => recordActions(topic, record, isMirrored(), (to, change) => send(record, to, change)));
     const view = viewFields(query, records, rememberFields);
     const action = (/** @type {string} */ text, /** @type {() => void} */ onclick) =>
         h('button', { type: 'button', class: 'quiet', id: text.toLowerCase(), onclick }, text);
@@ -107,10 +105,15 @@ export function recordsTab({ root, topic, partitions, isMirrored, query, signal 
         if (!isFollowing() && from.isNewest() && filter.isEmpty()) start();
     }
 
-    /** @param {StreamRecord} record */
-    async function sendAgain(record) {
+    /**
+     * @param {StreamRecord} record
+     * @param {string} to a topic; empty if the user has to choose one
+     * @param {(whole: StreamRecord) => StreamRecord} change
+     */
+    async function send(record, to, change) {
         try {
-            produceDialog(topic, partitions, signal, await wholeRecord(topic, record, signal), view.chosen());
+            const title = `Send a copy of ${topic}-${record.partition}, offset ${record.offset}`;
+            produceDialog(to, signal, { title, record: change(await wholeRecord(topic, record, signal)), view: view.chosen() });
         } catch (e) {
             if (!signal.aborted) fill(failure, errorBox(/** @type {Error} */ (e)));
         }
@@ -150,6 +153,7 @@ export function recordsTab({ root, topic, partitions, isMirrored, query, signal 
         work = new AbortController();
         const mine = work.signal;
         records.clear();
+        records.mark(filter.pattern());
         idle();
         showMissing([]);
         flush = () => {};
@@ -180,8 +184,7 @@ export function recordsTab({ root, topic, partitions, isMirrored, query, signal 
 
     /** @param {number[]} unreadable partitions */
     function showMissing(unreadable) {
-        missing.hidden = unreadable.length === 0;
-        setText(missing, missing.hidden ? '' : `Records are missing, because ${unreadableText(topic, unreadable)}.`);
+        fill(missing, unreadable.length > 0 && h('p', { class: 'error' }, `Records are missing, because ${unreadableText(topic, unreadable)}.`));
     }
 
     /**

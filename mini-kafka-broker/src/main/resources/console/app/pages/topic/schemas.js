@@ -3,6 +3,7 @@ import { panel } from '../../components/panel.js';
 import { table } from '../../components/table.js';
 import { SCHEMA_TYPES } from '../../decode.js';
 import { fill, h } from '../../dom.js';
+import { offer } from '../../permissions.js';
 import { poll } from '../../poll.js';
 import { link } from '../../router.js';
 import { addDialog } from '../schema/add.js';
@@ -25,12 +26,12 @@ export function schemasTab({ root, topic, signal }) {
         { title: 'Id', numeric: true, text: (r) => String(r.id) },
     ];
     const subjects = table({ caption: `Schemas of ${topic}`, columns, key: (r) => r.subject, cards: true, empty: 'This topic has no schema.' });
-    const offers = ['value', 'key'].map((part) => {
+    const missing = ['value', 'key'].map((part) => {
         const subject = `${topic}-${part}`;
         const onclick = () => addDialog({ subject }, signal);
         return { subject, button: h('button', { type: 'button', id: `add-${part}-schema`, hidden: true, onclick }, `Add a ${part} schema`) };
     });
-    const box = panel('Schemas', { id: 'subjects', actions: offers.map((offer) => offer.button), calls: () => listCandidates(topic) }, subjects.root);
+    const box = panel('Schemas', { id: 'subjects', actions: missing.map(({ button }) => offer(button, 'WRITE', 'topic', topic)), calls: () => listCandidates(topic) }, subjects.root);
     fill(root, box.root);
     poll(read, { everyMs: 5000, signal, onError: box.fail });
 
@@ -41,7 +42,7 @@ export function schemasTab({ root, topic, signal }) {
             const use = (await usesOf(latest, signal)).find((each) => each.topic === topic);
             if (use) rows.push({ ...latest, ...use });
         }
-        for (const { subject, button } of offers) button.hidden = rows.some((row) => row.subject === subject);
+        for (const { subject, button } of missing) button.hidden = rows.some((row) => row.subject === subject);
         subjects.update(rows);
         box.works();
     }

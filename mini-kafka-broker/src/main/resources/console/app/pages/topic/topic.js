@@ -7,9 +7,12 @@ import { heading } from '../../components/panel.js';
 import { loadSubjects, marksByTopic, showMarks } from '../../components/topic-marks.js';
 import { deleteTopic, isInternal, replicasOf } from '../../components/topics.js';
 import { fill, h } from '../../dom.js';
+import { may, offer, offerIf } from '../../permissions.js';
 import { poll } from '../../poll.js';
 import { link } from '../../router.js';
 import { onSamples, refresh, samples } from '../../samples.js';
+import { hasLogins } from '../../session.js';
+import { accessTab } from './access.js';
 import { topicFacts } from './facts.js';
 import { groupsTab } from './groups.js';
 import { partitionsTab } from './partitions.js';
@@ -25,13 +28,14 @@ import { settingsTab } from './settings.js';
  *   signal: AbortSignal}} Tab a mirrored topic is read-only
  */
 
-/** @type {Record<string, {text: string, show: (tab: Tab) => void}>} */
+/** @type {Record<string, {text: string, show: (tab: Tab) => void, isOffered?: (topic: string) => Promise<boolean>}>} */
 const TABS = {
     records: { text: 'Records', show: recordsTab },
     partitions: { text: 'Partitions', show: partitionsTab },
     groups: { text: 'Groups', show: groupsTab },
     schemas: { text: 'Schemas', show: schemasTab },
-    settings: { text: 'Settings', show: settingsTab },
+    settings: { text: 'Settings', show: settingsTab, isOffered: (topic) => may('DESCRIBE_CONFIGS', 'topic', topic) },
+    access: { text: 'Access', show: accessTab, isOffered: async () => await hasLogins() && may('DESCRIBE', 'cluster') },
 };
 
 /** @param {import('../../router.js').Visit} visit */
@@ -48,7 +52,7 @@ export async function topicPage({ root, path, query, signal, title }) {
         let { mirror } = found;
         const note = h('p', { id: 'mirrored', class: 'note' });
         const showHeading = () => {
-            fill(heads, heading(topic, !isInternal(topic) && [!mirror && produceButton(topic, partitions, signal), deleteButton(topic)]));
+            fill(heads, heading(topic, !isInternal(topic) && [!mirror && produceButton(topic, signal), deleteButton(topic)]));
             fill(note, mirror && ['Read-only until the mirror ', mirrorLink({ name: mirror }), ' is promoted. Produce records at its source.']);
         };
         showHeading();
@@ -70,24 +74,23 @@ export async function topicPage({ root, path, query, signal, title }) {
 
 /**
  * @param {string} topic
- * @param {number} partitions
  * @param {AbortSignal} signal
  */
-function produceButton(topic, partitions, signal) {
-    return h('button', {
-        type: 'button', class: 'primary', id: 'produce', onclick: () => produceDialog(topic, partitions, signal),
-    }, 'Produce a record');
+function produceButton(topic, signal) {
+    return offer(h('button', {
+        type: 'button', class: 'primary', id: 'produce', onclick: () => produceDialog(topic, signal),
+    }, 'Produce a record'), 'WRITE', 'topic', topic);
 }
 
 /** @param {string} topic */
 function deleteButton(topic) {
-    return h('button', {
+    return offer(h('button', {
         type: 'button', id: 'delete-topic',
         onclick: () => deleteTopic(topic, () => {
             refresh();
             location.replace('#/topics'); // in place of the dialog, see dialog.js
         }),
-    }, 'Delete');
+    }, 'Delete'), 'DELETE', 'topic', topic);
 }
 
 /**
@@ -128,7 +131,8 @@ function replicasNote(metadata) {
  * @param {string} current
  */
 function tabs(topic, current) {
-    return h('nav', { class: 'tabs', 'aria-label': 'Of this topic' }, Object.entries(TABS).map(([name, { text }]) => h('a', {
-        href: link(['topics', topic, name]), 'aria-current': name === current ? 'page' : null,
-    }, text)));
+    return h('nav', { class: 'tabs', 'aria-label': 'Of this topic' }, Object.entries(TABS).map(([name, { text, isOffered }]) => {
+        const a = h('a', { href: link(['topics', topic, name]), 'aria-current': name === current ? 'page' : null }, text);
+        return isOffered ? offerIf(a, isOffered(topic)) : a;
+    }));
 }

@@ -188,6 +188,12 @@ final class Browser implements AutoCloseable {
                 .until(d -> Boolean.TRUE.equals(script("return document.querySelector(arguments[0]) !== null", css)));
     }
 
+    /** Waits until the broker has said that the user may not use this element, which is then hidden. */
+    void awaitNotOffered(String css) {
+        awaitAny(css + "[data-offer=no]");
+        assertThat(all(css)).noneMatch(WebElement::isDisplayed);
+    }
+
     void awaitGone(String css) {
         await().until(d -> all(css).isEmpty());
     }

@@ -6,8 +6,11 @@ import io.minikafka.admin.MiniKafkaAdmin;
 import io.minikafka.broker.Broker;
 import io.minikafka.common.acl.AclFilter;
 import io.minikafka.common.acl.UserNames;
+import io.minikafka.doubles.RawHttp;
 import io.minikafka.it.TestBroker;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
@@ -79,6 +82,93 @@ final class ConsoleAccessTest extends ConsoleTestBase {
         }
     }
 
+    @Test
+    void usersTokensAndQuotasAreChangedAndRemoved() throws IOException {
+        try (Broker secure = TestBroker.start(
+                        folder.resolve("users"),
+                        "authentication=required",
+                        "authorization=acl",
+                        "admin.password=" + PASSWORD);
+                MiniKafkaAdmin admin = new MiniKafkaAdmin(Map.of(
+                        "bootstrap.servers", TestBroker.addressOf(secure), "user", "admin", "password", PASSWORD))) {
+            admin.rpc("createTopics", "{\"topics\":[{\"name\":\"orders-eu\"}]}").join();
+            admin.rpc("createUser", "{\"name\":\"ann\",\"read\":[\"orders*\",\"payments\"]}")
+                    .join();
+            browser.open("http://" + TestBroker.addressOf(secure) + "/#/topics/orders-eu");
+            browser.logIn("admin", PASSWORD);
+            browser.clickText("nav.tabs", "Access");
+            browser.awaitText("#acls tbody", "read every topic orders…");
+            assertThat(browser.textOf("#acls")).doesNotContain("payments");
+            browser.clickText("#acls", "All ACLs");
+
+            String basic = "Basic "
+                    + Base64.getEncoder()
+                            .encodeToString(("ann:" + secretOf("New password: ann")).getBytes(StandardCharsets.UTF_8));
+            String bearer = "Bearer " + secretOf("New token: ann");
+            assertThat(List.of(status(secure, basic), status(secure, bearer))).containsOnly(200);
+            browser.clickText("#tokens", "Revoke");
+            submit();
+            assertThat(status(secure, bearer)).isEqualTo(401);
+            changeQuotas(admin);
+            removeUser("admin");
+            browser.awaitText("dialog .error", "Nothing was changed");
+            browser.clickText("dialog", "Cancel");
+            browser.awaitGone("dialog");
+            removeUser("ann");
+            browser.awaitGone("#users [data-key=ann]");
+            assertThat(status(secure, basic)).isEqualTo(401);
+            browser.open("about:blank");
+        }
+    }
+
+    private void submit() {
+        browser.click(SUBMIT);
+        browser.awaitGone("dialog");
+    }
+
+    private String secretOf(String button) {
+        browser.click("button[aria-label='" + button + "']");
+        browser.click(SUBMIT);
+        String secret = browser.find("#secret").getText();
+        browser.clickText("dialog", "Done");
+        browser.awaitGone("dialog");
+        return secret;
+    }
+
+    private static int status(Broker broker, String authorization) throws IOException {
+        try (RawHttp http = new RawHttp(broker.address())) {
+            return http.get("/session", "Authorization: " + authorization).status();
+        }
+    }
+
+    private void changeQuotas(MiniKafkaAdmin admin) {
+        browser.click("#add-quota");
+        browser.type("dialog [name=user]", "ann");
+        browser.type("dialog [name=producer_byte_rate]", "fast");
+        browser.click(SUBMIT);
+        browser.awaitText("dialog .error", "Writing is \"fast\"; allowed:");
+        browser.type("dialog [name=producer_byte_rate]", "2MiB");
+        submit();
+        browser.awaitText("#quotas", "2.0 MiB/s");
+        browser.clickText("#quotas", "Change");
+        browser.type("dialog [name=producer_byte_rate]", "");
+        browser.type("dialog [name=consumer_byte_rate]", "1KB");
+        submit();
+        browser.awaitText("#quotas", "1000 B/s");
+        assertThat(admin.rpc("describeQuotas", "{}").join())
+                .contains("consumer_byte_rate")
+                .doesNotContain("producer_byte_rate");
+        browser.clickText("#quotas", "Remove");
+        submit();
+        browser.awaitText("#quotas", "There are no quotas");
+    }
+
+    private void removeUser(String name) {
+        browser.click("button[aria-label='Remove: user " + name + "']");
+        browser.type("dialog [name=confirm]", name);
+        browser.click(SUBMIT);
+    }
+
     private String addUser() {
         browser.click("#add-user");
         browser.type("dialog [name=name]", "User:billing");
@@ -88,7 +178,7 @@ final class ConsoleAccessTest extends ConsoleTestBase {
         browser.awaitText("dialog .error", "can match no topic");
         browser.type("dialog [name=read]", "orders*, payments");
         browser.click(SUBMIT);
-        String password = browser.find("#new-password").getText();
+        String password = browser.find("#secret").getText();
         browser.clickText("dialog", "Done");
         browser.awaitGone("dialog");
         browser.find("#users [data-key=billing]");

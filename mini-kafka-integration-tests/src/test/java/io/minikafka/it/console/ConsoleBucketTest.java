@@ -153,6 +153,7 @@ final class ConsoleBucketTest extends ConsoleTestBase {
                             "createTopics",
                             "{'topics':[{'name':'clicks','partitions':1,'configs':"
                                     + "{'remote.storage.enable':'true','remote.log.delete.on.disable':'true'}}]}");
+            new Rpc(broker.address()).produce("clicks", 0, "[{'value':'a'}]");
             open(broker, "topics/clicks/settings");
             browser.click("button[aria-label='Change remote.storage.enable']");
             if (unset) {
@@ -162,7 +163,7 @@ final class ConsoleBucketTest extends ConsoleTestBase {
             }
 
             browser.click("dialog [type=submit]");
-            browser.awaitText("dialog", "deletes the records of clicks");
+            browser.awaitText("#dangers", "topic clicks: the new remote.storage.enable can delete records");
 
             browser.click("dialog [name=force]");
             browser.click("dialog [type=submit]");

@@ -11,6 +11,7 @@ import io.minikafka.it.TestBroker;
 import io.netty.util.LeakPresenceDetector;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
@@ -159,7 +160,7 @@ final class ConsoleLoginTest {
     }
 
     @Test
-    void aWorkersUserSeesTheChartsOfAQueueAndIsToldWhatIsNotAllowed() {
+    void aWorkersUserSeesTheChartsOfAQueueAndIsOfferedOnlyWhatIsAllowed() {
         try (MiniKafkaAdmin admin = admin("admin", ADMINS)) {
             admin.alterShareGroupOffsets(
                             "pickers", Map.of(new TopicPartition("orders", 0), OffsetSpec.earliest()), Execution.APPLY)
@@ -175,18 +176,11 @@ final class ConsoleLoginTest {
 
         browser.awaitText("#length .legend", "unfinished jobs 1");
         browser.awaitText("#rates .legend", "added 0");
-        browser.click("#send-job");
-        browser.awaitText("dialog", "It applies only if the queue has share.delay.enable=true");
-        browser.click("dialog [type=submit]");
-        browser.awaitText("dialog .error", "User:fay has no permission to write");
-        browser.click("dialog .close");
-        browser.awaitGone("dialog");
+        browser.find("#purge-queue");
+        browser.awaitNotOffered("#send-job");
+        browser.awaitNotOffered("#delete-queue");
         browser.clickText(".crumbs", "Queues");
-        browser.click("#create-queue");
-        browser.type("dialog [name=name]", "others");
-        browser.type("dialog [name=topic]", "orders");
-        browser.click("dialog [type=submit]");
-        browser.awaitText("dialog .error", "User:fay has no permission to describe group others");
+        browser.awaitNotOffered("#create-queue");
     }
 
     @Test
@@ -209,10 +203,8 @@ final class ConsoleLoginTest {
         browser.awaitGone("dialog");
         browser.awaitText("#schema-topics", "salaries");
 
-        browser.click("#delete-subject");
-        browser.awaitText("#effect", "This hides version 1");
-        browser.clickText("dialog", "Delete");
-        browser.awaitText("dialog .error", "User:gus has no permission to delete topic salaries");
+        browser.find("#add-version");
+        browser.awaitNotOffered("#delete-subject");
     }
 
     @Test
@@ -226,6 +218,10 @@ final class ConsoleLoginTest {
         assertThat(browser.all("tr[data-key=salaries]")).isEmpty();
         visit("topics/orders");
         browser.awaitText(".records", "tea");
+        for (String element :
+                List.of("#produce", "#delete-topic", "#nav [data-page=access]", ".tabs [href$=settings]")) {
+            browser.awaitNotOffered(element);
+        }
         visit("access");
         browser.awaitText("main", "This is not for you. User:ann has no permission to describe cluster");
         visit("topics/salaries");
@@ -239,7 +235,10 @@ final class ConsoleLoginTest {
         visit("access");
         browser.awaitText("#users", "ann");
         browser.awaitText("#acls", "read topic orders");
-        browser.click("button[aria-label='Allow ann to describe topic salaries']");
+        assertThat(browser.textOf("#refusals"))
+                .as("what the console has asked on its own")
+                .doesNotContain("configs of topic");
+        browser.click("button[aria-label='Allow this: ann may describe topic salaries']");
         browser.clickText("dialog", "Allow");
         browser.awaitText("#acls", "describe topic salaries");
         browser.awaitText("#refusals", "allowed now");

@@ -302,6 +302,7 @@ final class ConsoleSchemaChangesTest extends ConsoleTestBase {
         open("topics/seats-eu");
         browser.click("#produce");
         browser.find("dialog [name=key-subject]");
+        browser.type("dialog [name=key]", "");
         browser.click(SUBMIT);
         browser.find("dialog .error"); // an empty text is no record of the schema
         browser.assertNoComplaints();

@@ -64,8 +64,8 @@ final class ConsoleTest extends ConsoleTestBase {
         browser.click("button.expand");
         browser.awaitText("pre[aria-label=Key]", SCRIPT + "k");
         browser.awaitText("pre[aria-label=Value]", SCRIPT + "v");
-        browser.awaitText("section[aria-label=Headers] h3 + div", SCRIPT + "n");
-        browser.awaitText("section[aria-label=Headers] pre", SCRIPT + "h");
+        browser.awaitText("section[aria-label=Headers] dt", SCRIPT + "n");
+        browser.awaitText("section[aria-label=Headers] dd", SCRIPT + "h");
         browser.type("input[name=search]", SCRIPT + "h");
         browser.click("#show");
         browser.awaitText("#record-status", "1 found");

@@ -142,7 +142,7 @@ final class ConsoleTopicsTest extends ConsoleTestBase {
         browser.awaitText(".records td.value", shown + " next");
         browser.click("button.expand");
         assertThat(browser.textOf("tr.details pre[aria-label=Value]")).isEqualTo(shown + "\n\tnext");
-        assertThat(browser.textOf("tr.details section .bytes h3")).startsWith("a\\nb");
+        assertThat(browser.textOf("tr.details section dt")).startsWith("a\\nb");
         browser.script("navigator.clipboard.writeText = async (text) => { window.copied = text; }");
         browser.clickText("tr.details", "Copy");
         assertThat(browser.script("return window.copied")).isEqualTo(text);

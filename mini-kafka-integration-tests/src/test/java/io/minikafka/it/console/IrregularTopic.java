@@ -86,10 +86,10 @@ final class IrregularTopic {
     List<Stored> read(InetSocketAddress broker) throws IOException {
         List<Stored> all = new ArrayList<>();
         try (RawHttp http = new RawHttp(broker)) {
-            http.send(http.head("GET", "/topics/" + name + "/stream?from=earliest&follow=false"));
+            http.send(http.head("GET", "/topics/" + name + "/stream?from=earliest&follow=false") + "\r\n");
             http.readHead();
             for (RawHttp.Event event = http.readEvent(); !"end".equals(event.type()); event = http.readEvent()) {
-                if (event.data() != null && event.data().contains("\"value\"")) {
+                if (event.type().isEmpty() && !event.data().isEmpty()) {
                     JsonNode r = event.json();
                     all.add(new Stored(
                             r.get("partition").asInt(),

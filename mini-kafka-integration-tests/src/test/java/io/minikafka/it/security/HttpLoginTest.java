@@ -182,6 +182,18 @@ final class HttpLoginTest {
     }
 
     @Test
+    void aSessionSaysWhatItsUserMayDo() throws IOException {
+        assertThat(http.get("/session?may=WRITE:TOPIC:a&may=ALTER:CLUSTER", ADMIN)
+                        .json()
+                        .toString())
+                .contains("\"unrestricted\":true,\"may\":[true,true]");
+        assertThat(http.get("/session?may=WRITE", ADMIN).message())
+                .startsWith("may is \"WRITE\"; allowed: OPERATION:TYPE");
+        assertThat(http.get("/session?" + "may=READ:GROUP&".repeat(101), ADMIN).message())
+                .isEqualTo("may comes 101 times; allowed: 100");
+    }
+
+    @Test
     void browsersDoNotAskForThePasswordThemselves() throws IOException {
         Response refused = http.get("/session", "Sec-Fetch-Mode: cors", "Sec-Fetch-Site: same-origin");
 

@@ -1,0 +1,43 @@
+// @ts-check
+import { urlOf } from '../../api.js';
+import { copyButton } from '../../components/copy.js';
+import { isInternal } from '../../components/topics.js';
+import { h } from '../../dom.js';
+import { offer } from '../../permissions.js';
+import { link } from '../../router.js';
+import { DEAD_LETTER_PREFIX, sourceOf } from './headers.js';
+
+/** @typedef {import('../../stream.js').StreamRecord} StreamRecord */
+
+/**
+ * The address that shows a record opened.
+ *
+ * @param {string} topic
+ * @param {{partition: number | string, offset: number | string}} place
+ */
+function recordAddress(topic, { partition, offset }) {
+    return link(['topics', topic, 'records'], { partition: String(partition), from: 'offset', offset: String(offset), open: `${partition}:${offset}` });
+}
+
+/**
+ * What can be done with a record that is open.
+ *
+ * @param {string} topic
+ * @param {StreamRecord} record
+ * @param {boolean} isMirrored
+ * @param {(to: string, change: (whole: StreamRecord) => StreamRecord) => void} send opens the dialog
+ */
+export function recordActions(topic, record, isMirrored, send) {
+    const source = sourceOf(record);
+    const button = (/** @type {string} */ text, /** @type {() => void} */ onclick) => h('button', { type: 'button', onclick }, text);
+    return [
+        source && h('a', { href: recordAddress(source.topic, source) }, 'The original record'),
+        copyButton(() => urlOf(recordAddress(topic, record)), 'Copy link'),
+        source && offer(button(`Send back to ${source.topic}`, () => send(source.topic, (whole) => ({
+            ...whole, partition: Number(source.partition), headers: whole.headers.filter(({ key }) => !key.startsWith(DEAD_LETTER_PREFIX)),
+        }))), 'WRITE', 'topic', source.topic),
+        !isMirrored && !isInternal(topic) && offer(button('Send again', () => send(topic, (whole) => whole)), 'WRITE', 'topic', topic),
+        offer(button('Send to…', () => send('', (whole) => whole)), 'WRITE', 'topic'),
+        isMirrored && h('small', {}, 'It cannot be sent again while the topic is mirrored.'),
+    ];
+}
