@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
 
 /**
  * One compaction pass over one log. First it reads the keys for a {@link KeySearch}. Then it reads the log from its start, and rewrites
@@ -49,25 +50,42 @@ public final class Compaction implements AutoCloseable {
     private boolean ended;
     private boolean complete;
 
-    /**
-     * @param map is cleared first
-     * @param removesExpired whether tombstones and markers before the dirty part are removed after their delete horizon. Not
-     *     asked before the first step
-     */
+    /** A pass that shares the disk with no other. */
     public Compaction(
             PartitionLog log,
             CompactionConfig config,
             DirtyRange range,
             OffsetMap map,
             BooleanSupplier removesExpired) {
+        this(log, config, range, map, removesExpired, () -> 0);
+    }
+
+    /**
+     * @param map is cleared first
+     * @param removesExpired whether tombstones and markers before the dirty part are removed after their delete horizon. Not
+     *     asked before the first step
+     * @param claimedByOthers the sum of {@link #claimedBytes} of the other passes
+     */
+    Compaction(
+            PartitionLog log,
+            CompactionConfig config,
+            DirtyRange range,
+            OffsetMap map,
+            BooleanSupplier removesExpired,
+            LongSupplier claimedByOthers) {
         this.removesExpired = removesExpired;
         this.log = log;
         this.config = config;
         this.range = range;
-        this.keys = new KeySearch(log, range, map);
+        this.keys = new KeySearch(log, range, map, claimedByOthers);
         this.nowMs = log.nowMs();
         this.view = log.view();
         this.next = view.indexOf(range.firstOffset());
+    }
+
+    /** The free disk space that it counts on. */
+    long claimedBytes() {
+        return keys.claimedBytes();
     }
 
     PartitionLog log() {

@@ -54,6 +54,11 @@ final class KeyFile implements AutoCloseable {
         return new Sequence(size);
     }
 
+    /** What the file takes on the disk. */
+    long size() {
+        return channel == null ? 0 : size;
+    }
+
     /** The bytes that were read and written so far. */
     long bytesMoved() {
         return bytesMoved;

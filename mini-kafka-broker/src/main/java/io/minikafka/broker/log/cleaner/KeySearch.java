@@ -4,6 +4,7 @@ import io.minikafka.broker.log.PartitionLog;
 import io.minikafka.broker.storage.FileSystem.DiskSpace;
 import io.minikafka.common.DiskHeadroom;
 import java.io.IOException;
+import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -23,13 +24,18 @@ final class KeySearch implements AutoCloseable {
     private final PartitionLog log;
     private final DirtyRange range;
     private final OffsetMap map;
+    private final LongSupplier claimedByOthers;
     private KeyFile file; // null before the map was full for the first time
     private SortedRuns runs; // null while only the map is used
-    private int maxRuns;
+    private boolean awaitsRun; // whether the keys in the map still have to go into the file
     private long mapEndOffset; // up to which the map alone holds the keys
 
-    /** @param map is cleared first */
-    KeySearch(PartitionLog log, DirtyRange range, OffsetMap map) {
+    /**
+     * @param map is cleared first
+     * @param claimedByOthers the sum of {@link #claimedBytes} of the other passes that are running
+     */
+    KeySearch(PartitionLog log, DirtyRange range, OffsetMap map, LongSupplier claimedByOthers) {
+        this.claimedByOthers = claimedByOthers;
         this.log = log;
         this.range = range;
         this.map = map;
@@ -50,7 +56,7 @@ final class KeySearch implements AutoCloseable {
         if (map.put(key, offset)) {
             return true;
         }
-        if (!usesFile() || runs.count() + 1 == maxRuns) {
+        if (!usesFile() || !hasRoomForAnotherRun()) {
             return false;
         }
         runs.add(offset);
@@ -67,6 +73,7 @@ final class KeySearch implements AutoCloseable {
             return false;
         }
         runs.add(endOffset);
+        awaitsRun = false;
         runs.beginMerge();
         return true;
     }
@@ -74,8 +81,8 @@ final class KeySearch implements AutoCloseable {
     private boolean beginFile(long fullAt) throws IOException {
         file = new KeyFile(log);
         runs = new SortedRuns(file, map); // first, so that the caller goes on without the file after a failure
-        maxRuns = SortedRuns.maxRuns(map, roomForFile());
-        if (maxRuns < 2) {
+        awaitsRun = true;
+        if (!hasRoomForAnotherRun()) {
             runs = null;
             return false;
         }
@@ -85,11 +92,27 @@ final class KeySearch implements AutoCloseable {
         return true;
     }
 
-    /** Half of the space that neither the headroom nor the copy of a segment needs. The other half is left to producers. */
-    private long roomForFile() throws IOException {
+    /** Whether the map may be written now, so that the last run still fits afterwards. */
+    private boolean hasRoomForAnotherRun() throws IOException {
         DiskSpace space = log.files().diskSpace(log.folder());
+        long spareBytes = space.usableBytes()
+                - DiskHeadroom.of(space.totalBytes())
+                - claimedBytes()
+                - claimedByOthers.getAsLong();
+        return runs.count() + 2 <= runs.maxRuns() && spareBytes >= 2 * runBytes();
+    }
+
+    private long runBytes() {
+        return (long) map.capacity() * OffsetMap.SLOT_BYTES;
+    }
+
+    /**
+     * The free space that this pass counts on: for the copy of a segment, and for its last run. For each byte of the file, it also claims
+     * one for producers, so that the files of all passes take at most half of the spare room.
+     */
+    long claimedBytes() {
         long copyBytes = Math.min(Integer.MAX_VALUE, range.totalBytes());
-        return (space.usableBytes() - DiskHeadroom.of(space.totalBytes()) - copyBytes) / 2;
+        return copyBytes + (usesFile() ? file.size() + (awaitsRun ? 2 * runBytes() : 0) : 0);
     }
 
     /** Goes on with the map alone. The reading has to begin again. */

@@ -225,7 +225,8 @@ public final class LogCleaner {
         }
         CompletableFuture<Boolean> removesExpired =
                 others.haveCompacted(due.log().partition(), due.range().firstOffset());
-        Compaction compaction = new Compaction(due.log(), due.how(), due.range(), map, removesExpired::join);
+        Compaction compaction = new Compaction(
+                due.log(), due.how(), due.range(), map, removesExpired::join, () -> claimedOutside(lane));
         Pass pass = new Pass(lane, compaction, removesExpired);
         // It overtakes only a pass that has not begun, or a steady supply of small urgent logs would starve the running
         // ones.
@@ -238,6 +239,13 @@ public final class LogCleaner {
         if (!removesExpired.isDone()) {
             removesExpired.thenRun(() -> later(this::wakeUp, 0));
         }
+    }
+
+    private long claimedOutside(Lane lane) {
+        return passes.stream()
+                .filter(pass -> pass.lane() != lane)
+                .mapToLong(pass -> pass.compaction().claimedBytes())
+                .sum();
     }
 
     /** Returns the pause that the throttle asks for. */

@@ -45,10 +45,9 @@ final class SortedRuns implements LatestRecords {
         this.memory = map.memory();
     }
 
-    /** How many runs of this map fit into so many bytes, and can be merged in its memory. */
-    static int maxRuns(OffsetMap map, long fileBytes) {
-        long runBytes = (long) map.capacity() * OffsetMap.SLOT_BYTES;
-        return (int) Math.max(0, Math.min(Math.min(MAX_RUNS, map.capacity()), fileBytes / runBytes));
+    /** How many runs can be merged in the memory of the map. */
+    int maxRuns() {
+        return Math.min(MAX_RUNS, map.capacity());
     }
 
     int count() {

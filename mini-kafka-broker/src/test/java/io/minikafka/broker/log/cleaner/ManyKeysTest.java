@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.minikafka.broker.log.CapturedLog;
 import io.minikafka.broker.log.Keyed;
 import io.minikafka.broker.log.PartitionLog;
+import io.minikafka.broker.log.segment.CompactionConfig;
+import io.minikafka.broker.log.segment.LogConfig;
 import io.minikafka.common.DiskHeadroom;
 import io.minikafka.common.TopicPartition;
 import java.io.IOException;
@@ -110,6 +112,29 @@ final class ManyKeysTest extends LogCleanerTestBase {
     }
 
     @Test
+    void passesThatRunTogetherShareTheSpareRoom() {
+        LogConfig urgent = PLAIN.with(new CompactionConfig(1000, 0.5, 0, 1000));
+        List<PartitionLog> both = List.of(writtenTwice(ORDERS, KEYS, urgent), writtenTwice(EVENTS, KEYS, urgent));
+        int spareBytes = 2_400_000;
+        disk.resize(DISK_BYTES);
+        disk.shrinkTo(DiskHeadroom.of(DISK_BYTES) + 2 * both.get(0).sizeInBytes() + spareBytes);
+
+        long largest = 0;
+        while (logs.cleanerOffsets().cleanedUpTo(ORDERS) + logs.cleanerOffsets().cleanedUpTo(EVENTS) == 0) {
+            clock.runNextTimer();
+            largest = Math.max(
+                    largest,
+                    both.stream()
+                            .mapToLong(log -> keyFile(log).toFile().length())
+                            .sum());
+        }
+        compact();
+
+        assertThat(largest).isBetween(spareBytes / 4L, spareBytes / 2L);
+        both.forEach(log -> assertOnlyTheLastIsLeft(log, KEYS, 1));
+    }
+
+    @Test
     void aKeyFileThatCannotBeWrittenCostsMorePassesAndNoWarning() {
         PartitionLog log = writtenTwice(ORDERS, 5_000);
         disk.failWrite(keyFile(log)::equals);
@@ -163,7 +188,11 @@ final class ManyKeysTest extends LogCleanerTestBase {
     }
 
     private PartitionLog writtenTwice(TopicPartition partition, int keys) {
-        PartitionLog log = open(partition, COMPACTED);
+        return writtenTwice(partition, keys, COMPACTED);
+    }
+
+    private PartitionLog writtenTwice(TopicPartition partition, int keys, LogConfig config) {
+        PartitionLog log = open(partition, config);
         write(log, keys, 0);
         write(log, keys, 1);
         roll(log);

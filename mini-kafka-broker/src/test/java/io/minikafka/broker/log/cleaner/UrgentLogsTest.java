@@ -95,6 +95,37 @@ final class UrgentLogsTest extends LogCleanerTestBase {
     }
 
     @Test
+    void aSmallLogThatIsOverdueAgainAfterEachStepStarvesNoRunningPass() {
+        throttleToOneMibPerSecond();
+        PartitionLog ordinary = large(ORDERS, COMPACTED);
+        PartitionLog busy = open(EVENTS, WITH_MAX_LAG);
+        logs.checkpoint();
+        clock.runNextTimer();
+
+        for (int step = 0; step < 200 && logs.cleanerOffsets().cleanedUpTo(ORDERS) == 0; step++) {
+            fill(busy, 1);
+            logs.checkpoint();
+
+            clock.runNextTimer();
+        }
+
+        assertThat(logs.cleanerOffsets().cleanedUpTo(ORDERS)).isEqualTo(ordinary.logEndOffset());
+        assertThat(logs.cleanerOffsets().cleanedUpTo(EVENTS)).isPositive();
+    }
+
+    @Test
+    void theCleanerRollsForTheMaximumLagAndNotForSegmentMs() {
+        PartitionLog log = open(ORDERS, PLAIN.with(new CompactionConfig(1000, 0.5, 0, 10 * PLAIN.segmentMs())));
+        log.append(Keyed.batch(clock.millis(), "a=1"), 0);
+
+        clock.advanceMs(9 * PLAIN.segmentMs());
+        assertThat(log.view().segmentCount()).isEqualTo(1);
+
+        clock.advanceMs(2 * PLAIN.segmentMs());
+        assertThat(log.view().segmentCount()).isEqualTo(2);
+    }
+
+    @Test
     void anOverdueLogDoesNotWaitForTheReplicasOfAnotherOne() {
         PartitionLog waiting = open(ORDERS, COMPACTED);
         PartitionLog overdue = open(EVENTS, WITH_MAX_LAG);
