@@ -82,13 +82,11 @@ public final class ConfigHandlers implements HandlerSet {
                 .handle((done, failure) -> new NamedOutcome(
                         one.id.isPresent() ? Integer.toString(one.id.getAsInt()) : "",
                         Optional.ofNullable(failure).map(BrokerException::of).map(RpcError::of)));
-        Function<AlterConfigs.Topic, CompletableFuture<NamedOutcome>> group = one -> TopicHandlers.errorOf(
-                        () -> groupChanges.alterConfigs(access, one.name, one.set, Set.copyOf(one.unset), mode))
-                .thenApply(error -> new NamedOutcome(one.name, error));
+
         exchange.replyWith(EachElement.all(exchange.client(), request.topics, topic)
                 .thenCombine(EachElement.all(exchange.client(), request.brokers, broker), AlterConfigs.Result::new)
                 .thenCombine(
-                        EachElement.all(exchange.client(), request.groups, group),
+                        new GroupAlterations(groupChanges, exchange.client(), access, mode).alter(request.groups),
                         (others, groups) -> new AlterConfigs.Result(others.topics, others.brokers, groups)));
     }
 

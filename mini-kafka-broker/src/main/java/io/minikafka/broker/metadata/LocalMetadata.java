@@ -155,6 +155,48 @@ public final class LocalMetadata implements MetadataStore {
     }
 
     @Override
+    public int mostTogether() {
+        return GroupConfigs.MAX_GROUPS;
+    }
+
+    /** Writes the file once, and all that succeed get the same image. */
+    @Override
+    public List<CompletableFuture<MetadataImage>> submitTogether(List<MetadataCommand.AlterGroupConfigs> commands) {
+        if (commands.size() <= 1) {
+            return MetadataStore.super.submitTogether(commands); // may share a write with other requests
+        }
+        List<CompletableFuture<MetadataImage>> outcomes = commands.stream()
+                .map(command -> new CompletableFuture<MetadataImage>())
+                .toList();
+        try {
+            owner.execute(() -> applyAll(commands, outcomes));
+        } catch (RejectedExecutionException e) {
+            outcomes.forEach(outcome -> outcome.completeExceptionally(busy(e)));
+        }
+        return outcomes;
+    }
+
+    private void applyAll(
+            List<MetadataCommand.AlterGroupConfigs> commands, List<CompletableFuture<MetadataImage>> outcomes) {
+        try {
+            MetadataImage after = image;
+            for (int i = 0; i < commands.size(); i++) {
+                try {
+                    after = commands.get(i).applyTo(after);
+                } catch (BrokerException e) {
+                    outcomes.get(i).completeExceptionally(e);
+                }
+            }
+            if (!outcomes.stream().allMatch(CompletableFuture::isDone)) {
+                publish(after, file);
+            }
+            outcomes.forEach(outcome -> outcome.complete(image));
+        } catch (Throwable t) { // errors too: nobody else would complete the futures
+            outcomes.forEach(outcome -> outcome.completeExceptionally(t));
+        }
+    }
+
+    @Override
     public CompletableFuture<MetadataImage> check(Function<MetadataImage, MetadataCommand> decision) {
         CompletableFuture<MetadataImage> checked = new CompletableFuture<>();
         return onOwner(checked, () -> {

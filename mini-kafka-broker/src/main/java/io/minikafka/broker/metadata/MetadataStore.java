@@ -148,6 +148,16 @@ public interface MetadataStore {
         return decide(image -> command);
     }
 
+    /** Submits at most {@link #mostTogether} changes of groups, of which each succeeds or fails by itself. */
+    default List<CompletableFuture<MetadataImage>> submitTogether(List<MetadataCommand.AlterGroupConfigs> commands) {
+        return commands.stream().map(this::submit).toList();
+    }
+
+    /** More would fill the queue of the thread that decides them. */
+    default int mostTogether() {
+        return 100;
+    }
+
     /**
      * Applies a command that depends on the current image. The image does not change between the decision and the command. If
      * {@code decision} throws, the future fails and nothing has changed.

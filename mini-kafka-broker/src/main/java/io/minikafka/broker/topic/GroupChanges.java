@@ -48,33 +48,47 @@ public final class GroupChanges {
     }
 
     /**
-     * Sets and unsets configs, all or none. They apply on this broker when the future completes. Throws, or fails with, a {@link
+     * Checks a change of configs, and returns its command for {@link #apply}. Throws, or fails with, a {@link
      * BrokerException}: INVALID_CONFIG for a wrong name or value, POLICY_VIOLATION at a bound, TOPIC_AUTHORIZATION_FAILED if the client
      * may not write to the dead-letter topic that it names, or may read that topic but not one of the queue.
      */
-    public CompletableFuture<?> alterConfigs(
-            Access access, String group, Map<String, String> set, Set<String> unset, Mode mode) {
+    public CompletableFuture<AlterGroupConfigs> prepare(
+            Access access, String group, Map<String, String> set, Set<String> unset) {
         access.require(AclOperation.ALTER_CONFIGS, ResourceType.GROUP, group);
         AlterGroupConfigs command = new AlterGroupConfigs(group, set, unset);
         check(command, metadata.image());
         command.deadLetterTopic().ifPresent(topic -> access.require(AclOperation.WRITE, ResourceType.TOPIC, topic));
         List<TopicImage> hidden = hiddenFromReaderOfDeadLetters(access, command, metadata.image());
         if (hidden.isEmpty()) {
-            return apply(withUser(access, command), mode);
+            return CompletableFuture.completedFuture(withUser(access, command));
         }
-        return topicsOfQueue.apply(group).thenCompose(begun -> {
+        return topicsOfQueue.apply(group).thenApply(begun -> {
             for (TopicImage topic : hidden) {
                 if (begun.contains(topic.name())
                         || QueueTopics.consumedBy(topic).contains(group)) {
                     throw exposure(access, group, topic.name());
                 }
             }
-            return apply(withUser(access, command), mode);
+            return withUser(access, command);
         });
     }
 
+    /** How many commands {@link #apply} takes. */
+    public int mostTogether(Mode mode) {
+        return mode == Mode.VALIDATE ? 1 : metadata.mostTogether();
+    }
+
+    /** Each command succeeds or fails by itself. */
+    public List<CompletableFuture<MetadataImage>> apply(List<AlterGroupConfigs> commands, Mode mode) {
+        return mode == Mode.VALIDATE
+                ? commands.stream()
+                        .map(command -> metadata.check(image -> command))
+                        .toList()
+                : metadata.submitTogether(commands);
+    }
+
     /**
-     * As {@link #alterConfigs}, for the broker itself. It overwrites no config that differs from the {@code expected} ones. The
+     * Sets and unsets configs for the broker itself. It overwrites no config that differs from the {@code expected} ones. The
      * {@link GroupConfigs#DEAD_LETTER_USER} counts as a config.
      */
     public CompletableFuture<?> alterIfUnchanged(
@@ -114,10 +128,6 @@ public final class GroupChanges {
 
     private static boolean decidesDeadLetters(AlterGroupConfigs command) {
         return command.deadLetterTopic().isPresent() || changes(command, GroupConfigKeys.COPY_RECORD);
-    }
-
-    private CompletableFuture<?> apply(AlterGroupConfigs command, Mode mode) {
-        return mode == Mode.VALIDATE ? metadata.check(image -> command) : metadata.submit(command);
     }
 
     private static boolean changes(AlterGroupConfigs command, Key<?> key) {

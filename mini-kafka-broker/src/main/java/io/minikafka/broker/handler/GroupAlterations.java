@@ -1,0 +1,68 @@
+package io.minikafka.broker.handler;
+
+import io.minikafka.broker.metadata.MetadataCommand.AlterGroupConfigs;
+import io.minikafka.broker.metadata.MetadataImage;
+import io.minikafka.broker.request.Client;
+import io.minikafka.broker.request.EachElement;
+import io.minikafka.broker.security.Access;
+import io.minikafka.broker.topic.GroupChanges;
+import io.minikafka.broker.topic.TopicChanges.Mode;
+import io.minikafka.common.api.AlterConfigs;
+import io.minikafka.common.api.NamedOutcome;
+import io.minikafka.common.error.BrokerException;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+
+/** The groups of one {@code alterConfigs}. All are checked first, so that a single broker writes its file once. Threads: any. */
+record GroupAlterations(GroupChanges changes, Client client, Access access, Mode mode) {
+    /** @param command is done, and has failed if the change is refused */
+    private record Checked(String group, CompletableFuture<AlterGroupConfigs> command) {
+        boolean isRefused() {
+            return command.isCompletedExceptionally();
+        }
+    }
+
+    CompletableFuture<List<NamedOutcome>> alter(List<AlterConfigs.Topic> groups) {
+        return EachElement.all(client, groups, this::check)
+                .thenCompose(all -> EachElement.oneByOne(client, parts(all), this::apply))
+                .thenApply(parts -> parts.stream().flatMap(List::stream).toList());
+    }
+
+    private CompletableFuture<Checked> check(AlterConfigs.Topic group) {
+        CompletableFuture<AlterGroupConfigs> command = prepare(group);
+        return command.handle((done, failure) -> new Checked(group.name, command));
+    }
+
+    private CompletableFuture<AlterGroupConfigs> prepare(AlterConfigs.Topic group) {
+        try {
+            return changes.prepare(access, group.name, group.set, Set.copyOf(group.unset));
+        } catch (BrokerException e) {
+            return CompletableFuture.failedFuture(e);
+        }
+    }
+
+    private List<List<Checked>> parts(List<Checked> all) {
+        int size = changes.mostTogether(mode);
+        List<List<Checked>> parts = new ArrayList<>();
+        for (int from = 0; from < all.size(); from += size) {
+            parts.add(all.subList(from, Math.min(all.size(), from + size)));
+        }
+        return parts;
+    }
+
+    private CompletableFuture<List<NamedOutcome>> apply(List<Checked> part) {
+        List<AlterGroupConfigs> commands = part.stream()
+                .filter(one -> !one.isRefused())
+                .map(one -> one.command.join())
+                .toList();
+        Iterator<CompletableFuture<MetadataImage>> applied =
+                changes.apply(commands, mode).iterator();
+        return EachElement.all(
+                part,
+                one -> TopicHandlers.errorOf(() -> one.isRefused() ? one.command : applied.next())
+                        .thenApply(error -> new NamedOutcome(one.group, error)));
+    }
+}

@@ -1,0 +1,2 @@
+/** Brokers that have run for long, on a clock that the test moves. */
+package io.minikafka.it.age;
