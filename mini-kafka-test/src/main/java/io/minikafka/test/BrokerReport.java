@@ -1,5 +1,6 @@
 package io.minikafka.test;
 
+import java.util.Comparator;
 import io.minikafka.broker.security.Access;
 import io.minikafka.common.QueueCount;
 import io.minikafka.common.api.DescribeGroups;
@@ -63,17 +64,16 @@ final class BrokerReport {
         if (groups.isEmpty()) {
             return line("There are no consumer groups");
         }
-        for (ListGroups.Group group : groups.subList(0, Math.min(groups.size(), MAX_GROUPS))) {
+        List<ListGroups.Group> shown = groups.stream().sorted(Comparator.comparing(group -> group.state.equals("empty"))).limit(MAX_GROUPS).toList();
+for (ListGroups.Group group : shown) {
             if (group.type.equals("share")) {
                 queue(broker.queues().describe(group.groupId));
             } else {
                 DescribeGroups.Request request = new DescribeGroups.Request(List.of(group.groupId));
                 Answers.await(broker.groups().describe(Access.BROKER, request))
                         .groups
-                        .forEach(this::group);
-            }
-        }
-        return this;
+                        .forEach(this::group); } }
+ return shown.size() == groups.size() ? this : line("and " + counted(groups.size() - shown.size(), "more group"));
     }
 
     private void queue(DescribeQueues.Group queue) {

@@ -12,7 +12,6 @@ import io.minikafka.common.QueueLimit;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.api.DescribeQueues;
 import io.minikafka.common.api.Fetch;
-import io.minikafka.common.api.ListGroups;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -28,7 +27,7 @@ final class QueueChecks {
     private static final String CHECK = "queues";
     private static final String LOCKS = "share.partition.max.record.locks";
     private static final String WAITING = "share.partition.max.waiting.records";
-    private static final int MOST_DESCRIBED = 1_000;
+
     private static final int MOST_PARTITIONS = 5; // of one group and one limit
     private static final int MAX_KEY_BYTES = 100;
 
@@ -47,11 +46,7 @@ final class QueueChecks {
 
     /** Describes the share groups. */
     static List<DescribeQueues.Group> queues(Session session) {
-        List<String> ids = session.call(new ListGroups.Request()).groups.stream()
-                .filter(group -> group.type.equals("share"))
-                .map(group -> group.groupId)
-                .limit(MOST_DESCRIBED)
-                .toList();
+        List<String> ids = CheckedGroups.of(session, "share").ids();
         return ids.isEmpty() ? List.of() : session.call(new DescribeQueues.Request(ids)).groups;
     }
 
@@ -69,6 +64,9 @@ final class QueueChecks {
             if (!risks.isEmpty() && isJobQueue(session, queue.groupId)) {
                 findings.addAll(risks);
             }
+        }
+        if (queues.size() == CheckedGroups.MOST) {
+            CheckedGroups.of(session, "share").omission(CHECK).ifPresent(findings::add);
         }
         return findings;
     }

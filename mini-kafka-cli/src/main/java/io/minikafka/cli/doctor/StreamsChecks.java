@@ -5,7 +5,6 @@ import io.minikafka.cli.failure.ShellWord;
 import io.minikafka.cli.groups.StreamsAdvice;
 import io.minikafka.cli.terminal.Amount;
 import io.minikafka.common.api.DescribeGroups;
-import io.minikafka.common.api.ListGroups;
 import io.minikafka.common.api.PartitionLag;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -15,18 +14,19 @@ import java.util.stream.Stream;
 /** Outlines streams groups, and looks for those that cannot process records. Finds nothing where there are no streams groups. */
 final class StreamsChecks {
     private static final String CHECK = "streams";
-    private static final int MOST_DESCRIBED = 1_000;
+
     private static final int MOST_HEALTHY_SHOWN = 5;
 
     private StreamsChecks() {}
 
     static List<Finding> findings(Session session) {
-        List<String> ids = session.call(new ListGroups.Request()).groups.stream()
-                .filter(group -> group.type.equals("streams"))
-                .map(group -> group.groupId)
-                .limit(MOST_DESCRIBED)
-                .toList();
-        return ids.isEmpty() ? List.of() : of(session.call(new DescribeGroups.Request(ids)).groups);
+        CheckedGroups checked = CheckedGroups.of(session, "streams");
+        if (checked.ids().isEmpty()) {
+            return List.of();
+        }
+        List<Finding> findings = new ArrayList<>(of(session.call(new DescribeGroups.Request(checked.ids())).groups));
+        checked.omission(CHECK).ifPresent(findings::add);
+        return findings;
     }
 
     /** Shows all groups with a problem, and of the others those with the most lag. */
