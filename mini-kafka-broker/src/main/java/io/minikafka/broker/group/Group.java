@@ -93,6 +93,11 @@ public final class Group {
         if (kind.isEmpty()) {
             closeMembers(BrokerException.ofElement(ErrorCode.REBALANCE_IN_PROGRESS, "the group has no members"));
             members = IdleMembers.of(journal.metadata());
+        } else {
+            members.idle(this::parts).ifPresent(idle -> {
+                members.close(ClassicMembers.rebalancing());
+                members = idle;
+            });
         }
         offsets.compact();
         journal.idle();
@@ -189,7 +194,7 @@ public final class Group {
      * @param join adds the first member, which stores the kind
      */
     public <M extends Members, R> R beginAs(
-            GroupKind.WithCommits<M> wanted, Function<GroupParts, M> first, Function<M, R> join) {
+            GroupKind.WithCommits<? super M> wanted, Function<GroupParts, M> first, Function<M, R> join) {
         if (!members.commitsOffsets()) {
             requireKindOrNew(wanted);
         }
@@ -409,17 +414,20 @@ public final class Group {
         checkEmpty("it can be deleted when all of them have left");
         offsets.requireNonePending();
         if (!members.commitsOffsets()) {
-            members.delete();
-            end("deleted with all that it had stored");
+            endWithOffsets("deleted with all that it had stored");
             return;
         }
         RedriveCommits.requireNoPosition(this);
         endWithOffsets("deleted with " + offsets.size() + " offsets");
     }
 
-    /** Deletes all records of an unused group that commits offsets. It must not be used afterwards. */
+    /** Deletes all records of an unused group. It must not be used afterwards. */
     void endWithOffsets(String how) {
-        offsets.remove(offsets.all(), lastRecords());
+        if (members.commitsOffsets()) {
+            offsets.remove(offsets.all(), lastRecords());
+        } else {
+            members.delete();
+        }
         end(how);
     }
 
@@ -451,6 +459,13 @@ public final class Group {
         return members.commitsOffsets()
                 && members.isUnused()
                 && offsets.pending().isEmpty();
+    }
+
+    /** Whether the end of the group would lose no position. */
+    boolean isDispensable() {
+        return members.startOffsets()
+                .map(starts -> members.isUnused() && starts.isEmpty())
+                .orElseGet(() -> mayExpire() && offsets.size() == 0);
     }
 
     private void end(String how) {

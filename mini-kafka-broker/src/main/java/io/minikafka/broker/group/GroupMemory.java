@@ -28,8 +28,8 @@ public final class GroupMemory {
     private static final int GROUP_PART = 4;
 
     /**
-     * The last part is reserved for groups with members, of clients that have less than half of the limit. One client can
-     * make up any number of groups, and their offsets stay for days.
+     * The last part is reserved for groups with members. One client can make up any number of groups, and their offsets stay for days.
+     * A client with more than half of the limit gets only half of the reserve, but not less: all applications may be on its host.
      */
     private static final int LAST_PART = 4;
 
@@ -62,6 +62,7 @@ public final class GroupMemory {
     private static final class Client {
         private final ClientKey key;
         private long bytes;
+        private long memberBytes;
 
         Client(ClientKey key) {
             this.key = key;
@@ -109,8 +110,15 @@ public final class GroupMemory {
          * they may after an upgrade or a failover.
          */
         public void checkMembers(long newBytes, boolean isStored) {
-            boolean fitsReserve = isStored && !hasMost() && memberBytes - bytes + newBytes <= limitBytes / LAST_PART;
-            check(newBytes, ErrorCode.GROUP_MAX_SIZE_REACHED, fitsReserve ? Long.MAX_VALUE : allowedBytes());
+            long ownMemberBytes =
+                    (clients.containsKey(client) ? clients.get(client).memberBytes : 0) - bytes + newBytes;
+            boolean fitsReserve = isStored
+                    && memberBytes - bytes + newBytes <= reserveBytes()
+                    && ownMemberBytes <= reserveBytes() - withheldBytes();
+            check(
+                    newBytes,
+                    ErrorCode.GROUP_MAX_SIZE_REACHED,
+                    fitsReserve ? Long.MAX_VALUE : limitBytes - withheldBytes());
         }
 
         /** Whether {@link #check} would refuse any growth. */
@@ -119,12 +127,9 @@ public final class GroupMemory {
                     || usedBytes - groupsWithoutOffsets.bytes() >= allowedForLiveGroups();
         }
 
-        private boolean hasMost() {
-            return clients.containsKey(client) && clients.get(client).bytes > limitBytes / 2;
-        }
-
-        private long allowedBytes() {
-            return hasMost() ? refusalBytes() : limitBytes;
+        /** The part of the reserve that this client has to leave to others. */
+        private long withheldBytes() {
+            return clients.containsKey(client) && clients.get(client).bytes > limitBytes / 2 ? reserveBytes() / 2 : 0;
         }
 
         /** If the stored groups take more than the limit, as they may after an upgrade, the reserve lies beyond them. */
@@ -132,9 +137,9 @@ public final class GroupMemory {
             if (usedBytes <= limitBytes) {
                 movedLimitBytes = 0;
             } else if (movedLimitBytes == 0) {
-                movedLimitBytes = usedBytes + limitBytes / LAST_PART;
+                movedLimitBytes = usedBytes + reserveBytes();
             }
-            return hasMost() ? refusalBytes() : Math.max(limitBytes, movedLimitBytes);
+            return Math.max(limitBytes, movedLimitBytes) - withheldBytes();
         }
 
         /** As {@link #check}, for a group without members: it gets nothing of the reserve. */
@@ -160,7 +165,7 @@ public final class GroupMemory {
                                 + (usedBytes - bytes + newBytes) + " bytes of memory; allowed: " + allowedBytes
                                 + " (group.memory.max.bytes"
                                 + (allowedBytes < limitBytes
-                                        ? "; the last quarter is for groups with members, of clients that have less)"
+                                        ? "; the last quarter is for groups with members, and half of it for clients that have less)"
                                         : ")")
                                 + ". Delete groups that nobody needs, or raise this limit");
             }
@@ -172,6 +177,7 @@ public final class GroupMemory {
             Client payer = clients.computeIfAbsent(client, Client::new);
             client = payer.key;
             payer.bytes += newBytes - bytes;
+            payer.memberBytes += isOfMembers ? newBytes - bytes : 0;
             if (payer.bytes == 0) {
                 clients.remove(client);
             }
@@ -238,7 +244,11 @@ public final class GroupMemory {
 
     /** The charge at which the first requests are refused. */
     public long refusalBytes() {
-        return limitBytes - limitBytes / LAST_PART;
+        return limitBytes - reserveBytes();
+    }
+
+    private long reserveBytes() {
+        return limitBytes / LAST_PART;
     }
 
     boolean areMembersTooLarge() {

@@ -189,7 +189,7 @@ final class GroupShard implements CoordinatorShard {
             groups.remove(group.id(), group);
         } else if (group.members().isUnused()) {
             group.deactivate();
-            if (group.mayExpire() && group.offsets().size() == 0) {
+            if (group.isDispensable()) {
                 context.memory()
                         .groupsWithoutOffsets
                         .put(
@@ -332,7 +332,7 @@ final class GroupShard implements CoordinatorShard {
             for (Group group : List.copyOf(groups.values())) {
                 int before = group.offsets().size();
                 group.removeObsolete();
-                if (group.offsets().size() < before) {
+                if (group.offsets().size() < before || !group.members().commitsOffsets()) {
                     settle(group);
                 }
             }

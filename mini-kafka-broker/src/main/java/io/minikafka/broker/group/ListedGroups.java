@@ -47,11 +47,7 @@ record ListedGroups(CoordinatorRuntime<GroupShard> runtime) {
                     chosen.add(group);
                     continue;
                 }
-                recent.add(new Idle(
-                        group,
-                        Math.max(
-                                group.journal().metadata().emptySinceMs(),
-                                group.offsets().lastCommitMs())));
+                recent.add(new Idle(group, lastUsedMs(group)));
                 if (recent.size() > mostIdle) {
                     recent.remove();
                     leftOut++;
@@ -61,6 +57,16 @@ record ListedGroups(CoordinatorRuntime<GroupShard> runtime) {
         chosen.sort(Comparator.comparing(Group::id));
         recent.stream().sorted(oldestFirst.reversed()).map(Idle::group).forEach(chosen::add);
         return new Sample(chosen, leftOut);
+    }
+
+    /** Workers over HTTP are no members, so only its writes show that a share group is in use. */
+    private static long lastUsedMs(Group group) {
+        return group.members()
+                .startOffsets()
+                .map(StartOffsets::lastStoredMs)
+                .orElseGet(() -> Math.max(
+                        group.journal().metadata().emptySinceMs(),
+                        group.offsets().lastCommitMs()));
     }
 
     /** On the owner only. */

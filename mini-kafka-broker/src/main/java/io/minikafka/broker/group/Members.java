@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 
 /**
  * The members of one group. The types of groups differ in who assigns the partitions. Members of a consumer group may
@@ -49,7 +50,12 @@ public interface Members {
         return size() == 0;
     }
 
-    /** What the members of a group that commits offsets are charged while it is idle. */
+    /** Called while the group is {@linkplain #isUnused unused}. Returns a smaller object to take the place of this one, if there is any. */
+    default Optional<Members> idle(Supplier<GroupParts> group) {
+        return Optional.empty();
+    }
+
+    /** What an idle group is charged besides its offsets and {@code GroupMemory.bytesOfGroup}. */
     default long bytes() {
         return 0;
     }

@@ -15,4 +15,10 @@ public interface StartOffsets {
     void copy(List<MirroredGroups.Change> changes, String host);
 
     void removeTopics(Set<String> names);
+
+    /** Whether nothing is stored for any partition. */
+    boolean isEmpty();
+
+    /** When a position was last stored; 0 if that was before the coordinator has loaded the group. */
+    long lastStoredMs();
 }

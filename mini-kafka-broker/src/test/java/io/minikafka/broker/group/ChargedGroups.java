@@ -146,19 +146,19 @@ public final class ChargedGroups {
         return member;
     }
 
-    private void share(String groupId, int epoch) {
+    void share(String groupId, int epoch) {
         ShareHeartbeat heartbeat = ShareHeartbeat.ofJson(
                 new ShareGroupHeartbeat.Request(groupId, copy(groupId), epoch, copy("app"), List.of(copy("orders"))),
                 copy("10.0.0.1"));
         outcome(new ShareGroups(harness.coordinator).heartbeat(Access.BROKER, groupId, heartbeat));
     }
 
-    private void abandonedShare(String groupId) {
+    void abandonedShare(String groupId) {
         share(groupId, 0);
         share(groupId, MemberHeartbeat.LEAVE);
     }
 
-    private void startOffsets(String groupId) {
+    void startOffsets(String groupId) {
         String topicId = harness.topics.get("orders").id();
         List<OffsetMove> moves = IntStream.range(0, PARTITIONS)
                 .mapToObj(p -> new OffsetMove(GroupHarness.order(p), topicId, 0, 0, 100, OffsetMove.How.TO, 1))

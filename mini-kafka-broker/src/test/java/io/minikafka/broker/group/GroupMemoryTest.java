@@ -118,7 +118,7 @@ final class GroupMemoryTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void clientsAtOneAddressLeaveAQuarterToOthers(boolean inTransactions) {
+    void clientsAtOneAddressLeaveHalfOfTheReserveToOthers(boolean inTransactions) {
         GroupHarness harness = harness(4_000_000);
         String host = "10.0.0.1";
         Access access = new Access("User:ann", host, Authorizer.OFF);
@@ -137,12 +137,39 @@ final class GroupMemoryTest {
                     .join();
         }
         join(harness, host, "large", 5_000);
+        join(harness, host, "in-the-reserve", 3_000);
 
-        assertThatThrownBy(() -> join(harness, host, "one-more", 5_000))
-                .hasMessageContaining("allowed: 3000000 (group.memory.max.bytes; the last quarter is for groups with"
-                        + " members, of clients that have less)");
+        assertThatThrownBy(() -> join(harness, host, "one-more", 1_000))
+                .hasMessageContaining("allowed: 3500000 (group.memory.max.bytes; the last quarter is for groups with"
+                        + " members, and half of it for clients that have less)");
+        join(harness, "10.0.0.2", "of-another", 3_000);
+    }
 
-        join(harness, "10.0.0.2", "of-another", 5_000);
+    @Test
+    void anApplicationWorksOnTheHostWhoseThrowawayGroupsHaveFilledTheMemory() {
+        GroupHarness harness = harness(400_000);
+        String host = "10.0.0.1";
+        Access access = new Access("User:ann", host, Authorizer.OFF);
+        List<OffsetCommit.Partition> offsets = List.of(new OffsetCommit.Partition(order(0), Optional.empty(), 1, ""));
+        int idle = 0;
+        while (harness.coordinator
+                .commit(access, new OffsetCommit.Request("idle-" + idle, "", -1, offsets))
+                .join()
+                .firstError()
+                .isEmpty()) {
+            idle++;
+        }
+
+        join(harness, host, "idle-0", 1);
+        TestMember member = harness.member("m");
+        member.connection.host = host;
+        member.join();
+
+        assertThat(harness.coordinator
+                        .commit(access, new OffsetCommit.Request(GroupHarness.GROUP, "m", member.epoch, offsets))
+                        .join()
+                        .firstError())
+                .isEmpty();
     }
 
     @Test
@@ -153,7 +180,7 @@ final class GroupMemoryTest {
         }
 
         assertThatThrownBy(() -> join(harness, "2001:db8:0:1:0:0:0:4", "one-more", 5_000))
-                .hasMessageContaining("allowed: 3000000");
+                .hasMessageContaining("allowed: 3500000");
 
         join(harness, "2001:db8:0:2:0:0:0:1", "of-another", 5_000);
     }

@@ -45,6 +45,36 @@ final class IdleGroupsTest {
     }
 
     @Test
+    void anIdleStreamsGroupTakesLessThanAKilobyte() {
+        groups.abandonedStreams(newId());
+
+        assertThat(harness.coordinator.memory().groupsWithoutOffsets.bytes()).isBetween(400L, 1_000L);
+    }
+
+    @Test
+    void shareGroupsWithoutPositionsGiveWayAndOthersStay() {
+        groups.startOffsets("begun");
+        groups.share("with-member", 0);
+
+        IntStream.range(0, 1_000).forEach(i -> groups.abandonedShare(newId()));
+
+        assertThat(ids(harness)).contains("begun", "with-member").hasSizeBetween(200, 300);
+        harness.restart();
+        assertThat(ids(harness)).contains("begun").hasSizeLessThan(300);
+    }
+
+    @Test
+    void shareGroupsWithMembersAreListedFirstAndThenThoseWithTheLatestWrites() {
+        groups.abandonedShare("a");
+        groups.startOffsets("b");
+        harness.clock.advanceMs(1);
+        groups.startOffsets("c");
+        groups.share("d", 0);
+
+        assertThat(harness.coordinator.idsOf(GroupType.SHARE).join()).containsExactly("d", "c", "b", "a");
+    }
+
+    @Test
     void aGroupWhoseSessionsHaveExpiredCostsAsMuchAsOneWhoseMembersHaveLeft() {
         groups.commit("consumer", 1, "");
         groups.commit("classic", 1, "");

@@ -51,9 +51,8 @@ public final class StreamsGroups {
                         ErrorCode.NETWORK_EXCEPTION,
                         "the connection was closed before its member could join group " + groupId);
             }
-            Optional<StreamsMembers> running = group.as(StreamsKind.KIND).filter(members -> members.size() > 0);
-            if (running.isPresent()) {
-                return running.get().streamsHeartbeat(heartbeat, from, creator);
+            if (group.members() instanceof StreamsMembers running && running.size() > 0) {
+                return running.streamsHeartbeat(heartbeat, from, creator);
             }
             // The client joins again after this error, but would stop after GROUP_ID_NOT_FOUND.
             Topology topology = heartbeat
@@ -63,9 +62,9 @@ public final class StreamsGroups {
                             "group " + groupId + " has no member \""
                                     + heartbeat.member().memberId() + "\""));
             StateLayout earlier =
-                    group.as(StreamsKind.KIND).map(StreamsMembers::layout).orElse(StateLayout.NONE);
+                    group.as(StreamsKind.KIND).map(StreamsGroup::layout).orElse(StateLayout.NONE);
             TaskHomes homes =
-                    group.as(StreamsKind.KIND).map(StreamsMembers::homes).orElse(TaskHomes.NONE);
+                    group.as(StreamsKind.KIND).map(StreamsGroup::homes).orElse(TaskHomes.NONE);
             return group.beginAs(
                     StreamsKind.KIND,
                     parts -> StreamsMembers.beginning(parts, topology, earlier, homes),
@@ -77,8 +76,8 @@ public final class StreamsGroups {
         return groups.describe(
                 access,
                 groupIds,
-                group -> new Described(
-                        group.id(), group.as(StreamsKind.KIND).map(StreamsMembers::view), Optional.empty()),
+                group ->
+                        new Described(group.id(), group.as(StreamsKind.KIND).map(StreamsGroup::view), Optional.empty()),
                 described -> described
                         .group
                         .map(view -> view.members().size()

@@ -9,7 +9,7 @@ import io.minikafka.common.rpc.JsonObject;
 import java.util.Set;
 
 /** Adds streams groups to the group coordinator. */
-public final class StreamsKind implements GroupKind.WithCommits<StreamsMembers> {
+public final class StreamsKind implements GroupKind.WithCommits<StreamsGroup> {
     public static final StreamsKind KIND = new StreamsKind();
 
     private StreamsKind() {}
@@ -25,7 +25,7 @@ public final class StreamsKind implements GroupKind.WithCommits<StreamsMembers> 
     }
 
     @Override
-    public GroupKind.Replay<StreamsMembers> newReplay() {
+    public GroupKind.Replay<StreamsGroup> newReplay() {
         return new TopologyRecord.Replay();
     }
 

@@ -14,16 +14,14 @@ import io.minikafka.broker.group.GroupDescription;
 import io.minikafka.broker.group.GroupParts;
 import io.minikafka.broker.group.GroupState;
 import io.minikafka.broker.group.GroupTopics;
-import io.minikafka.broker.group.GroupType;
 import io.minikafka.broker.group.Member;
 import io.minikafka.broker.group.MemberConnection;
-import io.minikafka.broker.group.MembersOfKind;
+import io.minikafka.broker.group.Members;
 import io.minikafka.broker.group.Membership;
 import io.minikafka.broker.group.ShortInterval;
 import io.minikafka.broker.group.classic.LeavingMember;
 import io.minikafka.broker.topic.config.StreamsSettings;
 import io.minikafka.common.TopicPartition;
-import io.minikafka.common.api.DescribeGroups;
 import io.minikafka.common.api.OffsetCommit;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
@@ -41,7 +39,7 @@ import java.util.function.Supplier;
  * The members of a streams group. It keeps the {@link TaskPolicy} of their reconciliation up to date, and tells them what the group waits
  * for. The first member of an empty group gets a new instance. On the coordinator's owner only.
  */
-public final class StreamsMembers implements MembersOfKind {
+public final class StreamsMembers implements StreamsGroup {
     private static final int DEFAULT_INTERVAL_MS = 1_000;
     private static final long REPORT_NANOS = TimeUnit.SECONDS.toNanos(2);
 
@@ -280,7 +278,8 @@ public final class StreamsMembers implements MembersOfKind {
     }
 
     /** An empty group is not told when topics change, so the plan is brought up to date here. */
-    StreamsView view() {
+    @Override
+    public StreamsView view() {
         Membership group = reconciler.membership();
         TaskPolicy policy = policy();
         TopologyPlan plan = size() == 0
@@ -303,12 +302,19 @@ public final class StreamsMembers implements MembersOfKind {
                         .toList());
     }
 
-    StateLayout layout() {
+    @Override
+    public StateLayout layout() {
         return policy().stored();
     }
 
-    TaskHomes homes() {
+    @Override
+    public TaskHomes homes() {
         return policy().homes();
+    }
+
+    @Override
+    public Optional<Members> idle(Supplier<GroupParts> group) {
+        return Optional.of(new IdleStreamsGroup(group, TopologyRecord.pack(policy().topology(), layout()), homes()));
     }
 
     private TaskPolicy policy() {
@@ -320,21 +326,11 @@ public final class StreamsMembers implements MembersOfKind {
     }
 
     @Override
-    public GroupType type() {
-        return GroupType.STREAMS;
-    }
-
-    @Override
     public GroupState state() {
         if (size() > 0 && policy().plan().status().isPresent()) {
             return GroupState.NOT_READY;
         }
         return size() > 0 && policy().isDelayed() ? GroupState.ASSIGNING : reconciler.state();
-    }
-
-    @Override
-    public Optional<DescribeGroups.Streams> streams() {
-        return Optional.of(view().inJson());
     }
 
     @Override
@@ -399,6 +395,10 @@ public final class StreamsMembers implements MembersOfKind {
 
     @Override
     public BrokerException refusal(ErrorCode code) {
+        return refusal(groupId, code);
+    }
+
+    static BrokerException refusal(String groupId, ErrorCode code) {
         return new BrokerException(
                 code,
                 "group " + groupId

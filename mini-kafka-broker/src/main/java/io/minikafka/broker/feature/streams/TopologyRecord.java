@@ -8,12 +8,22 @@ import io.minikafka.broker.feature.streams.core.Topology;
 import io.minikafka.broker.group.GroupKind;
 import io.minikafka.broker.group.GroupParts;
 import io.minikafka.broker.group.GroupRecords;
+import io.minikafka.common.rpc.Json;
 import io.minikafka.common.rpc.JsonObject;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.zip.DeflaterOutputStream;
+import java.util.zip.InflaterInputStream;
 
 /** Writes and reads the record that makes a group a streams group. {@code docs/internals/file-formats.md} describes it. */
 final class TopologyRecord {
@@ -22,7 +32,7 @@ final class TopologyRecord {
     private TopologyRecord() {}
 
     /** Only the last record counts, whatever compaction has left of the earlier ones. */
-    static final class Replay implements GroupKind.Replay<StreamsMembers> {
+    static final class Replay implements GroupKind.Replay<StreamsGroup> {
         private Optional<Topology> topology = Optional.empty();
         private StateLayout layout = StateLayout.NONE;
 
@@ -45,17 +55,49 @@ final class TopologyRecord {
         public StreamsMembers load(GroupParts group) {
             return StreamsMembers.loaded(group, topology.orElseThrow(), layout);
         }
+
+        StateLayout layout() {
+            return layout;
+        }
+
+        Set<String> topics() {
+            return topology.orElseThrow().topics();
+        }
     }
 
     static StateRecord of(String groupId, Topology topology, StateLayout layout) {
+        return new StateRecord(key(groupId), Optional.of(value(topology, layout)));
+    }
+
+    /** The value of the record, compressed for the heap. */
+    static byte[] pack(Topology topology, StateLayout layout) {
+        ByteArrayOutputStream packed = new ByteArrayOutputStream();
+        try (OutputStream out = new DeflaterOutputStream(packed)) {
+            out.write(value(topology, layout));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return packed.toByteArray();
+    }
+
+    static Replay unpack(byte[] packed) {
+        Replay unpacked = new Replay();
+        try (InputStream in = new InflaterInputStream(new ByteArrayInputStream(packed))) {
+            unpacked.replay(JsonObject.EMPTY, Optional.of(Json.readTrustedObject(GroupRecords.STREAMS, in)));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return unpacked;
+    }
+
+    private static byte[] value(Topology topology, StateLayout layout) {
         List<JsonObject> topics = new ArrayList<>();
         layout.topics()
                 .forEach((name, entry) -> topics.add(JsonObject.EMPTY
                         .with("name", name)
                         .with("topicId", entry.topicId())
                         .with("partitions", (long) entry.partitions())));
-        return new StateRecord(
-                key(groupId), Optional.of(GroupRecords.bytes(json(topology).with("layout", topics))));
+        return GroupRecords.bytes(json(topology).with("layout", topics));
     }
 
     static StateRecord tombstone(String groupId) {

@@ -42,13 +42,14 @@ import java.util.stream.Collectors;
  */
 final class GroupQueues implements StartOffsets {
     /** What a share group without members and state takes more than an idle consumer group. */
-    private static final int GROUP_BYTES = 700;
+    static final int GROUP_BYTES = 330;
 
     private final String groupId;
     private final GroupContext context;
     private final Supplier<GroupTopics> topics;
     private final Map<GroupQueue.Key, GroupQueue> queues;
     private final GroupMemory.Account memory;
+    private long lastStoredMs;
 
     private GroupQueues(GroupParts group, Map<GroupQueue.Key, GroupQueue> queues) {
         this.groupId = group.id();
@@ -238,6 +239,7 @@ final class GroupQueues implements StartOffsets {
         List<StateRecord> records = new ArrayList<>();
         changes.forEach((queue, change) -> QueueRecords.addChange(groupId, queue, change, records));
         context.write(records);
+        lastStoredMs = changes.isEmpty() ? lastStoredMs : context.clock().epochMillis();
         changes.forEach((queue, change) -> {
             long before = queues.put(queue.key, queue) == null ? 0 : queue.state.bytes();
             queue.state.apply(change);
@@ -248,6 +250,16 @@ final class GroupQueues implements StartOffsets {
     @Override
     public void removeTopics(Set<String> names) {
         remove(queue -> names.contains(queue.topic), List.of());
+    }
+
+    @Override
+    public boolean isEmpty() {
+        return queues.isEmpty();
+    }
+
+    @Override
+    public long lastStoredMs() {
+        return lastStoredMs;
     }
 
     void removeDeletedTopics() {

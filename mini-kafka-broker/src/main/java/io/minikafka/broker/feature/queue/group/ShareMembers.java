@@ -95,6 +95,11 @@ final class ShareMembers implements MembersOfKind {
         return epoch;
     }
 
+    @Override
+    public long bytes() {
+        return GroupQueues.GROUP_BYTES;
+    }
+
     GroupQueues queues() {
         return queues;
     }
@@ -249,6 +254,10 @@ final class ShareMembers implements MembersOfKind {
             subscriptions = next;
             epoch++;
             log.happened(memberId + " " + why);
+        }
+        if (members.isEmpty()) {
+            timer.cancel();
+            subscriptions = Subscriptions.NONE;
         }
         return gone != null;
     }

@@ -235,16 +235,16 @@ final class ShareMembersTest {
     }
 
     @Test
-    void subscriptionsAndEmptyGroupsCountInTheMemoryOfGroups() {
+    void subscriptionsAndGroupsCountInTheMemoryOfGroups() {
         String[] many = IntStream.range(0, 200).mapToObj(i -> "topic" + i).toArray(String[]::new);
         assertFails(ErrorCode.GROUP_MAX_SIZE_REACHED, () -> beat("a", 0, many));
 
         assertFails(ErrorCode.GROUP_MAX_SIZE_REACHED, () -> {
             for (int i = 0; i < 100; i++) {
                 beatIn("group" + i, "a", 0, "orders");
-                beatIn("group" + i, "a", -1);
             }
         });
+        beatIn("group0", "a", -1);
         assertThat(harness.delete("group0")).isEmpty();
         beatIn("another", "a", 0, "orders");
     }

@@ -1,0 +1,146 @@
+package io.minikafka.broker.feature.streams;
+
+import io.minikafka.broker.feature.streams.core.StateLayout;
+import io.minikafka.broker.feature.streams.core.TaskHomes;
+import io.minikafka.broker.group.AssignmentPolicy;
+import io.minikafka.broker.group.GroupDescription;
+import io.minikafka.broker.group.GroupMemory;
+import io.minikafka.broker.group.GroupParts;
+import io.minikafka.broker.group.GroupState;
+import io.minikafka.broker.group.Members;
+import io.minikafka.broker.group.classic.ClassicMembers;
+import io.minikafka.broker.group.classic.LeavingMember;
+import io.minikafka.common.TopicPartition;
+import io.minikafka.common.api.OffsetCommit;
+import io.minikafka.common.error.BrokerException;
+import io.minikafka.common.error.ErrorCode;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/**
+ * A streams group without members. It keeps its topology compressed, and builds what a request needs for that request only. On the
+ * coordinator's owner only.
+ */
+final class IdleStreamsGroup implements StreamsGroup {
+    /** This object with its parts, without the packed bytes and the homes. */
+    private static final int OWN_BYTES = 120;
+
+    private final Supplier<GroupParts> group;
+    private final byte[] packed;
+    private final TaskHomes homes;
+    private final GroupMemory.Account memory;
+
+    /** @param packed by {@link TopologyRecord#pack} */
+    IdleStreamsGroup(Supplier<GroupParts> group, byte[] packed, TaskHomes homes) {
+        GroupParts parts = group.get();
+        this.group = group;
+        this.packed = packed;
+        this.homes = homes;
+        this.memory = parts.context().memory().account(parts.id());
+        memory.set(OWN_BYTES + packed.length + homes.bytes());
+    }
+
+    private static <M extends Members, T> T ask(M temporary, Function<M, T> question) {
+        try {
+            return question.apply(temporary);
+        } finally {
+            temporary.close(ClassicMembers.rebalancing());
+        }
+    }
+
+    /** Without members, a streams group answers as a consumer group does. */
+    private Members noConsumers() {
+        return group.get().reconciler().apply(AssignmentPolicy.CONSUMERS);
+    }
+
+    @Override
+    public StreamsView view() {
+        return ask(TopologyRecord.unpack(packed).load(group.get()), StreamsGroup::view);
+    }
+
+    @Override
+    public StateLayout layout() {
+        return TopologyRecord.unpack(packed).layout();
+    }
+
+    @Override
+    public TaskHomes homes() {
+        return homes;
+    }
+
+    @Override
+    public Set<String> describedTopics() {
+        return TopologyRecord.unpack(packed).topics();
+    }
+
+    @Override
+    public Optional<String> checkCommit(OffsetCommit.Request request, OffsetCommit.Partition element) {
+        return ask(noConsumers(), none -> none.checkCommit(request, element));
+    }
+
+    @Override
+    public void checkFetch(Optional<String> memberId, int memberEpoch) {
+        Members none = noConsumers();
+        try {
+            none.checkFetch(memberId, memberEpoch);
+        } finally {
+            none.close(ClassicMembers.rebalancing());
+        }
+    }
+
+    @Override
+    public List<LeavingMember.Result> leave(List<LeavingMember> leaving) {
+        return ask(noConsumers(), none -> none.leave(leaving));
+    }
+
+    @Override
+    public BrokerException refusal(ErrorCode code) {
+        return StreamsMembers.refusal(group.get().id(), code);
+    }
+
+    @Override
+    public long bytes() {
+        return memory.bytes();
+    }
+
+    @Override
+    public void close(BrokerException reason) {
+        memory.set(0);
+    }
+
+    @Override
+    public GroupState state() {
+        return GroupState.EMPTY;
+    }
+
+    @Override
+    public int size() {
+        return 0;
+    }
+
+    @Override
+    public Optional<String> protocol() {
+        return Optional.empty();
+    }
+
+    @Override
+    public List<GroupDescription.Member> described() {
+        return List.of();
+    }
+
+    @Override
+    public Map<TopicPartition, String> owners() {
+        return Map.of();
+    }
+
+    @Override
+    public SortedSet<String> subscribedTopics() {
+        return Collections.emptySortedSet();
+    }
+}
