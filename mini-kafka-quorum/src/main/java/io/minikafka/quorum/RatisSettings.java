@@ -44,17 +44,23 @@ final class RatisSettings {
         // 60 s.
         {RaftServerConfigKeys.Rpc.SLOWNESS_TIMEOUT_KEY, "100ms"},
 
-        // The defaults take no snapshots, and keep all of them and the whole log.
+        // The defaults take no snapshots, and keep all of them and the whole log. The heap and the time of a start grow
+        // with the log, so
+        // it is short. A voter that has missed more entries gets a snapshot.
         {RaftServerConfigKeys.Snapshot.AUTO_TRIGGER_ENABLED_KEY, "true"},
-        {RaftServerConfigKeys.Snapshot.AUTO_TRIGGER_THRESHOLD_KEY, "20000"},
+        {RaftServerConfigKeys.Snapshot.AUTO_TRIGGER_THRESHOLD_KEY, "200"},
         {RaftServerConfigKeys.Snapshot.CREATION_GAP_KEY, "1"},
         {RaftServerConfigKeys.Snapshot.RETENTION_FILE_NUM_KEY, "2"},
         {RaftServerConfigKeys.Log.PURGE_UPTO_SNAPSHOT_INDEX_KEY, "true"},
         // So the log also continues the older snapshot, in case the newer one is damaged.
-        {RaftServerConfigKeys.Log.PURGE_PRESERVATION_LOG_NUM_KEY, "50000"},
+        {RaftServerConfigKeys.Log.PURGE_PRESERVATION_LOG_NUM_KEY, "500"},
+        // The default of 1,024 would skip most purges.
+        {RaftServerConfigKeys.Log.PURGE_GAP_KEY, "1"},
+        // Each part of a snapshot has to arrive within 3 s, also over a slow link. The default is 16 MB.
+        {RaftServerConfigKeys.Log.Appender.SNAPSHOT_CHUNK_SIZE_MAX_KEY, "128KB"},
 
         // Files and buffers for small entries. The defaults are 32 MB, 4 MB and 8 MB.
-        {RaftServerConfigKeys.Log.SEGMENT_SIZE_MAX_KEY, "4MB"},
+        {RaftServerConfigKeys.Log.SEGMENT_SIZE_MAX_KEY, "64KB"},
         {RaftServerConfigKeys.Log.PREALLOCATED_SIZE_KEY, "64KB"},
         {RaftServerConfigKeys.Log.WRITE_BUFFER_SIZE_KEY, String.valueOf(MAX_ENTRY_BYTES + (64 << 10))},
         {RaftServerConfigKeys.Log.Appender.BUFFER_BYTE_LIMIT_KEY, String.valueOf(MAX_ENTRY_BYTES + (32 << 10))},

@@ -124,6 +124,17 @@ public abstract class QuorumLogContract {
                 .until(() -> controller().append(host).get());
     }
 
+    private void decideMany(int count) throws InterruptedException {
+        Voter controller = controller();
+        for (int i = 0; i < count; i++) {
+            try {
+                controller.append("a-host-with-a-long-name-" + i).get();
+            } catch (ExecutionException e) {
+                controller = controller();
+            }
+        }
+    }
+
     private Voter other() {
         return voters.values().stream()
                 .filter(voter -> !voter.isController())
@@ -171,6 +182,25 @@ public abstract class QuorumLogContract {
             assertThat(voter.log.controller()).isEqualTo(OptionalInt.of(controller.id));
             assertThat(voter.log.voters()).containsOnlyKeys(1, 2, 3);
         }
+    }
+
+    @Test
+    void aVoterThatHasMissedMoreEntriesThanTheOthersKeepCatchesUpAndStartsAgain() throws Exception {
+        three();
+        decideMany(100);
+        allHave(controller().image());
+        Voter absent = other();
+        kill(absent);
+
+        decideMany(1_300);
+        Voter returned = open(absent.id);
+        decideMany(10);
+        allHave(controller().image());
+        kill(returned);
+        open(absent.id);
+
+        decideMany(300);
+        allHave(controller().image());
     }
 
     @Test
