@@ -12,6 +12,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.function.IntSupplier;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.SimpleRecord;
@@ -215,11 +216,15 @@ final class DailyWork {
                             .at("/partitions/0/offset")
                             .asInt())
                     .isEqualTo(lastJobs);
-            assertThat(calls.call("listGroups", "{}").findValuesAsText("groupId"))
-                    .containsAll(List.of("script-", "classic-", "streams-", "consumer-", "share-").stream()
-                            .map(kind -> kind + (lastJobs - THROWAWAY_DAYS / 2))
-                            .toList());
-            assertThat(calls.call("describeBucket", "{}").get("faults")).isEmpty();
+            List<String> recent = Stream.of("script-", "classic-", "streams-", "consumer-", "share-")
+                    .map(kind -> kind + (lastJobs - THROWAWAY_DAYS / 2))
+                    .toList();
+            Calls.eventually().untilAsserted(() -> {
+                assertThat(brokers.ids())
+                        .flatMap(id -> calls.call(() -> id, "listGroups", "{}").findValuesAsText("groupId"))
+                        .containsAll(recent);
+                assertThat(calls.call("describeBucket", "{}").get("faults")).isEmpty();
+            });
         }
     }
 

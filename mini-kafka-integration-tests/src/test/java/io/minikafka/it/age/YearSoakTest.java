@@ -1,6 +1,5 @@
 package io.minikafka.it.age;
 
-import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ch.qos.logback.classic.Level;
@@ -10,6 +9,7 @@ import ch.qos.logback.core.AppenderBase;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -87,7 +87,7 @@ final class YearSoakTest {
                 if (day > QUARTER && day <= 2 * QUARTER) {
                     work.crashConsumer(day);
                 }
-                
+
                 if (day > QUARTER - 2 * FORTNIGHT && day <= QUARTER) {
                     third.raiseTo(new Footprint().withFiles(folder).withMetrics(brokers.metrics()));
                 }
@@ -123,7 +123,7 @@ final class YearSoakTest {
     /** Waits for what ends in real time, such as sessions and idle threads. */
     private void assertNoGrowth(AgingBrokers brokers, Footprint third) {
         Calls.eventually()
-                
+                .atMost(Duration.ofMinutes(2))
                 .pollInterval(Duration.ofSeconds(2))
                 .untilAsserted(() -> {
                     Footprint twelfth = new Footprint()
@@ -131,10 +131,10 @@ final class YearSoakTest {
                             .withMetrics(brokers.metrics())
                             .withProcess();
                     System.out.println("twelfth month: " + twelfth);
-                    
+
                     List<String> grown = twelfth.growthSince(third);
- grown.forEach(amount -> System.out.println("grown: " + amount));
- assertThat(grown).isEmpty();
+                    grown.forEach(amount -> System.out.println("grown: " + amount));
+                    assertThat(grown).isEmpty();
                 });
     }
 }
