@@ -86,7 +86,7 @@ public final class ConfigHandlers implements HandlerSet {
         exchange.replyWith(EachElement.all(exchange.client(), request.topics, topic)
                 .thenCombine(EachElement.all(exchange.client(), request.brokers, broker), AlterConfigs.Result::new)
                 .thenCombine(
-                        new GroupAlterations(groupChanges, exchange.client(), access, mode).alter(request.groups),
+                        new GroupAlterations(groupChanges.by(access, mode), exchange.client()).alter(request.groups),
                         (others, groups) -> new AlterConfigs.Result(others.topics, others.brokers, groups)));
     }
 

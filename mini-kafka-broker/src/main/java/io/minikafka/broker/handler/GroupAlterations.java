@@ -1,12 +1,10 @@
 package io.minikafka.broker.handler;
 
-import io.minikafka.broker.metadata.MetadataCommand.AlterGroupConfigs;
 import io.minikafka.broker.metadata.MetadataImage;
 import io.minikafka.broker.request.Client;
 import io.minikafka.broker.request.EachElement;
-import io.minikafka.broker.security.Access;
 import io.minikafka.broker.topic.GroupChanges;
-import io.minikafka.broker.topic.TopicChanges.Mode;
+import io.minikafka.broker.topic.GroupChanges.Permitted;
 import io.minikafka.common.api.AlterConfigs;
 import io.minikafka.common.api.NamedOutcome;
 import io.minikafka.common.error.BrokerException;
@@ -17,9 +15,9 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
 /** The groups of one {@code alterConfigs}. All are checked first, so that a single broker writes its file once. Threads: any. */
-record GroupAlterations(GroupChanges changes, Client client, Access access, Mode mode) {
+record GroupAlterations(GroupChanges.Request changes, Client client) {
     /** @param command is done, and has failed if the change is refused */
-    private record Checked(String group, CompletableFuture<AlterGroupConfigs> command) {
+    private record Checked(String group, CompletableFuture<Permitted> command) {
         boolean isRefused() {
             return command.isCompletedExceptionally();
         }
@@ -32,20 +30,20 @@ record GroupAlterations(GroupChanges changes, Client client, Access access, Mode
     }
 
     private CompletableFuture<Checked> check(AlterConfigs.Topic group) {
-        CompletableFuture<AlterGroupConfigs> command = prepare(group);
+        CompletableFuture<Permitted> command = prepare(group);
         return command.handle((done, failure) -> new Checked(group.name, command));
     }
 
-    private CompletableFuture<AlterGroupConfigs> prepare(AlterConfigs.Topic group) {
+    private CompletableFuture<Permitted> prepare(AlterConfigs.Topic group) {
         try {
-            return changes.prepare(access, group.name, group.set, Set.copyOf(group.unset));
+            return changes.prepare(group.name, group.set, Set.copyOf(group.unset));
         } catch (BrokerException e) {
             return CompletableFuture.failedFuture(e);
         }
     }
 
     private List<List<Checked>> parts(List<Checked> all) {
-        int size = changes.mostTogether(mode);
+        int size = changes.mostTogether();
         List<List<Checked>> parts = new ArrayList<>();
         for (int from = 0; from < all.size(); from += size) {
             parts.add(all.subList(from, Math.min(all.size(), from + size)));
@@ -54,12 +52,12 @@ record GroupAlterations(GroupChanges changes, Client client, Access access, Mode
     }
 
     private CompletableFuture<List<NamedOutcome>> apply(List<Checked> part) {
-        List<AlterGroupConfigs> commands = part.stream()
+        List<Permitted> commands = part.stream()
                 .filter(one -> !one.isRefused())
                 .map(one -> one.command.join())
                 .toList();
         Iterator<CompletableFuture<MetadataImage>> applied =
-                changes.apply(commands, mode).iterator();
+                changes.apply(commands).iterator();
         return EachElement.all(
                 part,
                 one -> TopicHandlers.errorOf(() -> one.isRefused() ? one.command : applied.next())

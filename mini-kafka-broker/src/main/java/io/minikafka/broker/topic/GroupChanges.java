@@ -48,11 +48,11 @@ public final class GroupChanges {
     }
 
     /**
-     * Checks a change of configs, and returns its command for {@link #apply}. Throws, or fails with, a {@link
+     * Checks a change of configs, and returns its command. Throws, or fails with, a {@link
      * BrokerException}: INVALID_CONFIG for a wrong name or value, POLICY_VIOLATION at a bound, TOPIC_AUTHORIZATION_FAILED if the client
      * may not write to the dead-letter topic that it names, or may read that topic but not one of the queue.
      */
-    public CompletableFuture<AlterGroupConfigs> prepare(
+    private CompletableFuture<AlterGroupConfigs> checked(
             Access access, String group, Map<String, String> set, Set<String> unset) {
         access.require(AclOperation.ALTER_CONFIGS, ResourceType.GROUP, group);
         AlterGroupConfigs command = new AlterGroupConfigs(group, set, unset);
@@ -73,18 +73,50 @@ public final class GroupChanges {
         });
     }
 
-    /** How many commands {@link #apply} takes. */
-    public int mostTogether(Mode mode) {
-        return mode == Mode.VALIDATE ? 1 : metadata.mostTogether();
+    /** The changes of one request. */
+    public Request by(Access access, Mode mode) {
+        return new Request(access, mode);
     }
 
-    /** Each command succeeds or fails by itself. */
-    public List<CompletableFuture<MetadataImage>> apply(List<AlterGroupConfigs> commands, Mode mode) {
-        return mode == Mode.VALIDATE
-                ? commands.stream()
-                        .map(command -> metadata.check(image -> command))
-                        .toList()
-                : metadata.submitTogether(commands);
+    /** A change that has passed the checks. Only {@link Request#prepare} makes one. */
+    public static final class Permitted {
+        private final AlterGroupConfigs command;
+
+        private Permitted(AlterGroupConfigs command) {
+            this.command = command;
+        }
+    }
+
+    /** Checks the changes of one client, and then applies many together. */
+    public final class Request {
+        private final Access access;
+        private final Mode mode;
+
+        private Request(Access access, Mode mode) {
+            this.access = access;
+            this.mode = mode;
+        }
+
+        /** Throws, or fails with, a {@link BrokerException} if the change is invalid or forbidden. */
+        public CompletableFuture<Permitted> prepare(String group, Map<String, String> set, Set<String> unset) {
+            return checked(access, group, set, unset).thenApply(Permitted::new);
+        }
+
+        /** How many changes {@link #apply} takes. */
+        public int mostTogether() {
+            return mode == Mode.VALIDATE ? 1 : metadata.mostTogether();
+        }
+
+        /** Each change succeeds or fails by itself, and applies on this broker when its future completes. */
+        public List<CompletableFuture<MetadataImage>> apply(List<Permitted> changes) {
+            List<AlterGroupConfigs> commands =
+                    changes.stream().map(change -> change.command).toList();
+            return mode == Mode.VALIDATE
+                    ? commands.stream()
+                            .map(command -> metadata.check(image -> command))
+                            .toList()
+                    : metadata.submitTogether(commands);
+        }
     }
 
     /**
