@@ -93,6 +93,15 @@ final class DailyWork {
         brokers.metrics();
     }
 
+    /** A group remembers its last 100 rebalances, which is more than it has between the restarts and the end of the third month. */
+    void fillHistory() throws IOException {
+        try (Calls calls = new Calls(brokers, secret)) {
+            for (int i = 0; i < 50; i++) {
+                new ThrowawayGroups(calls, "events").consumer("billing");
+            }
+        }
+    }
+
     /** A session ends in real time, so this must not happen shortly before a measurement. */
     void crashConsumer(int day) throws IOException {
         try (Calls calls = new Calls(brokers, secret)) {

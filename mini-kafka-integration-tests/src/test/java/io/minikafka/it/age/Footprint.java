@@ -60,8 +60,8 @@ final class Footprint {
         return name.replaceAll("[0-9a-f]{8}[0-9a-f-]*|[0-9]+", "#");
     }
 
-    /** Adds the live heap and the threads of this process. */
-    Footprint withProcess() throws JMException {
+    /** Adds the live heap and the threads of this process, in which so many brokers run. */
+    Footprint withProcess(int brokers) throws JMException {
         String histogram = "";
         for (int i = 0;
                 i < 4;
@@ -69,7 +69,7 @@ final class Footprint {
             String next = histogram();
             histogram = i == 0 || bytesOf(next) < bytesOf(histogram) ? next : histogram;
         }
-        add(Unit.HEAP_BYTES, "all", bytesOf(histogram));
+        add(Unit.HEAP_BYTES, "each broker", bytesOf(histogram) / brokers);
         for (Matcher line = HISTOGRAM_LINE.matcher(histogram); line.find(); ) {
             if (isCounted(line.group(3))) {
                 add(Unit.OBJECTS, line.group(3), Long.parseLong(line.group(1)));
@@ -82,11 +82,15 @@ final class Footprint {
         return this;
     }
 
-    /** The history for the console's charts grows for 15 minutes of real time. */
+    /**
+     * The history for the console's charts grows for 15 minutes of real time. A compacted log keeps one small entry for each of its
+     * leaders, because its start never moves.
+     */
     private static boolean isCounted(String className) {
         return className.matches("io\\.(minikafka|micrometer)\\..*")
                 && !className.startsWith(Footprint.class.getName())
-                && !className.startsWith(DescribeHistory.class.getName());
+                && !className.startsWith(DescribeHistory.class.getName())
+                && !className.endsWith(".LeaderEpochs$Entry");
     }
 
     private static String histogram() throws JMException {

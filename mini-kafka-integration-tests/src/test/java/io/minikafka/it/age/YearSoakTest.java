@@ -92,8 +92,9 @@ final class YearSoakTest {
                     third.raiseTo(new Footprint().withFiles(folder).withMetrics(brokers.metrics()));
                 }
                 if (day == QUARTER) {
+                    work.fillHistory();
                     work.assertRetained(day);
-                    third.raiseTo(new Footprint().withProcess());
+                    third.raiseTo(new Footprint().withProcess(count));
                     third.raiseTo(new Footprint().withStart(restart(brokers, work, 1)));
                     System.out.println("third month: " + third);
                 }
@@ -129,7 +130,7 @@ final class YearSoakTest {
                     Footprint twelfth = new Footprint()
                             .withFiles(folder)
                             .withMetrics(brokers.metrics())
-                            .withProcess();
+                            .withProcess(brokers.ids().size());
                     System.out.println("twelfth month: " + twelfth);
 
                     List<String> grown = twelfth.growthSince(third);
