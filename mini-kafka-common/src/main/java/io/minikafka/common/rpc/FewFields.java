@@ -42,6 +42,11 @@ final class FewFields extends AbstractMap<String, Object> {
     }
 
     @Override
+    public int size() {
+        return end / 2;
+    }
+
+    @Override
     public boolean containsKey(Object name) {
         return indexOf(name) >= 0;
     }
