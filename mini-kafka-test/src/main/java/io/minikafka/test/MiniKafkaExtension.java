@@ -31,6 +31,17 @@ final class MiniKafkaExtension implements BeforeAllCallback, BeforeEachCallback,
     @SuppressWarnings("deprecation") // JUnit before 5.13 closes only a CloseableResource
     private record Started(MiniKafka kafka, Map<String, String> settings, boolean isOwned)
             implements AutoCloseable, ExtensionContext.Store.CloseableResource {
+        /** Adds the topics of a nested class, if this broker can serve it. Such classes may start in parallel. */
+        Optional<Started> sharedWith(BrokerSpec wanted) {
+            synchronized (kafka) {
+                if (!wanted.fits(kafka, settings)) {
+                    return Optional.empty();
+                }
+                wanted.createTopics(kafka);
+                return Optional.of(new Started(kafka, settings, false));
+            }
+        }
+
         @Override
         public void close() {
             if (isOwned) {
@@ -105,16 +116,10 @@ final class MiniKafkaExtension implements BeforeAllCallback, BeforeEachCallback,
 
     private static Started start(ExtensionContext annotated) {
         BrokerSpec wanted = BrokerSpec.of(annotation(annotated).orElseThrow(), UnaryOperator.identity());
-        Optional<Started> outer = annotated
-                .getParent()
-                .flatMap(MiniKafkaExtension::findAnnotated)
-                .map(MiniKafkaExtension::started)
-                .filter(running -> wanted.fits(running.kafka(), running.settings()));
-        if (outer.isEmpty()) {
-            return new Started(wanted.start(), wanted.settings(), true);
-        }
-        wanted.createTopics(outer.get().kafka());
-        return new Started(outer.get().kafka(), outer.get().settings(), false);
+        Optional<Started> outer =
+                annotated.getParent().flatMap(MiniKafkaExtension::findAnnotated).map(MiniKafkaExtension::started);
+        return outer.flatMap(running -> running.sharedWith(wanted))
+                .orElseGet(() -> new Started(wanted.start(), wanted.settings(), true));
     }
 
     private static ExtensionContext annotated(ExtensionContext context) {
