@@ -16,7 +16,6 @@ tests:
       - { series: 'minikafka_budget_used_ratio{job="mini-kafka"}', values: 0.79+0x20 0.8+0x40 }
       - { series: 'minikafka_metrics_left_out{job="mini-kafka"}', values: 0+0x20 1+0x40 }
       - { series: 'minikafka_certificate_remaining_seconds{job="mini-kafka"}', values: 1209600+0x20 1209599+0x40 }
-      - { series: 'minikafka_group_lag_seconds{job="mini-kafka"}', values: 300+0x20 301+0x40 }
       - { series: 'minikafka_group_committed_lag_seconds{job="mini-kafka"}', values: 300+0x20 301+0x40 }
       - { series: 'minikafka_group_verdict{job="mini-kafka",group="a",verdict="idle"}', values: 1+0x60 }
       - { series: 'minikafka_group_verdict{job="mini-kafka",group="b",verdict="stalled"}', values: _x21 1+0x40 }

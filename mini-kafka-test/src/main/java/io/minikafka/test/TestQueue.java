@@ -1,6 +1,7 @@
 package io.minikafka.test;
 
 import io.minikafka.broker.security.Access;
+import io.minikafka.broker.topic.GroupChanges;
 import io.minikafka.broker.topic.TopicChanges;
 import io.minikafka.broker.topic.Topics;
 import io.minikafka.broker.topic.config.ConfigView;
@@ -40,9 +41,9 @@ public final class TestQueue {
             Topics.Spec spec = new Topics.Spec(topic, 1, 1, Map.of("errors.deadletterqueue.group.enable", "true"));
             Answers.await(kafka.broker().topics().create(Access.BROKER, spec));
         }
-        Answers.await(() -> kafka.broker()
-                .groupChanges()
-                .alterConfigs(Access.BROKER, id, configs, Set.of(), TopicChanges.Mode.APPLY));
+        GroupChanges.Request request = kafka.broker().groupChanges().by(Access.BROKER, TopicChanges.Mode.APPLY);
+        Answers.await(() -> request.prepare(id, configs, Set.of())
+                .thenCompose(change -> request.apply(List.of(change)).get(0)));
         return this;
     }
 
