@@ -27,7 +27,7 @@ final class HeapNeed {
     private static final long BASE_BYTES = 8 << 20;
 
     /** What each name in a directory takes while its log is opened. */
-    private static final int BYTES_OF_LISTED_FILE = 270;
+    private static final int BYTES_OF_LISTED_FILE = 150;
 
     /** The heap for each byte of {@code topics.json}, while it is parsed. */
     private static final int BYTES_PER_METADATA_BYTE = 5;

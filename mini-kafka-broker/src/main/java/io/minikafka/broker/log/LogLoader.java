@@ -20,7 +20,6 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -90,7 +89,8 @@ public final class LogLoader {
         List<Segment> segments = new ArrayList<>();
         try {
             long startOffset = LogStart.load(files, listing, partition, checkpoints);
-            findSegments(segments, listFiles(startOffset, checkpoints));
+            checkStart(startOffset, checkpoints);
+            findSegments(segments, checkpoints);
             removeBefore(startOffset, segments);
             if (segments.isEmpty()) {
                 segments.add(Segment.create(files, folder, startOffset, config));
@@ -171,23 +171,23 @@ public final class LogLoader {
         }
     }
 
-    /** Leaves out the {@link StartMark} if the log keeps it up to date. Otherwise it is deleted as a temporary file. */
-    private Set<Path> listFiles(long startOffset, LogCheckpoints checkpoints) throws IOException {
+    private void checkStart(long startOffset, LogCheckpoints checkpoints) throws IOException {
         if (!checkpoints.replicated()) {
             missing.reportFirst(listing.paths(), startOffset);
         } else if (missing.keepStart(listing.paths(), startOffset, config)) {
             listing.invalidate();
         }
-        Set<Path> paths = new LinkedHashSet<>(listing.paths());
-        if (checkpoints.replicated() || listing.has(LogStart.FILE)) {
-            paths.removeIf(path -> StartMark.offsetOf(path).isPresent());
-        }
-        return paths;
     }
 
-    private void findSegments(List<Segment> segments, Set<Path> paths) throws IOException {
+    /** The {@link StartMark} stays if the log keeps it up to date. Otherwise it is deleted as a temporary file. */
+    private void findSegments(List<Segment> segments, LogCheckpoints checkpoints) throws IOException {
+        boolean keepsMark = checkpoints.replicated() || listing.has(LogStart.FILE);
+        Set<Path> paths = listing.paths();
         List<Path> logs = new ArrayList<>();
         for (Path path : paths) {
+            if (keepsMark && StartMark.offsetOf(path).isPresent()) {
+                continue;
+            }
             String name = path.getFileName().toString();
             if ((name.endsWith(".tmp") && !EpochsFile.isChecksum(path)) || name.endsWith(".deleted")) {
                 files.delete(path);

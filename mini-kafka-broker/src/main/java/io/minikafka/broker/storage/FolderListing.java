@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Set;
 
 /**
@@ -29,7 +30,10 @@ public final class FolderListing {
     /** Sorted by name; empty if the folder does not exist. */
     public Set<Path> paths() throws IOException {
         if (paths == null) {
-            paths = Collections.unmodifiableSet(new LinkedHashSet<>(files.list(folder)));
+            List<Path> listed = files.list(folder);
+            paths = listed instanceof LargeListing large
+                    ? large.asSet()
+                    : Collections.unmodifiableSet(new LinkedHashSet<>(listed));
         }
         return paths;
     }

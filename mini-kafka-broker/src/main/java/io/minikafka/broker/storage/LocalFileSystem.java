@@ -81,11 +81,16 @@ public final class LocalFileSystem implements FileSystem {
         if (names == null) {
             return listByStream(folder);
         }
-        List<Path> sorted = new ArrayList<>(names.length);
         for (String name : names) {
             if (!isPlain(name)) {
                 return listByStream(folder);
             }
+        }
+        if (names.length >= LargeListing.MIN_NAMES) {
+            return new LargeListing(folder, names);
+        }
+        List<Path> sorted = new ArrayList<>(names.length);
+        for (String name : names) {
             sorted.add(folder.resolve(name));
         }
         Collections.sort(sorted);
