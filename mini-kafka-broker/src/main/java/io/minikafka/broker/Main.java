@@ -21,6 +21,7 @@ import io.minikafka.broker.tool.dump.DumpLog;
 import io.minikafka.common.config.ConfigException;
 import io.minikafka.common.config.SettingText;
 import io.minikafka.common.rpc.NameCache;
+import io.minikafka.common.text.Arguments;
 import io.minikafka.common.text.StandardStreams;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
@@ -29,6 +30,7 @@ import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -60,6 +62,11 @@ public final class Main {
         // Netty notes where one buffer in 128 is made and freed, to find leaks. That took 2 to 3 % of an event loop's
         // time.
         System.getProperties().putIfAbsent("io.netty.leakDetection.samplingInterval", "4096");
+        Optional<String> unreadable = Arguments.refusal(args);
+        if (unreadable.isPresent()) {
+            System.err.println("mini-kafka: " + unreadable.get());
+            System.exit(ExitStatus.USAGE);
+        }
         NameCache.shorten();
         String command = args.length == 0 ? "" : args[0];
         String[] rest = Arrays.copyOfRange(args, Math.min(1, args.length), args.length);
