@@ -393,6 +393,9 @@ final class BrokerStart {
                 leaders(metadata),
                 addresses(metadata),
                 () -> state.topics().createInternal(config.transactions().stateTopic()));
+        Watchdog watchdog = new Watchdog(context.threads.periodic(), disk.hanging::look, context.failure::complete);
+        BrokerReadiness readiness =
+                new BrokerReadiness(state.groups(), registry, watchdog, cluster, config.brokerId(), metadata::image);
         context.dispatcher.with(new ClusterHandlers(
                 identity,
                 coordinators,
@@ -403,15 +406,13 @@ final class BrokerStart {
                         port.connections(),
                         context.dispatcher.requests(),
                         context.securityProblems,
-                        features.budgets)));
+                        features.budgets,
+                        readiness::problems)));
         if (cluster == null) {
             context.dispatcher.with(new SingleBrokerHandlers(config.brokerId(), registry));
         }
         context.teardown.onClose("metrics", context.metrics);
 
-        Watchdog watchdog = new Watchdog(context.threads.periodic(), disk.hanging::look, context.failure::complete);
-        BrokerReadiness readiness =
-                new BrokerReadiness(state.groups(), registry, watchdog, cluster, config.brokerId(), metadata::image);
         port.kafka()
                 .createWith(() -> new KafkaService(
                                 context.dispatcher,

@@ -23,7 +23,8 @@ public record BrokerDescription(
         OpenConnections connections,
         RequestStats requests,
         List<Supplier<List<DescribeBroker.SecurityProblem>>> securityProblems,
-        BudgetWatch budgets) {
+        BudgetWatch budgets,
+        Supplier<List<String>> problems) {
 
     /** Looks at all threads, which is too slow for an event loop. */
     DescribeBroker.Result now() {
@@ -43,7 +44,8 @@ public record BrokerDescription(
                 securityProblems.stream()
                         .flatMap(source -> source.get().stream())
                         .toList(),
-                budgets.all().stream().map(BrokerDescription::described).toList());
+                budgets.all().stream().map(BrokerDescription::described).toList(),
+                problems.get());
     }
 
     private static DescribeBroker.Budget described(BudgetWatch.Watched budget) {
