@@ -6,6 +6,7 @@ import { connection } from './connection.js';
 import { fill, h, setText } from './dom.js';
 import { accessPage } from './pages/access.js';
 import { brokerPage } from './pages/broker.js';
+import { flowPage } from './pages/flow.js';
 import { groupsPages } from './pages/groups.js';
 import { mirrorsPages } from './pages/mirrors.js';
 import { overviewPage } from './pages/overview.js';
@@ -22,11 +23,11 @@ import { themeButton } from './theme.js';
 /** Puts the console together: what surrounds the pages, and the pages. */
 
 const PAGES = {
-    overview: overviewPage, topics: topicsPages, groups: groupsPages, queues: queuesPages, schemas: schemasPages,
+    overview: overviewPage, flow: flowPage, topics: topicsPages, groups: groupsPages, queues: queuesPages, schemas: schemasPages,
     transactions: transactionsPage, mirrors: mirrorsPages, broker: brokerPage, access: accessPage,
 };
 const NAMES = {
-    overview: 'Overview', topics: 'Topics', groups: 'Groups', queues: 'Queues', schemas: 'Schemas', transactions: 'Transactions',
+    overview: 'Overview', flow: 'Flow', topics: 'Topics', groups: 'Groups', queues: 'Queues', schemas: 'Schemas', transactions: 'Transactions',
     mirrors: 'Mirrors', broker: 'Broker', access: 'Access',
 };
 

@@ -9,6 +9,7 @@ import { mirrorsPanel } from '../components/mirrors-panel.js';
 import { figure, heading, panel } from '../components/panel.js';
 import { describeQueues, queuesTable, total } from '../components/queues.js';
 import { table } from '../components/table.js';
+import { throughputPanel } from '../components/throughput.js';
 import { attentionRank, needsAttention, VERDICT_COLUMN } from '../components/verdict.js';
 import { isInternal, rateText, recordsText } from '../components/topics.js';
 import { connection } from '../connection.js';
@@ -119,7 +120,8 @@ export function overviewPage({ root, signal, title }) {
             panel('Growth', { calls: () => CALLS[0] }, size.root).root,
             panel('Busiest topics', { calls: () => CALLS[0] }, busiest.root).root,
             panel('Groups', { calls: () => describeGroups(samples.last) }, behind.root).root),
-        queuesPanel.root);
+        queuesPanel.root,
+        throughputPanel({}, signal));
 
     onSamples(signal, (s) => {
         recordsPanel.works();

@@ -4,6 +4,7 @@ import { chart } from '../../components/chart.js';
 import { ageOf, confirmGroupDeletion, groupName, stateBadge, totalLagText } from '../../components/groups.js';
 import { figure, heading, panel } from '../../components/panel.js';
 import { table } from '../../components/table.js';
+import { throughputPanel } from '../../components/throughput.js';
 import { verdictBadge } from '../../components/verdict.js';
 import { fill, h, setText } from '../../dom.js';
 import { count, counted, short } from '../../format.js';
@@ -83,7 +84,8 @@ export function groupPage({ root, path, signal, title }) {
         h('div', { class: 'columns' },
             panel('Lag', { calls: () => describe }, lagChart.root).root,
             panel('Rebalances', { calls: () => describe }, history.root).root),
-        panel('Partitions', { calls: () => describe }, offsets).root);
+        panel('Partitions', { calls: () => describe }, offsets).root,
+        throughputPanel({ groupId }, signal));
 
     const again = poll(async () => {
         const now = await callForOne(describe.method, describe.params, 'groups', signal);

@@ -8,6 +8,7 @@ import {
 } from '../../components/queues.js';
 import { editableSettings } from '../../components/settings.js';
 import { table } from '../../components/table.js';
+import { throughputPanel } from '../../components/throughput.js';
 import { fill, h, setText } from '../../dom.js';
 import { count, counted } from '../../format.js';
 import { offer } from '../../permissions.js';
@@ -79,7 +80,8 @@ export function queuePage({ root, path: [groupId], signal, title }) {
         panel('Workers', { id: 'workers', calls: () => describe }, workers.root).root,
         letters.root,
         settings);
-    fill(root, h('p', { class: 'crumbs' }, h('a', { href: '#/queues' }, 'Queues')), heading([name, ' ', badge], actions.root), failure, content);
+    fill(root, h('p', { class: 'crumbs' }, h('a', { href: '#/queues' }, 'Queues')), heading([name, ' ', badge], actions.root), failure, content,
+        throughputPanel({ groupId }, signal));
 
     const backlog = figures[FIGURES.findIndex(([, counts]) => !counts)].value;
     onSamples(signal, (s) => setText(backlog, waitingLetters(s.queues.find((q) => q.groupId === groupId))));

@@ -13,6 +13,7 @@ import { lossesOf } from '../../losses.js';
 import { offer } from '../../permissions.js';
 import { link } from '../../router.js';
 import { onSamples, refresh } from '../../samples.js';
+import { placementPanel } from './move.js';
 import { objectionToGrowing } from './streams-guard.js';
 
 /** @param {import('./topic.js').Tab} tab */
@@ -53,12 +54,13 @@ export function partitionsTab({ root, topic, signal }) {
     });
     const content = h('div', {});
     const all = panel('Partitions', {
+        id: 'logs',
         calls: () => ({ method: 'describeLogDirs', params: { topics: [topic] } }),
         actions: !isInternal(topic) && offer(h('button', {
             type: 'button', id: 'add-partitions', onclick: () => addPartitionsDialog(topic, total),
         }, 'Add partitions'), 'ALTER', 'topic', topic),
     }, content);
-    fill(root, all.root);
+    fill(root, h('div', { class: 'page' }, all.root, placementPanel(topic, signal)));
     onSamples(signal, (s) => {
         all.works();
         if (!partitions) {

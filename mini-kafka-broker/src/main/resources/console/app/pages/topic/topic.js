@@ -12,6 +12,7 @@ import { poll } from '../../poll.js';
 import { link } from '../../router.js';
 import { onSamples, refresh, samples } from '../../samples.js';
 import { hasLogins } from '../../session.js';
+import { flowTab } from '../flow.js';
 import { accessTab } from './access.js';
 import { topicFacts } from './facts.js';
 import { groupsTab } from './groups.js';
@@ -32,6 +33,7 @@ import { settingsTab } from './settings.js';
 const TABS = {
     records: { text: 'Records', show: recordsTab },
     partitions: { text: 'Partitions', show: partitionsTab },
+    flow: { text: 'Flow', show: flowTab },
     groups: { text: 'Groups', show: groupsTab },
     schemas: { text: 'Schemas', show: schemasTab },
     settings: { text: 'Settings', show: settingsTab, isOffered: (topic) => may('DESCRIBE_CONFIGS', 'topic', topic) },

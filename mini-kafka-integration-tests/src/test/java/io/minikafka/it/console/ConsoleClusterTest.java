@@ -186,7 +186,7 @@ final class ConsoleClusterTest {
         assertThat(browser.find("#stopped").getText()).isEqualTo("Broker 3 is not running.");
         open(2, "topics/single/partitions");
         browser.awaitText("tbody", "none");
-        assertThat(browser.all("tbody tr")).hasSize(PARTITIONS);
+        assertThat(browser.all("#logs tbody tr")).hasSize(PARTITIONS);
         eachPageNamesWhatIsDown();
         browser.assertNoComplaints();
         recordsOfTheOtherPartitionsAreShown();
@@ -217,6 +217,11 @@ final class ConsoleClusterTest {
             browser.awaitText("#missing", String.join(", ", offline) + " cannot be read");
             browser.awaitText("#facts", "At least 4 records in 6 partitions, 2 offline");
         }
+        browser.click("#count");
+        browser.click("dialog [type=submit]");
+        browser.awaitText("dialog .error", offline.get(0) + " has no leader now");
+        browser.clickText("dialog footer", "Close");
+        browser.awaitGone("dialog");
         browser.click("#download");
         browser.choose("dialog [name=which]", "all");
         browser.click("dialog [type=submit]");

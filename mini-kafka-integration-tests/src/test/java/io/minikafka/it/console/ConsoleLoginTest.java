@@ -256,7 +256,7 @@ final class ConsoleLoginTest {
                 .isEqualTo(false);
         assertThat(browser.all("#nav a"))
                 .as("each page has one line, high enough for a finger")
-                .hasSize(9)
+                .hasSize(10)
                 .allMatch(link -> link.isDisplayed() && link.getSize().getHeight() == 38);
         assertThat(browser.find("#nav").getSize().getHeight()).as("two rows").isEqualTo(76);
     }

@@ -13,12 +13,14 @@ final class Pages {
     static List<Page> of(String topic, String group) {
         return List.of(
                 new Page("overview", "main tbody tr"),
+                new Page("flow", ".flow-node"),
                 new Page("topics", "#topics tbody tr"),
                 new Page("topics/" + topic, "tr[data-record]"),
                 new Page("topics/" + topic + "/partitions", "main tbody tr"),
                 new Page("topics/" + topic + "/groups", "main tbody tr"),
                 new Page("topics/" + topic + "/schemas", "main :is(tbody tr, .rest .note:not(:empty))"),
                 new Page("topics/" + topic + "/settings", "main tbody tr"),
+                new Page("topics/" + topic + "/flow", ".flow-node"),
                 new Page("groups", "main tbody tr"),
                 new Page("groups/" + group, "main tbody tr"),
                 new Page("queues", "main :is(tbody tr, .rest .note:not(:empty))"),
