@@ -26,7 +26,10 @@ public final class LogAppends {
 
     LogAppends(LogWriter writer, LogDurability durability, Executor appenders) {
         this.writer = writer;
-        this.sync = durability::syncNow;
+        // On another thread: each step starts the next, and a thousand with nothing left to sync would overflow the
+        // stack.
+        this.sync = () ->
+                CompletableFuture.supplyAsync(durability::syncNow, appenders).thenCompose(synced -> synced);
         this.appenders = appenders;
     }
 

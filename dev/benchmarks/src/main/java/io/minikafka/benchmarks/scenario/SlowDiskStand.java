@@ -59,15 +59,27 @@ final class SlowDiskStand {
             }
         }
         admin = stand.keep(Admin.create(Map.of("bootstrap.servers", address())));
-        live = clients("live");
-        for (int i = 0; i < LIVE_PAIRS; i++) {
-            call(live, "createTopic", "live-" + i, Map.of("partitions", 1, "configs", liveConfigs));
-            call(live, "live", "live-" + i, Map.of());
+        // Three brokers need the longer warm-up. But one that is filled beside live traffic takes its disk for fast,
+        // and paces
+        // no flood for a minute.
+        if (brokerCount > 1) {
+            startLive(liveConfigs);
+            OLD_TOPICS.forEach(this::fill);
+        } else {
+            OLD_TOPICS.forEach(this::fill);
+            startLive(liveConfigs);
         }
-        OLD_TOPICS.forEach(this::fill);
-        replay(); // a warm-up, like all since the start of the live traffic
+        replay(); // a warm-up
         disks.forEach(SlowDisk::slowDown);
         Pause.millis(WARM_UP_MS);
+    }
+
+    private void startLive(Map<String, String> configs) {
+        live = clients("live");
+        for (int i = 0; i < LIVE_PAIRS; i++) {
+            call(live, "createTopic", "live-" + i, Map.of("partitions", 1, "configs", configs));
+            call(live, "live", "live-" + i, Map.of());
+        }
     }
 
     /** Their optimizing compilers would occupy a core for half a minute, and again whenever a broker stops, and so delay all records. */
