@@ -26,8 +26,7 @@ public final class LogAppends {
 
     LogAppends(LogWriter writer, LogDurability durability, Executor appenders) {
         this.writer = writer;
-        // On another thread: each step starts the next, and a thousand with nothing left to sync would overflow the
-        // stack.
+        // Each step starts the next. On the same thread, a thousand that end at once would overflow the stack.
         this.sync = () ->
                 CompletableFuture.supplyAsync(durability::syncNow, appenders).thenCompose(synced -> synced);
         this.appenders = appenders;
@@ -37,9 +36,8 @@ public final class LogAppends {
      * What a producer or a follower has to wait for before it appends; see {@link WritePacing}. It never fails.
      */
     public Optional<CompletableFuture<?>> pause(ScheduledExecutorService timers) {
-        if (writer.config()
-                .flush()
-                .syncsCommits()) { // its steps would find little to write, and the disk would seem fast
+        // Such a log has little left for a step to sync, so WritePacing would take a slow disk for fast.
+        if (writer.config().flush().syncsCommits()) {
             return Optional.empty();
         }
         Optional<CompletableFuture<?>> step = writer.recent.pause(sync, System::nanoTime);
@@ -49,6 +47,11 @@ public final class LogAppends {
     /** The last append was that of a replica that catches up. */
     public void copied() {
         writer.recent.copied(System.nanoTime());
+    }
+
+    /** The last append was that of a replica that has caught up. */
+    public void caughtUp() {
+        writer.recent.caughtUp(System.nanoTime());
     }
 
     private static CompletableFuture<?> bounded(CompletableFuture<?> step, ScheduledExecutorService timers) {

@@ -55,6 +55,7 @@ record RangeLoad(
 
     CachedRange run(LogView view) {
         int index = view.indexOf(offset);
+        long endOffset = offset + 1; // a failure says nothing about later batches
         try {
             for (; index < view.segmentCount(); index++) {
                 int at = index;
@@ -64,11 +65,11 @@ record RangeLoad(
                 }
             }
             index--;
+            endOffset = Math.max(endOffset, view.endOffsetOf(index));
         } catch (IOException | RuntimeException e) {
             LOG.debug(
                     "{} cannot be read ahead at offset {}", view.segment(index).path(), offset, e);
         }
-        long endOffset = Math.max(offset + 1, view.endOffsetOf(index));
         return new CachedRange(
                 view.segment(index), offset, endOffset, CachedRange.UNLIMITED, false, false, nanoTime.getAsLong());
     }
@@ -88,7 +89,7 @@ record RangeLoad(
         int leastBytes = bytes;
         if (before.filter(CachedRange::wasCached).isPresent()) {
             cachedUpTo = sample(segment, cachedUpTo, Math.min(limit, (long) start + MAX_SAMPLED_BYTES));
-            // It includes the sample that has missed, whose page would deceive a later one.
+            // A slow sample has cached its own page. The range covers it, so that no later sample reads it.
             leastBytes = Math.max(bytes, cachedUpTo - start + SAMPLE_GAP_BYTES);
         }
         SegmentBatches.ReadEnd end = endOfRange(view, index, start, leastBytes);

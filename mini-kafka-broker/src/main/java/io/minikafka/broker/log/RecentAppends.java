@@ -41,7 +41,7 @@ final class RecentAppends {
 
     final WritePacing pacing;
     private final AtomicLong unpacedBytes = new AtomicLong(); // since the last step
-    private volatile CompletableFuture<?> step; // the last one; null before the first
+    private volatile CompletableFuture<?> step; // the last one; null if there is none to wait for
     private volatile long floodedUntilNanos;
     private volatile long copiedUntilNanos;
     private volatile Generation previous;
@@ -101,6 +101,14 @@ final class RecentAppends {
      */
     void copied(long nowNanos) {
         copiedUntilNanos = nowNanos + 4 * FLOOD_NANOS;
+    }
+
+    /** Producers may wait for this replica from now on, so it must not wait for the steps of those that still catch up. */
+    void caughtUp(long nowNanos) {
+        if (nowNanos - copiedUntilNanos < 0) {
+            copiedUntilNanos = nowNanos;
+            step = null;
+        }
     }
 
     /** What a producer has to wait for before it appends. It never fails: the append reports a log that is out of service. */

@@ -20,6 +20,9 @@ public final class WritePacing {
     /** Syncs of at least so many bytes show the throughput of the disk. A single step may find its bytes written by another sync. */
     private static final int TELLING_BYTES = 16 << 20;
 
+    /** A larger step has piled up while nothing was paced, so the operating system may have written most of it long ago. */
+    private static final int MAX_MEASURED_BYTES = 64 << 20;
+
     /** A disk that takes less for a byte writes over 333 MB/s, and its queue empties quickly. */
     private static final long SLOW_NANOS_PER_BYTE = 3;
 
@@ -71,6 +74,9 @@ public final class WritePacing {
     }
 
     private void synced(long bytes, long startNanos, long endNanos) {
+        if (bytes > MAX_MEASURED_BYTES) {
+            return;
+        }
         synchronized (measuring) {
             measuredBytes += bytes;
             measuredNanos += endNanos - startNanos;

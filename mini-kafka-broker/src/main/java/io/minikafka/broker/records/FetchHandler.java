@@ -67,8 +67,8 @@ final class FetchHandler implements Handler<Fetch.Request, Fetch.Result> {
         }
         Fetch.Request request = withTopicIds(asIs);
         Access access = exchange.client().access();
-        List<Partition> partitions = partitions(access, request);
-        if (!waitsAtEnd(request, partitions)) {
+        List<Partition> partitions = allAtEnd(access, request);
+        if (partitions.isEmpty()) {
             long endNanos = nanos.getAsLong() + TimeUnit.MILLISECONDS.toNanos(request.maxWaitMs);
             FetchedRecords fetched = read(access, request);
             if ((fetched.isEnough(request.minBytes) || request.maxWaitMs == 0) && !fetched.isLoading()) {
@@ -76,6 +76,7 @@ final class FetchHandler implements Handler<Fetch.Request, Fetch.Result> {
                 return;
             }
             fetched.close();
+            partitions = partitions(access, request);
         }
         if (request.search.isPresent()) {
             FetchSearch.check(request);
@@ -96,13 +97,24 @@ final class FetchHandler implements Handler<Fetch.Request, Fetch.Result> {
         return partitions;
     }
 
-    /** Whether a read would find no records. It is left out then, because a fetch that waits begins with one. */
-    private static boolean waitsAtEnd(Fetch.Request request, List<Partition> partitions) {
-        boolean waits = request.maxWaitMs > 0 && request.minBytes > 0 && partitions.size() == request.partitions.size();
-        for (int i = 0; waits && i < partitions.size(); i++) {
-            waits = request.partitions.get(i).offset == partitions.get(i).highWatermark();
+    /** The partitions if the fetch has to wait at the end of all, and else none. A fetch that waits begins with a read anyway. */
+    private List<Partition> allAtEnd(Access access, Fetch.Request request) {
+        if (request.maxWaitMs == 0 || request.minBytes <= 0) {
+            return List.of();
         }
-        return waits;
+        List<Partition> partitions = new ArrayList<>();
+        try {
+            for (Fetch.Partition asked : request.partitions) {
+                Partition partition = partition(access, request, asked);
+                if (asked.offset != partition.highWatermark()) {
+                    return List.of();
+                }
+                partitions.add(partition);
+            }
+        } catch (BrokerException reportedByRead) {
+            return List.of();
+        }
+        return partitions;
     }
 
     private void await(Fetch.Request request, List<Partition> partitions, Exchange<Fetch.Result> exchange, int waitMs) {

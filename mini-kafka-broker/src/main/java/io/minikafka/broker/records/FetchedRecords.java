@@ -29,7 +29,7 @@ final class FetchedRecords implements AutoCloseable {
     private long jsonBytes;
     private boolean anyNews;
     private CompletableFuture<Void> arrival; // null unless records in JSON are still on the disk or in the bucket
-    private boolean isSkipping; // the client cannot be told how far, so its next fetch would begin again
+    private boolean isSkipping; // a partition waits for the disk after batches without records
 
     private record JsonPart(Partition partition, int records, long storedBytes) {}
 
@@ -58,7 +58,9 @@ final class FetchedRecords implements AutoCloseable {
         isSkipping |= notLocal instanceof NotCachedException && skipped.containsKey(asked);
     }
 
-    /** If the response has to wait for such records, returns when another attempt may find them. */
+    /** If the response has to wait for such records, returns when another attempt may find them. It also waits for a
+     * partition that is skipping, because the client's next fetch would skip the same batches again.
+     */
     Optional<CompletableFuture<Void>> awaited() {
         return isEnough(1) && !isSkipping ? Optional.empty() : Optional.ofNullable(arrival);
     }

@@ -6,7 +6,10 @@ import io.minikafka.broker.disk.SteppedDisk;
 import io.minikafka.broker.log.LogLoader.LastStop;
 import io.minikafka.broker.log.segment.LogConfig;
 import io.minikafka.common.record.TimestampType;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -63,6 +66,13 @@ final class RangeLoadTest {
             }
             assertThat(disk.readNanos()).as("%s", range).isEqualTo(nanos);
         }
+    }
+
+    @Test
+    void aLoadThatFailsClaimsNoLaterBatches() throws IOException {
+        Files.write(test.log.view().segment(0).path(), new byte[BATCH_BYTES], StandardOpenOption.WRITE);
+
+        assertThat(load(Optional.empty()).endOffset()).isOne();
     }
 
     private CachedRange load(Optional<CachedRange> before) {

@@ -96,6 +96,27 @@ final class RecentAppendsTest {
     }
 
     @Test
+    void whatHasPiledUpDoesNotMakeASlowDiskSeemFast() {
+        flood(1000, 8);
+        other.added(0, 100, true, nowNanos, nowNanos);
+        flood(2100, 8);
+        other.added(1, 100, true, nowNanos, nowNanos);
+
+        assertThat(flood(20, 8)).isGreaterThan(5);
+    }
+
+    @Test
+    void aReplicaThatHasCaughtUpWaitsForNoStep() {
+        log.added(0, 2 * MEGABYTE, true, nowNanos, nowNanos);
+        log.copied(nowNanos);
+        assertThat(log.pause(CompletableFuture::new, () -> nowNanos)).isPresent();
+
+        log.caughtUp(nowNanos);
+
+        assertThat(log.pause(CompletableFuture::new, () -> nowNanos)).isEmpty();
+    }
+
+    @Test
     void neitherAnInternalTopicNorAFirstRecordSlowsAFloodDown() {
         other.added(0, 100, false, nowNanos, nowNanos);
         pass(2_000);

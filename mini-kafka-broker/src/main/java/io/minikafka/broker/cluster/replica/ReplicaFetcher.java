@@ -373,7 +373,9 @@ final class ReplicaFetcher implements AutoCloseable {
     /** A flooded partition waits for the disk as its producers do, and so does one that catches up. */
     private boolean isPaced(Copy copy) {
         LogAppends appends = copy.role.log().appends;
-        if (this != main) {
+        if (this == main) {
+            appends.caughtUp();
+        } else {
             appends.copied();
         }
         Optional<CompletableFuture<?>> step = appends.pause(loop);
