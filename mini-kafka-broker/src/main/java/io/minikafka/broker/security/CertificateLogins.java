@@ -78,7 +78,7 @@ public final class CertificateLogins {
     }
 
     private Optional<String> userOf(X509Certificate certificate, String host) {
-        String subject = certificate.getSubjectX500Principal().getName();
+        String subject = PrincipalMapping.shown(certificate);
         Optional<String> user = mapping.nameOf(certificate);
         if (user.isPresent()) {
             audit.certificateAccepted(user.get(), subject, host);

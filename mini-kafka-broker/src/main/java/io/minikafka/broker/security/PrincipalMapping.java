@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -42,6 +43,7 @@ public record PrincipalMapping(List<Rule> rules) {
                         .flatMap(Collection::stream)
                         .filter(name -> name.get(0).equals(tag))
                         .map(name -> (String) name.get(1))
+                        .filter(name -> this != DNS || !name.contains("*")) // a wildcard names no client
                         .toList();
             } catch (CertificateParsingException e) {
                 return List.of();
@@ -107,6 +109,16 @@ public record PrincipalMapping(List<Rule> rules) {
      */
     public Optional<String> nameOf(X509Certificate certificate) {
         return nameOf(source -> source.namesIn(certificate));
+    }
+
+    /** The subject, or the alternative names if it is empty, for messages. */
+    public static String shown(X509Certificate certificate) {
+        String subject = certificate.getSubjectX500Principal().getName();
+        return subject.isEmpty()
+                ? Stream.of(Source.URI, Source.DNS)
+                        .flatMap(source -> source.namesIn(certificate).stream().map(name -> source + ":" + name))
+                        .collect(Collectors.joining(","))
+                : subject;
     }
 
     /** The same for a certificate that has only a subject, as in RFC 2253, such as {@code CN=ann,OU=billing}. */

@@ -3,6 +3,7 @@ package io.minikafka.broker.tls;
 import io.minikafka.broker.overload.ClientKey;
 import io.minikafka.broker.security.Audit;
 import io.minikafka.broker.security.CertificateLogins;
+import io.minikafka.broker.security.PrincipalMapping;
 import io.minikafka.common.tls.CertificateUse;
 import io.minikafka.common.tls.Chains;
 import io.netty.channel.Channel;
@@ -163,9 +164,7 @@ final class ClientCertificates {
         }
 
         private void note(SSLEngine engine, X509Certificate[] chain, Optional<String> refusal) {
-            handshakes.replace(
-                    engine,
-                    Optional.of(new Shown(chain[0].getSubjectX500Principal().getName(), refusal)));
+            handshakes.replace(engine, Optional.of(new Shown(PrincipalMapping.shown(chain[0]), refusal)));
         }
 
         @Override

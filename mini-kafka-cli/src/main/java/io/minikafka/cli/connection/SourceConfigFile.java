@@ -41,7 +41,7 @@ public final class SourceConfigFile {
                     + "|endpoint\\.identification\\.algorithm)");
 
     private static final Pattern USED_FOR_TOKENS = Pattern.compile(
-            USED + "|sasl\\.login\\.(connect|read)\\.timeout\\.ms"
+            USED
                     + "|sasl\\.oauthbearer\\.(token\\.endpoint\\.url|client\\.credentials\\.client\\.(id|secret)|scope|header\\.urlencode)");
 
     private final Map<String, String> settings;

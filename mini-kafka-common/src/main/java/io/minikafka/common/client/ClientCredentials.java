@@ -29,6 +29,8 @@ import org.slf4j.LoggerFactory;
 final class ClientCredentials implements Supplier<Secret> {
     private static final Logger LOG = LoggerFactory.getLogger(ClientCredentials.class);
 
+    private static final int DEFAULT_TIMEOUT_MS = 10_000;
+
     private static final Key<String> ID = new Key<>(
             "sasl.oauthbearer.client.credentials.client.id",
             "",
@@ -48,17 +50,23 @@ final class ClientCredentials implements Supplier<Secret> {
             "Whether the client id and secret are URL-encoded, as RFC 6749 demands");
     private static final Key<Integer> CONNECT_TIMEOUT_MS = new Key<>(
             "sasl.login.connect.timeout.ms",
-            "10000",
+            Integer.toString(DEFAULT_TIMEOUT_MS),
             Parser.int32(0, Integer.MAX_VALUE),
             "Timeout for connecting to the identity provider, in ms. Kafka has none by default");
     private static final Key<Integer> READ_TIMEOUT_MS = new Key<>(
             "sasl.login.read.timeout.ms",
-            "10000",
+            Integer.toString(DEFAULT_TIMEOUT_MS),
             Parser.int32(0, Integer.MAX_VALUE),
             "Timeout for the identity provider's response, in ms. Kafka has none by default");
 
     /** In the order of {@code docs/reference/settings.md}. */
     static final List<Key<?>> KEYS = List.of(ID, SECRET, SCOPE, URL_ENCODES, CONNECT_TIMEOUT_MS, READ_TIMEOUT_MS);
+
+    /** A mirror cannot set them, because it blocks a thread of the broker. */
+    static final List<Key<?>> TIMEOUTS = List.of(CONNECT_TIMEOUT_MS, READ_TIMEOUT_MS);
+
+    /** After a failed renewal, the old token is used for so long without another attempt. */
+    private static final long RETRY_MS = 5000;
 
     /** A token is renewed after this part of its lifetime, which is before {@link ClientLogin} asks again. */
     private static final double RENEWED_AFTER = 0.8;
@@ -66,24 +74,26 @@ final class ClientCredentials implements Supplier<Secret> {
     private final TokenEndpoint endpoint;
     private final Secret authorization;
     private final String form;
-    private final LongSupplier nanos;
+    private final LongSupplier clock; // in ms, and like that of tokens, it goes on while a machine sleeps
 
     private Secret token; // null at first
-    private long askedNanos;
-    private long lifetimeNanos; // 0 if the provider does not name it
+    private long renewAtMs;
+    private long expiresAtMs;
+    private volatile boolean isRefused; // written by any thread
 
     /**
      * @param options those of {@code sasl.jaas.config}
+     * @param hasTimeouts whether the settings include {@link #TIMEOUTS}
      * @throws ConfigException if the id or the secret is missing
      */
-    ClientCredentials(Settings settings, Map<String, String> options, LongSupplier nanos) {
+    ClientCredentials(Settings settings, Map<String, String> options, boolean hasTimeouts, LongSupplier clock) {
         Map<String, String> tls = new HashMap<>(options);
         tls.keySet().removeIf(name -> !ProviderTls.reads(name));
         this.endpoint = new TokenEndpoint(
                 settings.get(TokenSource.URL),
                 new ProviderTls(tls),
-                settings.get(CONNECT_TIMEOUT_MS),
-                settings.get(READ_TIMEOUT_MS));
+                hasTimeouts ? settings.get(CONNECT_TIMEOUT_MS) : DEFAULT_TIMEOUT_MS,
+                hasTimeouts ? settings.get(READ_TIMEOUT_MS) : DEFAULT_TIMEOUT_MS);
         String id = either(settings.get(ID), options, "clientId");
         String secret = either(settings.get(SECRET).value(), options, "clientSecret");
         if (id.isEmpty() || secret.isEmpty()) {
@@ -95,7 +105,7 @@ final class ClientCredentials implements Supplier<Secret> {
         String scope = either(settings.get(SCOPE), options, "scope");
         this.authorization = new Secret("Basic " + Base64.getEncoder().encodeToString(pair.getBytes(UTF_8)));
         this.form = "grant_type=client_credentials" + (scope.isEmpty() ? "" : "&scope=" + encoded(scope));
-        this.nanos = nanos;
+        this.clock = clock;
     }
 
     private static String either(String setting, Map<String, String> options, String option) {
@@ -109,39 +119,47 @@ final class ClientCredentials implements Supplier<Secret> {
     /** While the provider is down, the last token serves until it expires. */
     @Override
     public synchronized Secret get() {
-        if (token == null || ageNanos() >= lifetimeNanos * RENEWED_AFTER) {
+        if (isRefused) {
+            isRefused = false;
+            token = null;
+        }
+        if (token == null || clock.getAsLong() >= renewAtMs) {
             try {
                 renew();
             } catch (BrokerException e) {
-                if (token == null || !e.retriable() || ageNanos() >= lifetimeNanos) {
+                long nowMs = clock.getAsLong();
+                if (token == null || !e.retriable() || nowMs >= expiresAtMs) {
                     throw e;
                 }
+                renewAtMs = Math.min(nowMs + RETRY_MS, expiresAtMs);
                 LOG.warn("the token expires soon, and cannot be renewed now: {}", e.getMessage());
             }
         }
         return token;
     }
 
-    private long ageNanos() {
-        return nanos.getAsLong() - askedNanos;
+    /** Does not block. */
+    void discardToken() {
+        isRefused = true;
     }
 
     private void renew() {
-        long nowNanos = nanos.getAsLong();
+        long nowMs = clock.getAsLong();
         JsonObject answer = endpoint.post(authorization.value(), form);
         if (!answer.isString("access_token") || answer.string("access_token").isBlank()) {
             throw endpoint.refusal("answers without an access_token; check " + TokenSource.URL.name());
         }
         token = new Secret(answer.string("access_token").strip());
-        askedNanos = nowNanos;
-        lifetimeNanos = TimeUnit.SECONDS.toNanos(lifetimeSeconds(answer));
+        long lifetimeMs = TimeUnit.SECONDS.toMillis(lifetimeSeconds(answer));
+        renewAtMs = nowMs + (long) (lifetimeMs * RENEWED_AFTER);
+        expiresAtMs = nowMs + lifetimeMs;
     }
 
-    /** Some providers write the number as a string. */
+    /** 0 if it is not known. Some providers write the number as a string. */
     private static long lifetimeSeconds(JsonObject answer) {
         try {
             return answer.isString("expires_in")
-                    ? Long.parseLong(answer.string("expires_in"))
+                    ? Integer.parseInt(answer.string("expires_in"))
                     : answer.int64("expires_in", 0, Integer.MAX_VALUE, 0);
         } catch (NumberFormatException | BrokerException e) {
             return 0;

@@ -56,6 +56,9 @@ final class ClientLogin {
             }
             connection.close();
             BrokerException cause = BrokerException.of(failure);
+            if (!cause.retriable()) {
+                credentials.refused();
+            }
             result.completeExceptionally(new BrokerException(
                     cause.code(),
                     (credentials.user.isEmpty() ? "the client" : "user " + credentials.user) + " cannot log in at "

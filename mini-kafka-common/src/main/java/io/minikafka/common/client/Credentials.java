@@ -23,6 +23,7 @@ import java.util.stream.Stream;
 /** Who a client is, and how it proves that. Immutable. Not for applications. */
 public final class Credentials {
     private static final String PLAIN = "PLAIN";
+    private static final String EXTENSION = "extension_";
     public static final String OAUTHBEARER = "OAUTHBEARER";
 
     private static final Key<String> MECHANISM = new Key<>(
@@ -60,8 +61,9 @@ public final class Credentials {
     public static final List<Key<?>> PASSWORD_KEYS = List.of(USER, PASSWORD, PASSWORD_MECHANISM, JAAS);
 
     /** For {@link #ofInline}. */
-    public static final List<Key<?>> INLINE_KEYS =
-            KEYS.stream().filter(key -> !key.equals(TokenSource.RETRIEVER)).collect(Collectors.toUnmodifiableList());
+    public static final List<Key<?>> INLINE_KEYS = KEYS.stream()
+            .filter(key -> !key.equals(TokenSource.RETRIEVER) && !ClientCredentials.TIMEOUTS.contains(key))
+            .collect(Collectors.toUnmodifiableList());
 
     private static final Pattern JAAS_OPTION = Pattern.compile(
             "([\\w.]+)\\s*=\\s*(?:\"((?:[^\"\\\\]|\\\\.)*)\"|'((?:[^'\\\\]|\\\\.)*)'|([^\\s;\"']+))", Pattern.DOTALL);
@@ -74,6 +76,9 @@ public final class Credentials {
 
     public final String mechanism;
 
+    /** SASL extensions (RFC 7628), each with its separator. Only Apache Kafka's brokers read them. */
+    private final String extensions;
+
     /** Whether the password may be sent if there is no TLS. That takes both PLAIN and SASL_PLAINTEXT in the settings. */
     final boolean allowsReadablePassword;
 
@@ -82,6 +87,10 @@ public final class Credentials {
         this.user = user;
         this.secret = secret;
         this.mechanism = mechanism;
+        this.extensions = jaasOptions(settings.get(JAAS).value()).entrySet().stream()
+                .filter(option -> option.getKey().startsWith(EXTENSION))
+                .map(option -> option.getKey().substring(EXTENSION.length()) + "=" + option.getValue() + "\1")
+                .collect(Collectors.joining());
     }
 
     /**
@@ -117,19 +126,28 @@ public final class Credentials {
                         JAAS.name() + " has the option " + name + "; allowed: keys and certificates as PEM text");
             }
         }
-        if (!TokenSource.namesProvider(settings)) {
-            throw new ConfigException(OAUTHBEARER + " needs " + TokenSource.URL.name()
-                    + "; allowed: the URL of an identity provider, but no file");
+        String url = settings.get(TokenSource.URL);
+        if (!url.startsWith("https://") && !(TokenSource.namesProvider(settings) && TokenEndpoint.isListed(url))) {
+            throw new ConfigException(TokenSource.URL.name() + " is \"" + TokenSource.shown(url)
+                    + "\"; allowed: https://…, and an http://… that the broker's -D" + TokenEndpoint.ALLOWED_URLS
+                    + " lists");
         }
-        return Optional.of(
-                new Credentials("", new ClientCredentials(settings, options, System::nanoTime), OAUTHBEARER, settings));
+        return Optional.of(new Credentials(
+                "", new ClientCredentials(settings, options, false, System::currentTimeMillis), OAUTHBEARER, settings));
+    }
+
+    /** A broker has refused the login, so the next one needs a new token. */
+    public void refused() {
+        if (secret instanceof ClientCredentials) {
+            ((ClientCredentials) secret).discardToken();
+        }
     }
 
     /** The only message of a login with PLAIN or OAUTHBEARER. It comes from another thread, because an identity provider may take long. */
     public CompletableFuture<byte[]> message() {
         return CompletableFuture.supplyAsync(secret)
                 .thenApply(given -> (mechanism.equals(OAUTHBEARER)
-                                ? "n,,\1auth=Bearer " + given.value() + "\1\1"
+                                ? "n,,\1auth=Bearer " + given.value() + "\1" + extensions + "\1"
                                 : "\0" + user + "\0" + given.value())
                         .getBytes(StandardCharsets.UTF_8));
     }

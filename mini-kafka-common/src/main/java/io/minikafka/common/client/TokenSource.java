@@ -57,7 +57,7 @@ final class TokenSource {
             return () -> retrieve(retriever);
         }
         if (namesProvider(settings)) {
-            return new ClientCredentials(settings, options, System::nanoTime);
+            return new ClientCredentials(settings, options, true, System::currentTimeMillis);
         }
         Path file = file(settings.get(URL));
         return () -> read(file);

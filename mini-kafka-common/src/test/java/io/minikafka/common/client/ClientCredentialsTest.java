@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.sun.net.httpserver.HttpServer;
 import io.minikafka.common.config.Settings;
 import io.minikafka.common.error.BrokerException;
+import io.minikafka.common.tls.ClientTls;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -16,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -65,7 +67,7 @@ final class ClientCredentialsTest {
                 Map.of(URL, "http://127.0.0.1:" + provider.getAddress().getPort() + "/token"));
         settings.putAll(more);
         return new ClientCredentials(
-                Settings.parse(TokenSource.KEYS, settings), options, () -> TimeUnit.SECONDS.toNanos(seconds));
+                Settings.parse(TokenSource.KEYS, settings), options, true, () -> TimeUnit.SECONDS.toMillis(seconds));
     }
 
     @Test
@@ -101,8 +103,31 @@ final class ClientCredentialsTest {
         respond(503, "");
         seconds = 179;
         assertThat(client.get().value()).isEqualTo("second");
+        assertThat(client.get().value()).isEqualTo("second");
+        assertThat(requests).hasSize(3);
         seconds = 180;
         assertThatThrownBy(client::get).hasMessageContaining("503");
+    }
+
+    @Test
+    void aRefusedTokenIsNotSentAgain() throws Exception {
+        Credentials credentials = Credentials.of(Settings.parse(
+                        Stream.concat(Credentials.KEYS.stream(), ClientTls.KEYS.stream())
+                                .toList(),
+                        Map.of(
+                                "sasl.mechanism",
+                                "OAUTHBEARER",
+                                URL,
+                                "http://127.0.0.1:" + provider.getAddress().getPort(),
+                                "sasl.jaas.config",
+                                "module required clientId=a clientSecret=b extension_pool=7;")))
+                .orElseThrow();
+        assertThat(credentials.message().get()).asString(UTF_8).isEqualTo("n,,\1auth=Bearer first\1pool=7\1\1");
+        respond(200, "{'access_token':'second'}");
+
+        credentials.refused();
+
+        assertThat(credentials.message().get()).asString(UTF_8).contains("second");
     }
 
     @ParameterizedTest

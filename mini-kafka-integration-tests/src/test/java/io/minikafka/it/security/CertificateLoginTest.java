@@ -121,10 +121,16 @@ final class CertificateLoginTest {
         PrivateAuthority authority = new PrivateAuthority(folder.resolve("authority"));
         String rules = "URI:spiffe:\\/\\/acme.test\\/(.+)/$1/,DNS:(.+)[.]acme[.]test/$1/L";
         Map<String, Optional<String>> users = Map.of(
-                "URI:spiffe://acme.test/billing,DNS:shop.acme.test", Optional.of("billing"),
-                "URI:spiffe://other.test/billing,DNS:localhost,DNS:Shop.acme.test", Optional.of("shop"),
-                "DNS:shop.acme.test,DNS:billing.acme.test", Optional.empty(),
-                "email:billing@x.acme.test,IP:127.0.0.1", Optional.empty());
+                "URI:spiffe://acme.test/billing,DNS:shop.acme.test",
+                Optional.of("billing"),
+                "URI:spiffe://other.test/billing,DNS:localhost,DNS:Shop.acme.test",
+                Optional.of("shop"),
+                "DNS:shop.acme.test,DNS:billing.acme.test",
+                Optional.empty(),
+                "DNS:*.acme.test",
+                Optional.empty(),
+                "email:billing@x.acme.test,IP:127.0.0.1",
+                Optional.empty());
 
         try (Broker broker = start(authority, rules, "required")) {
             for (Map.Entry<String, Optional<String>> user : users.entrySet()) {

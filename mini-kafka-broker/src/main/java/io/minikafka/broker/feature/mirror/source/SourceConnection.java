@@ -266,4 +266,10 @@ final class SourceConnection extends ChannelInboundHandlerAdapter {
     public void handlerRemoved(ChannelHandlerContext ctx) {
         body.close();
     }
+
+    /** Whether nobody else can read what is sent. Only once it is connected. */
+    boolean isPrivate() {
+        return config.tls.isPresent()
+                || ((InetSocketAddress) channel.remoteAddress()).getAddress().isLoopbackAddress();
+    }
 }

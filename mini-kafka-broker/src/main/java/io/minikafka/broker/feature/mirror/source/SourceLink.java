@@ -177,6 +177,11 @@ final class SourceLink {
     }
 
     private CompletableFuture<?> logIn(Credentials who) {
+        if (who.mechanism.equals(Credentials.OAUTHBEARER) && !connection.isPrivate()) {
+            throw refusal(
+                    ErrorCode.SASL_AUTHENTICATION_FAILED,
+                    "gets no token, because others could read it on its way; set security.protocol=SASL_SSL");
+        }
         SaslHandshakeRequest handshake = new SaslHandshakeRequest();
         handshake.mechanism = who.mechanism;
         return setUp(SaslHandshakeRequest.API, 1, handshake).thenCompose(answer -> {
@@ -229,6 +234,7 @@ final class SourceLink {
     }
 
     private BrokerException refusedLogin(Credentials who) {
+        who.refused();
         return refusal(
                 ErrorCode.SASL_AUTHENTICATION_FAILED,
                 who.mechanism.equals(Credentials.OAUTHBEARER)
