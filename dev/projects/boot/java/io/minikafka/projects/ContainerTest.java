@@ -3,6 +3,7 @@ package io.minikafka.projects;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.github.dockerjava.api.command.InspectContainerResponse;
 import java.util.List;
 import org.apache.kafka.common.errors.SaslAuthenticationException;
 import org.junit.jupiter.api.AfterEach;
@@ -31,6 +32,19 @@ class ContainerTest {
             assertThat(Clients.send(kafka.getHost() + ":" + port, "orders")).isZero();
             kafka.stop();
         }
+    }
+
+    @Test
+    void itStopsIfTheSetUpOfASubclassFails() {
+        KafkaContainer own = new KafkaContainer("apache/kafka:4.3.1") {
+            @Override
+            protected void containerIsStarted(InspectContainerResponse info) {
+                throw new IllegalStateException("no topics");
+            }
+        };
+
+        assertThatThrownBy(own::start).hasMessage("no topics");
+        assertThat(own.isRunning()).isFalse();
     }
 
     @Test

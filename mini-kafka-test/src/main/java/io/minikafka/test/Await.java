@@ -2,6 +2,8 @@ package io.minikafka.test;
 
 import io.minikafka.common.config.DurationText;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
@@ -23,7 +25,15 @@ final class Await {
      * @throws AssertionError with the explanation, after the limit
      */
     static <T> T until(Supplier<Optional<T>> attempt, Supplier<String> explanation) {
-        long deadline = System.nanoTime() + limit().toNanos();
+        return until(limit(), attempt, explanation);
+    }
+
+    static void until(BooleanSupplier condition, Supplier<String> explanation) {
+        until(() -> condition.getAsBoolean() ? Optional.of(true) : Optional.empty(), explanation);
+    }
+
+    private static <T> T until(Duration limit, Supplier<Optional<T>> attempt, Supplier<String> explanation) {
+        long deadline = System.nanoTime() + limit.toNanos();
         Optional<T> result = attempt.get();
         while (result.isEmpty()) {
             if (System.nanoTime() - deadline > 0) {
@@ -35,8 +45,10 @@ final class Await {
         return result.get();
     }
 
-    static void until(BooleanSupplier condition, Supplier<String> explanation) {
-        until(() -> condition.getAsBoolean() ? Optional.of(true) : Optional.empty(), explanation);
+    /** For the kit's own work, which a slow machine must not make fail: waits for a minute, or longer if the property says so. */
+    static void patiently(BooleanSupplier condition, Supplier<String> explanation) {
+        Duration limit = Collections.max(List.of(limit(), Duration.ofMinutes(1)));
+        until(limit, () -> Optional.of(condition.getAsBoolean()).filter(met -> met), explanation);
     }
 
     /** As the property has it. */

@@ -1,9 +1,12 @@
 package io.minikafka.test;
 
 import java.util.Arrays;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /** The broker that an annotation asks for. */
 record BrokerSpec(Map<String, String> settings, List<TopicSpec> topics) {
@@ -28,6 +31,19 @@ record BrokerSpec(Map<String, String> settings, List<TopicSpec> topics) {
             kafka.close();
             throw e;
         }
+    }
+
+    /** For a nested class: what the outer class asks for, unless this one asks for something else. */
+    BrokerSpec within(BrokerSpec outer) {
+        Map<String, String> allSettings = new HashMap<>(outer.settings);
+        allSettings.putAll(settings);
+        Map<String, TopicSpec> allTopics = new LinkedHashMap<>();
+        Stream.concat(outer.topics.stream(), topics.stream())
+                .forEach(topic -> allTopics.merge(
+                        topic.name(),
+                        topic,
+                        (first, later) -> later.partitions().isPresent() ? later : first));
+        return new BrokerSpec(allSettings, List.copyOf(allTopics.values()));
     }
 
     /** Whether a running broker with these settings can serve, once it has the missing topics. */

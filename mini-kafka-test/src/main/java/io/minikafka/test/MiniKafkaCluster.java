@@ -153,10 +153,10 @@ public final class MiniKafkaCluster implements AutoCloseable {
 
     private void awaitSettled() {
         if (brokers.size() > 1) {
-            Await.until(
+            Await.patiently(
                     () -> isSettled(quorum.image()),
-                    () -> "the brokers are not in sync within " + Await.limitText() + ". Their last log lines:"
-                            + System.lineSeparator() + String.join(System.lineSeparator(), log.last(20)));
+                    () -> "the brokers are still not in sync. Their last log lines:" + System.lineSeparator()
+                            + String.join(System.lineSeparator(), log.last(20)));
         }
     }
 

@@ -1,7 +1,6 @@
 package io.minikafka.test;
 
 import java.util.Arrays;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
@@ -29,16 +28,16 @@ final class MiniKafkaExtension implements BeforeAllCallback, BeforeEachCallback,
 
     /** The broker of a class. A nested class that uses the broker of its outer class does not own it. */
     @SuppressWarnings("deprecation") // JUnit before 5.13 closes only a CloseableResource
-    private record Started(MiniKafka kafka, Map<String, String> settings, boolean isOwned)
+    private record Started(MiniKafka kafka, BrokerSpec spec, boolean isOwned)
             implements AutoCloseable, ExtensionContext.Store.CloseableResource {
         /** Adds the topics of a nested class, if this broker can serve it. Such classes may start in parallel. */
         Optional<Started> sharedWith(BrokerSpec wanted) {
             synchronized (kafka) {
-                if (!wanted.fits(kafka, settings)) {
+                if (!wanted.fits(kafka, spec.settings())) {
                     return Optional.empty();
                 }
                 wanted.createTopics(kafka);
-                return Optional.of(new Started(kafka, settings, false));
+                return Optional.of(new Started(kafka, wanted, false));
             }
         }
 
@@ -115,11 +114,12 @@ final class MiniKafkaExtension implements BeforeAllCallback, BeforeEachCallback,
     }
 
     private static Started start(ExtensionContext annotated) {
-        BrokerSpec wanted = BrokerSpec.of(annotation(annotated).orElseThrow(), UnaryOperator.identity());
+        BrokerSpec own = BrokerSpec.of(annotation(annotated).orElseThrow(), UnaryOperator.identity());
         Optional<Started> outer =
                 annotated.getParent().flatMap(MiniKafkaExtension::findAnnotated).map(MiniKafkaExtension::started);
+        BrokerSpec wanted = outer.map(running -> own.within(running.spec())).orElse(own);
         return outer.flatMap(running -> running.sharedWith(wanted))
-                .orElseGet(() -> new Started(wanted.start(), wanted.settings(), true));
+                .orElseGet(() -> new Started(wanted.start(), wanted, true));
     }
 
     private static ExtensionContext annotated(ExtensionContext context) {

@@ -36,6 +36,10 @@ final class NodeSettings {
     }
 
     static Map<String, String> ofBroker(Map<String, String> wanted, String controller) {
+        if (!wanted.getOrDefault("authorizer.class.name", "").isBlank() || "acl".equals(wanted.get("authorization"))) {
+            throw new IllegalArgumentException(
+                    "the test kit has no ACLs with several brokers; allowed: one broker, or settings without authorizer.class.name and authorization=acl");
+        }
         Map<String, String> settings = withPatience(wanted);
         String forClients =
                 wanted.getOrDefault("listeners", "PLAINTEXT://127.0.0.1:" + wanted.getOrDefault("port", "0"));

@@ -1,6 +1,7 @@
 package io.minikafka.test;
 
 import io.minikafka.broker.storage.FileSystem;
+import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
@@ -10,6 +11,7 @@ import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
@@ -124,20 +126,35 @@ final class TestFolder implements AutoCloseable {
             }
         }
 
+        /** Other hooks may make a broker create further files, so a daemon looks for those until Java begins to delete. */
         private static void run() {
-            try {
-                for (Thread thread : Thread.getAllStackTraces().keySet()) {
-                    if (thread.getName().matches("Spring.*ShutdownHook")) {
-                        thread.join(); // its clients may make the broker create further files
-                    }
-                }
-                for (Path folder : OPEN) {
-                    try (Stream<Path> files = Files.walk(folder)) {
-                        files.forEach(file -> file.toFile().deleteOnExit()); // in the opposite order
-                    }
-                }
-            } catch (InterruptedException | IOException | UncheckedIOException e) {
-                // A later process deletes what is left.
+            register();
+            Thread later = new Thread(
+                    () -> {
+                        try {
+                            while (!OPEN.isEmpty()) {
+                                Await.pause();
+                                register();
+                            }
+                        } catch (IllegalStateException e) {
+                            // Java has begun to delete.
+                        }
+                    },
+                    "mini-kafka-test-exit");
+            later.setDaemon(true);
+            later.start();
+        }
+
+        private static void register() {
+            OPEN.forEach(folder -> register(folder.toFile()));
+        }
+
+        /** Java deletes in the opposite order. */
+        private static void register(File file) {
+            file.deleteOnExit();
+            File[] children = Files.isSymbolicLink(file.toPath()) ? null : file.listFiles();
+            if (children != null) {
+                Arrays.stream(children).forEach(AtExit::register);
             }
         }
     }

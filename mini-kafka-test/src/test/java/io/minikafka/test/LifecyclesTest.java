@@ -98,6 +98,7 @@ public final class LifecyclesTest {
                 }
                 @Nested @MiniKafkaTest(brokerProperties = "auto.create.topics.enable=false") class OtherSettings {
                     @Test void a(MiniKafka kafka) { assertThrows(IllegalStateException.class, () -> seen(kafka).send("x", "", "")); }
+                    @Test void b(MiniKafka kafka) { kafka.topic("orders").records(); kafka.createTopic("orders", 2); }
                 }
             }
             @MiniKafkaTest @TestInstance(TestInstance.Lifecycle.PER_CLASS) class BrokenConstructor {

@@ -61,6 +61,8 @@ final class MiniKafkaClusterTest {
     @Test
     void mistakesAreExplained() {
         assertThatThrownBy(() -> MiniKafkaCluster.start(0)).hasMessage("the number of brokers is 0; allowed: 1 to 20");
+        assertThatThrownBy(() -> MiniKafkaCluster.start(2, Map.of("authorization", "acl")))
+                .hasMessageStartingWith("the test kit has no ACLs with several brokers; allowed:");
         MiniKafkaCluster cluster = MiniKafkaCluster.start(1, Map.of("broker.id", "7"));
         try (cluster) {
             assertThatThrownBy(() -> cluster.stopBroker(1)).hasMessage("there is no broker 1; there are: [7]");

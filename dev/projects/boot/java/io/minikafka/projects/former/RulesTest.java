@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.minikafka.projects.Clients;
+import java.util.List;
 import org.apache.kafka.common.Node;
 import org.junit.ClassRule;
 import org.junit.Test;
@@ -19,6 +20,8 @@ public class RulesTest {
     @ClassRule
     public static final EmbeddedKafkaRule RULE = new EmbeddedKafkaRule(2, false, "orders").kafkaPorts(PORT, 0);
 
+    private static final String BEFORE_START = RULE.getEmbeddedKafka().getBrokersAsString();
+
     @ClassRule
     public static final KafkaContainer CONTAINER =
             new KafkaContainer(DockerImageName.parse("confluentinc/cp-kafka:7.4.0")).withKraft();
@@ -27,7 +30,7 @@ public class RulesTest {
     public void theBrokersOfTheRuleHaveTheirPortsAndCanBounce() throws Exception {
         EmbeddedKafkaZKBroker broker = (EmbeddedKafkaZKBroker) RULE.getEmbeddedKafka();
         String servers = broker.getBrokersAsString();
-        assertThat(servers).startsWith("127.0.0.1:" + PORT + ",");
+        assertThat(List.of(BEFORE_START, servers)).allMatch(text -> text.startsWith("127.0.0.1:" + PORT + ","));
 
         broker.bounce(broker.getBrokerAddress(0));
         assertThat(Clients.send(servers, "orders")).isZero();

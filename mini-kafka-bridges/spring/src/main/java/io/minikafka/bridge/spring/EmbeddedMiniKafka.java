@@ -85,7 +85,7 @@ public abstract class EmbeddedMiniKafka implements EmbeddedKafkaBroker {
         return this;
     }
 
-    /** Sets how long the creation of topics may take. */
+    /** Sets how long {@code addTopics} may take. */
     public EmbeddedKafkaBroker adminTimeout(int seconds) {
         adminTimeoutSeconds = seconds;
         return this;
@@ -135,6 +135,15 @@ public abstract class EmbeddedMiniKafka implements EmbeddedKafkaBroker {
 
     protected final int count() {
         return count;
+    }
+
+    /** The ports that were asked for, with 0 for a free one. */
+    protected final int[] ports() {
+        return ports.clone();
+    }
+
+    protected final boolean isRunning() {
+        return cluster != null;
     }
 
     protected final EmbeddedCluster cluster() {
@@ -245,7 +254,8 @@ public abstract class EmbeddedMiniKafka implements EmbeddedKafkaBroker {
 
     /** The same, with a result. */
     public <T> T doWithAdminFunction(Function<AdminClient, T> callback) {
-        try (AdminClient admin = AdminClient.create(Map.of("bootstrap.servers", getBrokersAsString()))) {
+        try (AdminClient admin =
+                AdminClient.create(Map.of("bootstrap.servers", running().bootstrapServers()))) {
             return callback.apply(admin);
         }
     }

@@ -5,6 +5,7 @@ import io.minikafka.bridge.spring.EmbeddedServer;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import org.springframework.kafka.test.core.BrokerAddress;
 
 /** Mini Kafka in place of the class of this name in Spring Kafka 3. There is no ZooKeeper, so its settings have no effect. Tests may extend it. */
@@ -65,6 +66,14 @@ public class EmbeddedKafkaZKBroker extends EmbeddedMiniKafka {
 
     public EmbeddedServer getKafkaServer(int index) {
         return getKafkaServers().get(index);
+    }
+
+    /** Also works while the brokers do not run, if their ports are fixed. */
+    @Override
+    public String getBrokersAsString() {
+        return isRunning()
+                ? super.getBrokersAsString()
+                : Arrays.stream(ports()).mapToObj(port -> LOOPBACK + ":" + port).collect(Collectors.joining(","));
     }
 
     public BrokerAddress[] getBrokerAddresses() {

@@ -58,7 +58,12 @@ public abstract class MiniKafkaContainer<S extends MiniKafkaContainer<S>> extend
             }
             Startables.deepStart(getDependencies()).join();
             kafka = MiniKafka.start(KafkaSettings.adapt(settings()));
-            containerIsStarted(new InspectContainerResponse(), false);
+            try {
+                containerIsStarted(new InspectContainerResponse(), false);
+            } catch (Throwable t) {
+                stop();
+                throw t;
+            }
         }
     }
 
