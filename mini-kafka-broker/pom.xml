@@ -154,6 +154,7 @@
                                 <include>io/minikafka/broker/disk/**</include>
                                 <include>io/minikafka/broker/log/Batches*.class</include>
                                 <include>io/minikafka/broker/log/CapturedLog.class</include>
+                                <include>io/minikafka/broker/log/TestLogs*.class</include>
                                 <include>io/minikafka/broker/ShiftedClockMain*.class</include>
                                 <include>io/minikafka/broker/metadata/TestMirrors.class</include>
                                 <include>io/minikafka/broker/network/TestListener.class</include>

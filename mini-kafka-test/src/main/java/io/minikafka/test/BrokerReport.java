@@ -1,6 +1,5 @@
 package io.minikafka.test;
 
-import java.util.Comparator;
 import io.minikafka.broker.security.Access;
 import io.minikafka.common.QueueCount;
 import io.minikafka.common.api.DescribeGroups;
@@ -8,6 +7,7 @@ import io.minikafka.common.api.DescribeQueues;
 import io.minikafka.common.api.ListGroups;
 import io.minikafka.common.api.PartitionLag;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -64,16 +64,23 @@ final class BrokerReport {
         if (groups.isEmpty()) {
             return line("There are no consumer groups");
         }
-        List<ListGroups.Group> shown = groups.stream().sorted(Comparator.comparing(group -> group.state.equals("empty"))).limit(MAX_GROUPS).toList();
-for (ListGroups.Group group : shown) {
+        List<ListGroups.Group> shown = groups.stream()
+                .sorted(Comparator.comparing(group -> group.state.equals("empty")))
+                .limit(MAX_GROUPS)
+                .toList();
+        for (ListGroups.Group group : shown) {
             if (group.type.equals("share")) {
                 queue(broker.queues().describe(group.groupId));
             } else {
                 DescribeGroups.Request request = new DescribeGroups.Request(List.of(group.groupId));
                 Answers.await(broker.groups().describe(Access.BROKER, request))
                         .groups
-                        .forEach(this::group); } }
- return shown.size() == groups.size() ? this : line("and " + counted(groups.size() - shown.size(), "more group"));
+                        .forEach(this::group);
+            }
+        }
+        return shown.size() == groups.size()
+                ? this
+                : line("and " + counted(groups.size() - shown.size(), "more group"));
     }
 
     private void queue(DescribeQueues.Group queue) {
