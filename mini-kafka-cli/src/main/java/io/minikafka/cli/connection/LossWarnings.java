@@ -41,7 +41,9 @@ public record LossWarnings(Session session, Streams streams) implements Calls {
     }
 
     public void print(List<String> warnings) {
-        streams.out().flush();
+        if (streams.out().isTerminal()) { // elsewhere, a failing output must not prevent the change
+            streams.out().flush();
+        }
         warnings.stream().limit(MAX_SHOWN).forEach(text -> streams.err().println(SafeText.of("warning: " + text)));
         if (warnings.size() > MAX_SHOWN) {
             streams.err().println("warning: " + Amount.count(warnings.size() - MAX_SHOWN) + " more of this kind");

@@ -74,6 +74,7 @@ final class FullOutputTest extends CliTestBase {
             groups reset-offsets billing --topic orders --to earliest --yes
             groups list
             groups describe billing
+            flow
             groups delete billing --yes
             groups prune-configs --dry-run
             queues create workers jobs

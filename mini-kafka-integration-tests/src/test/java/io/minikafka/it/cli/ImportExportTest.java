@@ -107,7 +107,9 @@ final class ImportExportTest extends CliTestBase {
             assertThat(script.status()).isZero();
             assertThat(script.err()).contains("retention may delete").hasLineCount(1);
         }
-        ok(command("configs set old retention.ms=-1 retention.bytes=2"));
+        Ran limited = command("configs set old retention.ms=-1 retention.bytes=2");
+        assertThat(limited.status()).isZero();
+        assertThat(limited.err()).startsWith("warning: topic old: the new retention.bytes can delete records\n");
         assertThat(command("produce old --json -F " + path).err())
                 .contains("retention.bytes=-1", "looks like seconds")
                 .hasLineCount(2);
