@@ -120,6 +120,10 @@ public final class Broker implements AutoCloseable {
         return state;
     }
 
+    void watchHeap() {
+        context.features.budgets.add(BudgetStart.heap());
+    }
+
     /** The metadata as this broker knows it, for a test in the same process. */
     MetadataStore metadata() {
         return metadata;

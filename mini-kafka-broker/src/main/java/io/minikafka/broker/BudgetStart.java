@@ -68,6 +68,17 @@ record BudgetStart(BudgetWatch budgets) implements Feature {
                 "delete unused topics"));
     }
 
+    /** Only for a process of its own: the heap of an embedded broker is its host's. */
+    static Watched heap() {
+        return new Watched(
+                "heap",
+                "bytes",
+                LiveHeap::bytes,
+                LiveHeap.limitBytes(),
+                Size.OF_HEAP,
+                "reduce what the fullest other budgets count");
+    }
+
     private void watchWholeBroker(FeatureContext broker) {
         budgets.add(
                 "metadata",
@@ -82,13 +93,6 @@ record BudgetStart(BudgetWatch budgets) implements Feature {
                         Family.MAX_METERS,
                         Size.FIXED,
                         "delete unused groups and topics; series beyond the limit are left out, so that their alerts cannot fire"));
-        budgets.add(new Watched(
-                "heap",
-                "bytes",
-                LiveHeap::bytes,
-                LiveHeap.limitBytes(),
-                Size.OF_HEAP,
-                "reduce what the fullest other budgets count"));
     }
 
     @Override

@@ -139,6 +139,7 @@ public final class Main {
         new HeapGuard(ExitStatus.FAILED).start();
         HeapNeed.check(config);
         Broker broker = Broker.start(config);
+        broker.watchHeap();
         Runtime.getRuntime().addShutdownHook(new Thread(broker::close, "mini-kafka-shutdown"));
         broker.watch()
                 .thenAccept(reason ->

@@ -7,8 +7,8 @@ import io.minikafka.common.record.RecordBatch;
 import io.minikafka.common.record.RecordCursor;
 import java.io.File;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -33,8 +33,8 @@ final class StateLogBytes {
     /** No record takes more heap for each of its bytes. */
     private static final int MOST_PER_BYTE = 10;
 
-    /** A key begins with a version, the length of its owner's name, and that name. */
-    private static final int NAME_START = 2 * Short.BYTES;
+    /** The keys are JSON. One that names no group, such as that of a transactional id, is its own owner. */
+    private static final String GROUP = "\"group\":\"";
 
     private final Map<Integer, Integer> owners = new HashMap<>(); // of the keys with a value; both as hashes
 
@@ -99,12 +99,24 @@ final class StateLogBytes {
     }
 
     private void add(byte[] key, boolean hasValue) {
-        if (!hasValue) {
+        if (hasValue) {
+            owners.put(hash(key, 0, key.length), ownerHash(key));
+        } else {
             owners.remove(hash(key, 0, key.length));
-        } else if (key.length >= NAME_START) {
-            int nameBytes = Short.toUnsignedInt(ByteBuffer.wrap(key).getShort(Short.BYTES));
-            owners.put(hash(key, 0, key.length), hash(key, NAME_START, Math.min(nameBytes, key.length - NAME_START)));
         }
+    }
+
+    private static int ownerHash(byte[] key) {
+        int field = new String(key, StandardCharsets.ISO_8859_1).indexOf(GROUP);
+        if (field < 0) {
+            return hash(key, 0, key.length);
+        }
+        int start = field + GROUP.length();
+        int end = start;
+        while (end < key.length - 1 && key[end] != '"') {
+            end += key[end] == '\\' ? 2 : 1;
+        }
+        return hash(key, start, end - start);
     }
 
     private static int hash(byte[] bytes, int from, int length) {

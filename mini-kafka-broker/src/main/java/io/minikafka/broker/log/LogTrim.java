@@ -77,12 +77,15 @@ final class LogTrim {
         return active.isTooOld(nowMs) && (!active.hasToGrow() || holdsUpCleanup(active, config, nowMs));
     }
 
-    /** Whether retention or compaction waits for the end of this segment. Each reason adds only a few segments to a log. */
+    /** Whether retention or compaction waits for the end of this segment. They remove or merge what it adds. */
     private boolean holdsUpCleanup(SegmentAppender active, RetentionConfig config, long nowMs) {
         long bytes = active.sizeInBytes();
         return (config.retentionMs() >= 0 && active.isOlderThan(config.retentionMs(), nowMs))
                 || (config.retentionBytes() >= 0 && bytes >= config.retentionBytes())
-                || (log.config().compaction().isPresent() && 2 * bytes >= log.sizeInBytes());
+                || log.config()
+                        .compaction()
+                        .filter(how -> bytes >= how.minDirtyRatio() * log.sizeInBytes())
+                        .isPresent();
     }
 
     /**

@@ -95,6 +95,25 @@ final class SegmentShareTest {
     }
 
     @Test
+    void aLogThatIsCompactedAtAnyRatioRollsEachTime() {
+        trickleBeyondTheShare(KEPT.with(new CompactionConfig(0, 0, 0, Long.MAX_VALUE)));
+
+        assertThat(test.log.segmentCount()).isEqualTo(ROUNDS + 1);
+    }
+
+    @Test
+    void aCompactedSegmentWithoutAbortsCountsOnce() throws IOException {
+        open(KEPT.with(new CompactionConfig(0, 0.5, 0, Long.MAX_VALUE)));
+        test.log.append(Keyed.batch(test.clock.millis(), "key=old", "key=new"), 0);
+        test.roll();
+
+        test.compact();
+
+        assertThat(readAll(test.log, 1 << 20)).hasSize(1);
+        assertThat(open.segmentCount()).isEqualTo(test.log.segmentCount());
+    }
+
+    @Test
     void anIdleSegmentIsReadAndDeletedAfterItHasDroppedItsIndexes() throws IOException {
         open(KEPT);
         for (int i = 0; i < ROUNDS; i++) {

@@ -78,8 +78,7 @@ final class BudgetWarningsTest {
                             "partitions",
                             "producers",
                             "metadata",
-                            "metric_series",
-                            "heap");
+                            "metric_series");
 
             register(admin);
             DamagedTopic.command(address, "topics", "create", "jobs");

@@ -118,7 +118,9 @@ final class CleanedSegment {
                 segment.timeIndex().file().count(),
                 segment.transactionIndex().count());
         Segment moved = new Segment(files, folder, baseOffset(), config.indexIntervalBytes(), entries);
-        moved.transactionIndex().takeOver(segment.transactionIndex());
+        if (moved.hasTransactionIndex()) {
+            moved.transactionIndex().takeOver(segment.transactionIndex());
+        }
         moved.seal(sizeInBytes(), appender.maxTimestamp());
         moved.completed();
         return moved;
