@@ -56,9 +56,31 @@ final class LogRecovery {
                     throw refused(before.file + " ends before entry " + nextIndex
                             + ", but the next segment begins with entry " + segment.firstIndex);
                 }
+                if (before == null) {
+                    requireSnapshotBefore(segment);
+                }
                 before = segment;
                 nextIndex = segment.firstIndex + entries;
             }
+        }
+    }
+
+    /** The entries between an older snapshot and a damaged one may have been purged. */
+    private void requireSnapshotBefore(Segment first) throws IOException {
+        long newest = -1;
+        try (Stream<Path> files = Files.walk(folder, FileVisitOption.FOLLOW_LINKS)) {
+            for (Path file : files.filter(Snapshots::isSnapshot).toList()) {
+                if (Snapshots.isIntact(file)) {
+                    newest = Math.max(
+                            newest,
+                            Snapshots.getTermIndexFromSnapshotFile(file.toFile())
+                                    .getIndex());
+                }
+            }
+        }
+        if (newest >= 0 && first.firstIndex > newest + 1) {
+            throw refused("the newest intact snapshot in " + folder + " ends with entry " + newest
+                    + ", but the log begins with entry " + first.firstIndex);
         }
     }
 

@@ -44,9 +44,8 @@ final class RatisSettings {
         // 60 s.
         {RaftServerConfigKeys.Rpc.SLOWNESS_TIMEOUT_KEY, "100ms"},
 
-        // The defaults take no snapshots, and keep all of them and the whole log. The heap and the time of a start grow
-        // with the log, so
-        // it is short. A voter that has missed more entries gets a snapshot.
+        // The defaults take no snapshots, and keep all of them and the whole log.
+        // A long log costs heap and slows a start. A voter that has missed more entries gets a snapshot.
         {RaftServerConfigKeys.Snapshot.AUTO_TRIGGER_ENABLED_KEY, "true"},
         {RaftServerConfigKeys.Snapshot.AUTO_TRIGGER_THRESHOLD_KEY, "200"},
         {RaftServerConfigKeys.Snapshot.CREATION_GAP_KEY, "1"},

@@ -12,6 +12,7 @@ import io.minikafka.common.error.ErrorCode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
 import java.util.List;
@@ -38,7 +39,9 @@ final class RatisFilesTest {
 
     @AfterEach
     void stop() {
-        voter.log.close();
+        if (voter.log != null) {
+            voter.log.close();
+        }
         machines.close();
         voter.madeNoMistake();
     }
@@ -99,6 +102,27 @@ final class RatisFilesTest {
 
         assertThat(voter.image()).isEqualTo(before);
         voter.decide("c");
+    }
+
+    @Test
+    void aSnapshotThatTheLogDoesNotContinueIsRefused(@TempDir Path aside) throws Exception {
+        voter.decide("a");
+        restart();
+        Path old = snapshots().get(snapshots().size() - 1);
+        Path checksum = old.resolveSibling(old.getFileName() + ".md5");
+        Files.copy(old, aside.resolve("snapshot"));
+        Files.copy(checksum, aside.resolve("checksum"));
+        for (int i = 0; i < 850; i++) {
+            voter.decide("h".repeat(200) + i);
+        }
+        closeWithSnapshot();
+        for (Path newer : snapshots()) {
+            Files.writeString(newer, "damaged");
+        }
+        Files.copy(aside.resolve("snapshot"), old);
+        Files.copy(aside.resolve("checksum"), checksum, StandardCopyOption.REPLACE_EXISTING);
+
+        assertThatThrownBy(this::open).hasMessageContaining("but the log begins with entry");
     }
 
     /** A power cut leaves the beginning of an entry in front of the preallocated zeros. */

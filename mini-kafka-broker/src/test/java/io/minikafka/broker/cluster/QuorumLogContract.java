@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.minikafka.broker.metadata.BrokerImage;
+import io.minikafka.broker.metadata.MetadataChange;
 import io.minikafka.broker.metadata.MetadataChange.PutBroker;
 import io.minikafka.broker.metadata.MetadataEntry;
 import io.minikafka.broker.metadata.MetadataImage;
@@ -192,6 +193,15 @@ public abstract class QuorumLogContract {
         Voter absent = other();
         kill(absent);
 
+        BrokerImage large = new BrokerImage(8, "folder", 1, "h".repeat(400_000), 9092, BrokerImage.State.ACTIVE, false);
+        await("an image that is sent in several parts")
+                .atMost(Voter.LIMIT)
+                .ignoreException(ExecutionException.class)
+                .until(() -> controller()
+                        .log
+                        .append(new MetadataEntry(
+                                controller().image().version(), List.of(new MetadataChange.PutBroker(large))))
+                        .get());
         decideMany(1_300);
         Voter returned = open(absent.id);
         decideMany(10);
