@@ -11,10 +11,12 @@ import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.record.InflateBudget;
 import io.minikafka.common.record.RecordBatch;
 import io.minikafka.common.record.RecordCursor;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -30,6 +32,9 @@ public final class OffsetTimestamps {
     /** How many results are remembered. A group asks for the same offset until it commits a newer one. */
     private static final int MAX_REMEMBERED = 20_000;
 
+    /** Groups are sampled far more often, so a result that was not needed for so long belongs to an old commit. */
+    private static final long UNUSED_NANOS = TimeUnit.MINUTES.toNanos(1);
+
     /** How many empty batches in a row one call reads. The next call continues after them. */
     private static final int MAX_EMPTY_BATCHES = 100;
 
@@ -43,12 +48,14 @@ public final class OffsetTimestamps {
         }
     }
 
+    private record Remembered(Search search, long usedNanos) {}
+
     private final TopicRegistry topics;
-    private final Map<Place, Search> remembered = new LinkedHashMap<>(16, 0.75f, true) {
+    private final Map<Place, Remembered> remembered = new LinkedHashMap<>(16, 0.75f, true) {
         private static final long serialVersionUID = 1L;
 
         @Override
-        protected boolean removeEldestEntry(Map.Entry<Place, Search> eldest) {
+        protected boolean removeEldestEntry(Map.Entry<Place, Remembered> eldest) {
             return size() > MAX_REMEMBERED;
         }
     };
@@ -100,14 +107,24 @@ public final class OffsetTimestamps {
         long start = Math.max(offset, partition.logStartOffset());
         long end = partition.readableOffset(isolation);
         Place place = new Place(partition.topicId(), partition.id().partition(), start, isolation);
-        Search search = remembered.getOrDefault(place, Search.from(start));
+        Remembered known = remembered.get(place);
+        Search search = known == null ? Search.from(start) : known.search;
         for (int i = 0; i < MAX_EMPTY_BATCHES && !search.isFound && search.offset < end; i++) {
             try (LogRegion region = partition.read(search.offset, 1, isolation)) {
                 search = region.isEmpty() ? Search.from(end) : inFirstBatch(region, start);
             }
-            remembered.put(place, search);
         }
+        remember(place, search);
         return search;
+    }
+
+    private void remember(Place place, Search search) {
+        long nowNanos = System.nanoTime();
+        remembered.put(place, new Remembered(search, nowNanos));
+        Iterator<Remembered> eldest = remembered.values().iterator();
+        while (nowNanos - eldest.next().usedNanos > UNUSED_NANOS) {
+            eldest.remove();
+        }
     }
 
     private static Search inFirstBatch(LogRegion region, long start) {
