@@ -165,7 +165,7 @@ public final class GroupMemory {
                                 + (usedBytes - bytes + newBytes) + " bytes of memory; allowed: " + allowedBytes
                                 + " (group.memory.max.bytes"
                                 + (allowedBytes < limitBytes
-                                        ? "; the last quarter is for groups with members, and half of it for clients that have less)"
+                                        ? "; the last quarter is for groups with members; an address that uses over half of the memory gets half of that)"
                                         : ")")
                                 + ". Delete groups that nobody needs, or raise this limit");
             }

@@ -141,7 +141,7 @@ final class GroupMemoryTest {
 
         assertThatThrownBy(() -> join(harness, host, "one-more", 1_000))
                 .hasMessageContaining("allowed: 3500000 (group.memory.max.bytes; the last quarter is for groups with"
-                        + " members, and half of it for clients that have less)");
+                        + " members; an address that uses over half of the memory gets half of that)");
         join(harness, "10.0.0.2", "of-another", 3_000);
     }
 
