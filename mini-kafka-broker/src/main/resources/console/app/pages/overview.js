@@ -6,6 +6,7 @@ import { chart } from '../components/chart.js';
 import { errorBox } from '../components/errors.js';
 import { ageOf, groupLink, totalLagText } from '../components/groups.js';
 import { mirrorsPanel } from '../components/mirrors-panel.js';
+import { watchBrokers } from '../components/other-brokers.js';
 import { figure, heading, panel } from '../components/panel.js';
 import { describeQueues, queuesTable, total } from '../components/queues.js';
 import { table } from '../components/table.js';
@@ -38,6 +39,7 @@ export function overviewPage({ root, signal, title }) {
     const gauge = h('meter', { min: 0, max: 1, low: 0.8, high: 0.95, optimum: 0, 'aria-label': 'Disk in use' });
     disk.root.append(gauge);
     const problems = h('div', {});
+    const brokerProblems = h('div', { id: 'broker-problems' });
 
     const perS = (/** @type {number} */ n) => `${short(n)}/s`;
     const records = chart({
@@ -94,6 +96,13 @@ export function overviewPage({ root, signal, title }) {
 
     /** @type {{isReady: boolean, broker: string} | null} null until the broker has answered */
     let answer = null;
+    /** @type {number[]} */
+    let unready = [];
+    watchBrokers(signal, (found) => {
+        unready = [...new Set(found.map(({ broker }) => broker))];
+        fill(brokerProblems, found.map(({ broker, text }) => errorBox(new Error(`Broker ${broker}: ${text}`))));
+        showHealth();
+    });
     let troubled = 0;
     const mirrors = mirrorsPanel(signal, (now) => {
         troubled = now;
@@ -109,6 +118,7 @@ export function overviewPage({ root, signal, title }) {
     fill(root,
         heading('Overview'),
         problems,
+        brokerProblems,
         figures,
         backup,
         mirrors,
@@ -179,6 +189,7 @@ export function overviewPage({ root, signal, title }) {
         const outages = samples.error ? [{ kind: 'bad', text: 'The state of the cluster cannot be read.' }] : samples.last?.outages ?? [];
         const troubles = [
             ...outages.slice(0, 1).map((outage) => outage.text.replace(/[:.].*/s, '')),
+            ...unready.map((id) => `broker ${id} is not ready`),
             ...(troubled > 0 ? [`${counted(troubled, 'mirror')} in trouble`] : []),
             ...(isBackupTroubled ? ['backup in trouble'] : []),
         ];

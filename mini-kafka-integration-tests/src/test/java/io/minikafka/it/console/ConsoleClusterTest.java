@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.minikafka.broker.TestCluster;
+import io.minikafka.broker.disk.FaultyDisk;
 import io.minikafka.broker.metadata.BrokerImage;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -35,13 +37,15 @@ final class ConsoleClusterTest {
     @TempDir
     private static Path folder;
 
+    private final FaultyDisk disk = new FaultyDisk();
     private TestCluster cluster;
     private Browser browser;
     private Rpc rpc;
 
     @BeforeAll
     void startsClusterAndBrowser() {
-        cluster = TestCluster.start(folder, 3);
+        cluster = new TestCluster(folder, 3, Map.of()).withDisk(1, disk);
+        cluster.start(1, 2, 3);
         browser = CHROMIUM.openTab();
         rpc = new Rpc(cluster.broker(1).address());
     }
@@ -147,6 +151,30 @@ final class ConsoleClusterTest {
         browser.assertNoComplaints();
     }
 
+    @Test
+    @Order(Integer.MAX_VALUE - 1)
+    void healthIsNotGreenWhileAnotherBrokerRefusesRecords() {
+        createTopic("full", 1);
+        open(2, "overview");
+        browser.awaitText("#health", "Ready");
+        try {
+            disk.leaveRoomFor(0);
+            produceToEachPartition("full");
+
+            browser.awaitText("#broker-problems", "Broker 1: partitions refusing appends");
+            assertThat(browser.textOf("#health")).isNotEqualTo("Ready");
+        } finally {
+            disk.makeRoom();
+            produceToEachPartition("full");
+        }
+    }
+
+    private void produceToEachPartition(String topic) {
+        for (int partition = 0; partition < PARTITIONS; partition++) {
+            rpc.produce(topic, partition, "[{'value':'needle'}]");
+        }
+    }
+
     /** The last one, because it stops a broker. */
     @Test
     @Order(Integer.MAX_VALUE)
@@ -170,9 +198,7 @@ final class ConsoleClusterTest {
         open(2, "topics/copied/partitions");
         browser.awaitText("tr[data-key='5'] td[data-title='In sync']", "3");
 
-        for (int partition = 0; partition < PARTITIONS; partition++) {
-            rpc.produce("single", partition, "[{'value':'needle'}]");
-        }
+        produceToEachPartition("single");
         rpc.produce("copied", 0, "[{'value':'a'}]");
         cluster.stop(3);
         cluster.awaitState(3, BrokerImage.State.FENCED);
@@ -196,7 +222,8 @@ final class ConsoleClusterTest {
         for (Pages.Page page : Pages.of("copied", "group-0")) {
             open(2, page.address());
             browser.awaitAny(page.shown());
-            browser.awaitText("#outage", "cannot be read or written: single-");
+            browser.awaitText("#outage", "cannot be read or written: ");
+            browser.awaitText("#outage", "single-");
             browser.awaitText("#outage", "Broker 3 is not running.");
         }
         open(2, "topics");

@@ -123,7 +123,12 @@ final class ConsoleFlowTest {
         browser.awaitText("#flow-links", "search-index");
         assertThat(browser.textOf("#flow")).doesNotContain("payments");
         browser.clickText("#throughput-history", "24 hours");
-        browser.await().until(d -> browser.textOf("#throughput-history .legend").matches("Written [\\d.]*[1-9].*"));
+        browser.await()
+                .until(
+                        d -> { // a step of the history may end at any moment
+                            rpc.produce("orders", 0, "[{'value':'v'}]");
+                            return browser.textOf("#throughput-history .legend").matches("Written [\\d.]*[1-9].*");
+                        });
         for (String page : List.of("overview", "groups/billing", "queues/mailers")) {
             open(page);
             browser.await()

@@ -421,6 +421,7 @@ final class ConsoleTest extends ConsoleTestBase {
         Pictures pictures = new Pictures(browser, this::visit);
 
         pictures.take("overview", "overview", "#written");
+        pictures.take("flow", "flow", ".flow-node");
         pictures.take("topics", "topics", "tr[data-key=bookings]");
         pictures.take("topic", "topics/bookings?columns=guest,drink,price", "button.expand");
         pictures.take("settings", "topics/bookings/settings", "tr[data-key='retention.ms']");
