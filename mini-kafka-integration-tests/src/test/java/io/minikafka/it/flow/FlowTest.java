@@ -146,5 +146,11 @@ final class FlowTest {
         assertThat(lastPoint("topic:'orders'")).isEqualTo("120 0 null");
         assertThat(shop.call("describeThroughput", "groupId:'mailers'").get("points"))
                 .isEmpty();
+
+        assertThat(shop.call("deleteGroups", "groups:['mailers']").toString()).doesNotContain("error");
+        takeSample();
+
+        assertThat(shop.call("describeThroughput", "groupId:'mailers'").get("points"))
+                .isEmpty();
     }
 }

@@ -129,8 +129,7 @@ public final class FlowRecorder {
         boolean seesAll = access.allowsCluster(DESCRIBE);
         if (request.groupId.isPresent()
                 && !seesAll
-                && !readers.topicsOf(request.groupId.get()).stream()
-                        .allMatch(topic -> access.allows(DESCRIBE, TOPIC, topic))) {
+                && !throughput.hasOnlyRead(request.groupId.get(), topic -> access.allows(DESCRIBE, TOPIC, topic))) {
             DescribeThroughput.Result hidden = throughput.describe(request, false, List.of());
             return new DescribeThroughput.Result(
                     hidden.stepMs, List.of(), List.of("the group reads topics that you may not describe"));

@@ -8,7 +8,6 @@ import io.minikafka.common.api.DescribeQueues;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -129,10 +128,6 @@ final class ReaderFlows {
 
     boolean isFull() {
         return pairs > MAX_PAIRS;
-    }
-
-    Set<String> topicsOf(String groupId) {
-        return readers.containsKey(groupId) ? readers.get(groupId).topics.keySet() : Set.of();
     }
 
     /** A group's verdict is about all its topics, so it needs that all are visible. */

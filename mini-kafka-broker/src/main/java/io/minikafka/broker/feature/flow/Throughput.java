@@ -42,6 +42,12 @@ final class Throughput {
         double value = (double) elapsedMs * (lag < 0 ? 1 : lag);
         groups.add(groupId, nowMs, measure, value);
         addToTopic(topic, measure, value);
+        groups.of(groupId).ifPresent(trend -> trend.includes(topic));
+    }
+
+    /** Whether the history of the group tells only of such topics. It outlives the group, and its subscription. */
+    boolean hasOnlyRead(String groupId, Predicate<String> isAllowed) {
+        return groups.of(groupId).map(trend -> trend.includesOnly(isAllowed)).orElse(true);
     }
 
     private void addToTopic(String topic, Measure measure, double value) {

@@ -1,13 +1,21 @@
 package io.minikafka.broker.feature.flow;
 
 import java.util.EnumMap;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
 
 /**
  * The sums of some measures for each minute of the last hour, and for each ten minutes of the last day, in two ring buffers. A measure
  * takes 816 bytes, from its first value on.
  */
 final class Trend {
+    /** A group with more topics counts as one that reads a hidden topic. */
+    private static final int MAX_TOPICS = 64;
+
+    private final Set<String> topics = new HashSet<>(); // of a group
+
     enum Measure {
         WRITTEN,
         BYTES,
@@ -67,5 +75,15 @@ final class Trend {
 
     boolean isEmpty(long nowMs) {
         return nowMs - lastMs > Ring.DAY.steps * Ring.DAY.stepMs;
+    }
+
+    void includes(String topic) {
+        if (topics.size() <= MAX_TOPICS) {
+            topics.add(topic);
+        }
+    }
+
+    boolean includesOnly(Predicate<String> isAllowed) {
+        return topics.size() <= MAX_TOPICS && topics.stream().allMatch(isAllowed);
     }
 }

@@ -17,6 +17,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Adds up the parts of all brokers. */
@@ -73,15 +74,15 @@ final class Sums {
                 .toList());
     }
 
-    /** The newest step is left out until each broker has a sample in it, because it would look like a drop. */
+    /** A step is left out unless each broker has a sample in it, because it would look like a drop. */
     static DescribeThroughput.Result ofThroughput(Parts<DescribeThroughput.Result> parts) {
         TreeMap<Long, Point> points = new TreeMap<>();
         parts.results.forEach(part -> part.points.forEach(point -> points.merge(point.timeMs, point, Sums::plus)));
-        if (parts.results.stream()
+        parts.results.stream()
                 .filter(part -> !part.points.isEmpty())
-                .anyMatch(part -> part.points.get(part.points.size() - 1).timeMs < points.lastKey())) {
-            points.pollLastEntry();
-        }
+                .forEach(part -> points.keySet()
+                        .retainAll(
+                                part.points.stream().map(point -> point.timeMs).collect(Collectors.toSet())));
         return new DescribeThroughput.Result(parts.results.get(0).stepMs, List.copyOf(points.values()), parts.missing);
     }
 
