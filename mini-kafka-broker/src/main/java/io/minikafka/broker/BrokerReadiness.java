@@ -6,6 +6,7 @@ import io.minikafka.broker.http.Readiness;
 import io.minikafka.broker.metadata.MetadataImage;
 import io.minikafka.broker.metadata.PartitionImage;
 import io.minikafka.broker.metadata.TopicImage;
+import io.minikafka.broker.storage.DiskWatch;
 import io.minikafka.broker.topic.Partition;
 import io.minikafka.broker.topic.TopicRegistry;
 import java.util.ArrayList;
@@ -15,7 +16,7 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
- * The broker is ready if the groups are loaded, every partition accepts appends, the {@link Watchdog} has found no problem,
+ * The broker is ready if the groups are loaded, every partition accepts appends, no read or write hangs, the {@link Watchdog} has found no problem,
  * and, in a cluster, the controller counts on this broker. Until the logs are recovered, the {@link StartGate} responds.
  */
 final class BrokerReadiness implements Readiness {
@@ -24,6 +25,7 @@ final class BrokerReadiness implements Readiness {
     private final GroupCoordinator groups;
     private final TopicRegistry topics;
     private final Watchdog watchdog;
+    private final DiskWatch disk;
     private final ClusterStart cluster;
     private final int brokerId;
     private final Supplier<MetadataImage> metadata;
@@ -33,6 +35,7 @@ final class BrokerReadiness implements Readiness {
             GroupCoordinator groups,
             TopicRegistry topics,
             Watchdog watchdog,
+            DiskWatch disk,
             ClusterStart cluster,
             int brokerId,
             Supplier<MetadataImage> metadata) {
@@ -41,6 +44,7 @@ final class BrokerReadiness implements Readiness {
         this.groups = groups;
         this.topics = topics;
         this.watchdog = watchdog;
+        this.disk = disk;
         this.cluster = cluster;
     }
 
@@ -55,7 +59,11 @@ final class BrokerReadiness implements Readiness {
     }
 
     private List<String> withLocalProblems(List<String> ofCluster) {
-        List<String> problems = new ArrayList<>(watchdog.problems());
+        List<String> problems = new ArrayList<>();
+        if (disk.mayBlockLoops()) { // a hanging fsync alone stops no request
+            disk.hang().ifPresent(hang -> problems.add("the disk hangs, see the broker's log"));
+        }
+        problems.addAll(watchdog.problems());
         problems.addAll(ofCluster);
         if (!groups.isReady()) {
             problems.add("the groups are not loaded");

@@ -394,8 +394,8 @@ final class BrokerStart {
                 addresses(metadata),
                 () -> state.topics().createInternal(config.transactions().stateTopic()));
         Watchdog watchdog = new Watchdog(context.threads.periodic(), disk.hanging::look, context.failure::complete);
-        BrokerReadiness readiness =
-                new BrokerReadiness(state.groups(), registry, watchdog, cluster, config.brokerId(), metadata::image);
+        BrokerReadiness readiness = new BrokerReadiness(
+                state.groups(), registry, watchdog, disk.watch, cluster, config.brokerId(), metadata::image);
         context.dispatcher.with(new ClusterHandlers(
                 identity,
                 coordinators,

@@ -43,7 +43,7 @@ public final class ClusterDescribe implements Callable<Integer> {
                 print(view);
             }
         } catch (CliException e) {
-            throw new ReadinessPage(common).starting().orElse(e);
+            throw new ReadinessPage(common).unavailable().orElse(e);
         }
         return ExitCode.OK;
     }

@@ -22,21 +22,25 @@ import javax.net.ssl.SSLContext;
 public final class ReadinessPage {
     private static final String STARTING = "the broker is starting";
 
+    private static final String HANGING = "the disk hangs";
+
     private final CommonOptions common;
 
     public ReadinessPage(CommonOptions common) {
         this.common = common;
     }
 
-    /** Empty unless the broker says that it is starting. Then the failure tells what it waits for. */
-    public Optional<CliException> starting() {
+    /** Empty unless the broker says that it is starting, or that its disk hangs. Then the failure tells what it waits for. */
+    public Optional<CliException> unavailable() {
         try {
             return problems(open())
-                    .filter(problems -> problems.startsWith(STARTING))
+                    .filter(problems -> problems.startsWith(STARTING) || problems.startsWith(HANGING))
                     .map(problems -> new CliException(
                             ExitCode.UNREACHABLE,
                             problems,
-                            "wait for it, and start the brokers that are missing, if any"));
+                            problems.startsWith(HANGING)
+                                    ? "check its disk; the broker goes on when that responds"
+                                    : "wait for it, and start the brokers that are missing, if any"));
         } catch (IOException | GeneralSecurityException | CliException | BrokerException e) {
             return Optional.empty(); // the caller has a failure of its own to show
         }

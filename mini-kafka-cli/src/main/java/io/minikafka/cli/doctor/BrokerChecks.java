@@ -130,7 +130,7 @@ final class BrokerChecks {
                 throw e;
             }
             throw new ReadinessPage(common)
-                    .starting()
+                    .unavailable()
                     .orElseGet(() -> new CliException(
                             e.exitCode(),
                             "something listens at " + common.bootstrap() + ", but it does not answer like Mini Kafka: "

@@ -22,6 +22,7 @@ import io.minikafka.doubles.RawClient;
 import io.minikafka.doubles.RawHttp;
 import io.minikafka.it.BrokerTestBase;
 import io.minikafka.it.TestBroker;
+import io.minikafka.it.cli.CliTestBase;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -331,6 +332,13 @@ final class HangingDiskTest {
                         .until(() -> metrics(broker).contains(hanging(1)));
 
                 assertMonitored(broker, 1);
+                try (RawHttp http = new RawHttp(broker.address())) {
+                    assertThat(http.get("/health/ready").body()).contains("the disk hangs");
+                }
+                assertThat(CliTestBase.run(
+                                        "doctor", "--timeout", "5s", "--bootstrap-server", TestBroker.addressOf(broker))
+                                .out())
+                        .contains("the disk hangs");
             } finally {
                 disk.recover();
             }
