@@ -173,9 +173,11 @@ function allowDialog(acl, done) {
         fields: h('p', {}, h('strong', {}, who(acl)), ` may ${what(acl)}, from everywhere. Nothing else changes.`),
         submit: 'Allow',
         calls: () => ({ method: 'createAcls', params: { acls: [acl] } }),
-        run: async ({ method, params }) => {
+        dangers: async () => {
             await checkName(acl);
-            await refuseLockout({ createAcls: [acl] });
+            return refuseLockout({ createAcls: [acl] });
+        },
+        run: async ({ method, params }) => {
             await call(method, params);
             notify(`${sentence(acl)} now.`);
             done();

@@ -52,11 +52,13 @@ export function addAclDialog(users, hasExternalUsers, done) {
         ],
         submit: 'Add',
         calls: () => ({ method: 'createAcls', params: { acls: [chosen()] } }),
-        run: async ({ method, params }) => {
+        dangers: async ({ params }) => {
             const mistake = userMistake(params.acls[0].principal, users);
             if (mistake) throw new Error(`${mistake} For a user with exactly this name, use mini-kafka acls add --force.`);
             await checkName(params.acls[0]);
-            await refuseLockout({ createAcls: params.acls });
+            return refuseLockout({ createAcls: params.acls });
+        },
+        run: async ({ method, params }) => {
             await call(method, params);
             notify(`${sentence(params.acls[0])} now.`);
             done();

@@ -13,7 +13,8 @@ import { oneLine, preview } from '../../forms.js';
  * @typedef {StreamRecord['headers'][number]} Header
  */
 
-export const DEAD_LETTER_PREFIX = 'kafka_dlt-';
+/** What Spring adds to a record for a dead-letter topic or a retry topic. */
+export const FAILURE_HEADER = /^(kafka_(dlt|original|exception)|retry_topic)-/;
 const SPRING_NUMBER = /^(kafka_(dlt-)?original-(offset|partition|timestamp)|kafka_deliveryAttempt|retry_topic-(attempts|(backoff|original)-timestamp))$/;
 const INLINE_CHARS = 200;
 
@@ -41,7 +42,7 @@ export function headerText(header, most) {
  */
 export function sourceOf({ headers = [] }) {
     const [topic, partition, offset] = ['topic', 'partition', 'offset'].map((name) => {
-        const header = headers.find(({ key }) => key === `${DEAD_LETTER_PREFIX}original-${name}`);
+        const header = headers.find(({ key }) => key === `kafka_dlt-original-${name}` || key === `kafka_original-${name}`);
         return header ? headerText(header, 250) : '';
     });
     return /^[\w.-]+$/.test(topic) && /^\d+$/.test(partition) && /^\d+$/.test(offset) ? { topic, partition, offset } : undefined;

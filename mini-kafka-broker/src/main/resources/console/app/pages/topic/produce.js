@@ -81,6 +81,8 @@ export function produceDialog(firstTopic, signal, { title = `Produce a record to
                 }],
             },
         })),
+        dangers: async () => !record?.transaction ? []
+            : [`this record belongs to an ${record.transaction} transaction, but consumers with read_committed will get its copy`],
         run: async ({ method, params }) => {
             await callForOne('metadata', { topics: [topic()] }, 'topics', signal); // or a mistyped topic would be created
             const written = await callForOne(method, params, 'partitions', signal);

@@ -5,7 +5,7 @@ import { isInternal } from '../../components/topics.js';
 import { h } from '../../dom.js';
 import { offer } from '../../permissions.js';
 import { link } from '../../router.js';
-import { DEAD_LETTER_PREFIX, sourceOf } from './headers.js';
+import { FAILURE_HEADER, sourceOf } from './headers.js';
 
 /** @typedef {import('../../stream.js').StreamRecord} StreamRecord */
 
@@ -34,7 +34,7 @@ export function recordActions(topic, record, isMirrored, send) {
         source && h('a', { href: recordAddress(source.topic, source) }, 'The original record'),
         copyButton(() => urlOf(recordAddress(topic, record)), 'Copy link'),
         source && offer(button(`Send back to ${source.topic}`, () => send(source.topic, (whole) => ({
-            ...whole, partition: Number(source.partition), headers: whole.headers.filter(({ key }) => !key.startsWith(DEAD_LETTER_PREFIX)),
+            ...whole, partition: Number(source.partition), headers: whole.headers.filter(({ key }) => !FAILURE_HEADER.test(key)),
         }))), 'WRITE', 'topic', source.topic),
         !isMirrored && !isInternal(topic) && offer(button('Send again', () => send(topic, (whole) => whole)), 'WRITE', 'topic', topic),
         offer(button('Send to…', () => send('', (whole) => whole)), 'WRITE', 'topic'),

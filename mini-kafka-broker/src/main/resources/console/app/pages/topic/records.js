@@ -214,6 +214,10 @@ export function recordsTab({ root, topic, partitions, isMirrored, query, signal 
         return { browser, page: await browser.first(start.kind === 'latest' ? { kind: 'earliest' } : start) };
     }
 
+    function chosenFields() {
+        return JSON.stringify([partition.value, from.params(), filter.params()]);
+    }
+
     function chosenPartition() {
         return partition.value === '' ? null : Number(partition.value);
     }
@@ -296,6 +300,7 @@ export function recordsTab({ root, topic, partitions, isMirrored, query, signal 
     async function searching(before) {
         const mine = work.signal;
         const path = await pathOfWork(false);
+        const fields = chosenFields();
         const matches = new Matches(SEARCH_PAGE, from.isNewest(), before.at(-1));
         const show = () => records.replace(matches.page());
         flush = show;
@@ -317,8 +322,10 @@ export function recordsTab({ root, topic, partitions, isMirrored, query, signal 
         idle();
         setText(status, summary);
         const page = matches.page();
-        offerPages(before.length > 0 && (() => begin(() => searching(before.slice(0, -1)))),
-            matches.earlier + page.length < matches.total && (() => begin(() => searching([...before, ...page.slice(-1)]))));
+        // The place of a page means nothing in another search.
+        const turnTo = (/** @type {StreamRecord[]} */ ends) => () => chosenFields() === fields ? begin(() => searching(ends)) : start();
+        offerPages(before.length > 0 && turnTo(before.slice(0, -1)),
+            matches.earlier + page.length < matches.total && turnTo([...before, ...page.slice(-1)]));
     }
 
     async function following() {

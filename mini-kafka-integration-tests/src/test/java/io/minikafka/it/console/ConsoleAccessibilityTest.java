@@ -11,7 +11,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -43,18 +42,8 @@ final class ConsoleAccessibilityTest extends ConsoleTestBase {
     @Test
     void pagesAndDialogs() throws IOException {
         violations.clear();
-        rpc.call("createQueue", "{'groupId':'mailers','topic':'mails'}");
-        rpc.call(
-                "registerSchema",
-                Map.of(
-                        "subject",
-                        "payments-value",
-                        "schema",
-                        "{\"type\":\"record\",\"name\":\"P\",\"fields\":[{\"name\":\"a\",\"type\":\"int\"}]}"));
-        List<Pages.Page> pages = new ArrayList<>(Pages.of("bookings", "baristas"));
-        pages.add(new Pages.Page("queues/mailers", "#partitions tbody tr"));
-        pages.add(new Pages.Page("schemas/payments-value", "#schema pre"));
-        for (Pages.Page page : pages) {
+        Pages.prepare(rpc);
+        for (Pages.Page page : Pages.of("bookings", "baristas")) {
             visit(page.address());
             check(page.address(), page.shown());
         }
@@ -86,7 +75,7 @@ final class ConsoleAccessibilityTest extends ConsoleTestBase {
             browser.awaitText("#first-step", "bootstrap.servers=" + TestBroker.addressOf(secure));
             check("empty", "#first-step:not([hidden])");
             browser.visit(console + "access");
-            check("access", "#users [data-offer=yes]");
+            check("users", "#users [data-offer=yes]");
             browser.open("about:blank");
         }
 

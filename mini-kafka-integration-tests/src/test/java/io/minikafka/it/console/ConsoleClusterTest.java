@@ -181,6 +181,7 @@ final class ConsoleClusterTest {
     void itShowsWhoLeadsWhatAndWhatABrokerThatStoppedLeavesBehind() {
         createTopic("copied", 3);
         createTopic("single", 1);
+        Pages.prepare(rpc);
         for (int i = 0; i < 4; i++) { // several brokers coordinate them
             rpc.commit("group-" + i, "copied", 0, 0);
         }

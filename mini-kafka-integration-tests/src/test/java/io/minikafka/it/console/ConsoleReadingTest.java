@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.nio.ByteBuffer;
 import java.util.Base64;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -75,7 +76,7 @@ final class ConsoleReadingTest extends ConsoleTestBase {
         rpc.createTopic("archive", 1);
         List<?> headers = List.of(
                 header("trace", "7"),
-                header("kafka_dlt-original-topic", "tasks"),
+                header("kafka_original-topic", "tasks"),
                 header(
                         "kafka_dlt-original-partition",
                         ByteBuffer.allocate(4).putInt(0).array()),
@@ -121,6 +122,31 @@ final class ConsoleReadingTest extends ConsoleTestBase {
         browser.click(SUBMIT);
         browser.awaitGone("dialog");
         assertThat(rpc.record("archive", 0).get("headers")).hasSize(headers.size());
+    }
+
+    @Test
+    void aCopyOfAnUncommittedRecordNeedsConsent() {
+        open("topics/payments");
+        browser.click("button.expand");
+        browser.clickText("tr.details", "Send again");
+
+        browser.click(SUBMIT);
+
+        browser.awaitText("#dangers", "belongs to an open transaction");
+    }
+
+    @Test
+    void anEditedSearchBeginsAtItsFirstMatch() {
+        rpc.createWith("edited", Collections.nCopies(300, "ab"));
+        open("topics/edited?search=a");
+        browser.awaitText("#record-status", "1 to 200 are shown");
+
+        browser.type("[name=search]", "b");
+        browser.click("#more");
+
+        browser.awaitText("mark", "b");
+        browser.awaitText("#record-status", "are shown");
+        assertThat(browser.textOf("#record-status")).contains("1 to 200 are shown");
     }
 
     static Stream<Arguments> schemas() {

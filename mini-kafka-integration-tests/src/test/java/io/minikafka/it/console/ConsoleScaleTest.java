@@ -17,6 +17,7 @@ final class ConsoleScaleTest extends ConsoleTestBase {
 
     @BeforeAll
     void manyTopicsAndGroups() {
+        Pages.prepare(rpc);
         for (int first = 0; first < MANY; first += AT_ONCE) {
             List<?> topics = IntStream.range(first, first + AT_ONCE)
                     .mapToObj(i -> Map.of("name", "topic-" + i, "partitions", 1))
@@ -41,7 +42,7 @@ final class ConsoleScaleTest extends ConsoleTestBase {
             System.out.printf(
                     "%s: %d ms by a link, %d ms with loading the console%n",
                     page.address(), (visited - began) / 1_000_000, (System.nanoTime() - visited) / 1_000_000);
-            assertThat(browser.textsOf("main .error, #outage:not([hidden])"))
+            assertThat(browser.textsOf("main .error:not(.refused), #outage:not([hidden])"))
                     .filteredOn(text -> !text.isEmpty())
                     .as(page.address())
                     .isEmpty();

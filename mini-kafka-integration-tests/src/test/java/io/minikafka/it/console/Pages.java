@@ -1,6 +1,7 @@
 package io.minikafka.it.console;
 
 import java.util.List;
+import java.util.Map;
 
 /** The pages of the console, for tests that visit all of them. */
 final class Pages {
@@ -9,7 +10,14 @@ final class Pages {
     /** @param shown what is there when the page has its data */
     record Page(String address, String shown) {}
 
-    /** Those that any broker with this topic and this group has. */
+    /** Creates the queue and the subject that {@link #of} visits. */
+    static void prepare(Rpc rpc) {
+        rpc.call("createQueue", "{'groupId':'mailers','topic':'mails'}");
+        rpc.call(
+                "registerSchema", Map.of("subject", "mails-value", "schema", "{\"type\":\"array\",\"items\":\"int\"}"));
+    }
+
+    /** Those of a prepared broker with this topic and this group. */
     static List<Page> of(String topic, String group) {
         return List.of(
                 new Page("overview", "main tbody tr"),
@@ -27,6 +35,9 @@ final class Pages {
                 new Page("schemas", "main :is(tbody tr, .rest .note:not(:empty))"),
                 new Page("transactions", "main :is(tbody tr, .rest .note:not(:empty))"),
                 new Page("mirrors", "main :is(tbody tr, .rest .note:not(:empty))"),
+                new Page("queues/mailers", "#partitions tbody tr"),
+                new Page("schemas/mails-value", "#schema pre"),
+                new Page("access", "#users"),
                 new Page("broker", "#threads tbody tr"));
     }
 }
