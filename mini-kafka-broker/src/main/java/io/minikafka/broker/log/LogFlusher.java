@@ -250,6 +250,7 @@ final class LogFlusher {
                 } finally {
                     segment.release();
                 }
+                context.files().openFiles().makeRoomForSegment(); // it may have waited for this
             } else if (!segment.isDeleted()) {
                 throw new IOException("the log with " + segment.path() + " is closed");
             }

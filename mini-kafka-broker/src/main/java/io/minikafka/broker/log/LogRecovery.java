@@ -83,7 +83,7 @@ final class LogRecovery {
             goesOn = recovery.rest().isEmpty() && next(end).baseOffset() == end.nextOffset();
             if (goesOn) {
                 end.sealRecovered();
-                end.segment().closeUntilUsed();
+                end.segment().recovered();
                 end = recovery.recover(next(end), recoveryPoint);
             }
         }

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * Shares out the files that the operating system lets this process open ({@code ulimit -n}). Connections count as
@@ -56,6 +57,7 @@ public final class OpenFiles {
     private final long manyOpenSegments = HeapBudgets.SEGMENTS.bytes() / 4 / BYTES_OF_OPEN_SEGMENT;
     private final AtomicInteger segments = new AtomicInteger();
     private final long manySegments = HeapBudgets.SEGMENTS.bytes() / BYTES_OF_SEGMENT;
+    private final AtomicLong recoveredSegments = new AtomicLong();
     private volatile int limit; // 0 until somebody asks
 
     public OpenFiles() {
@@ -147,6 +149,11 @@ public final class OpenFiles {
         openSegments.add(segment);
     }
 
+    /** Counts a segment whose indexes recovery has rebuilt, and returns whether they may stay in memory until their flush. */
+    public boolean keepsRecoveredSegment() {
+        return recoveredSegments.incrementAndGet() <= manyOpenSegments;
+    }
+
     public void segmentClosed(Reopenable segment) {
         openSegments.remove(segment);
     }
@@ -174,9 +181,9 @@ public final class OpenFiles {
         return manySegments;
     }
 
-    /** Whether there are so many segments that small ones should not end. */
+    /** Whether there are so many segments, or so many that stay open until their flush, that small ones should not end. */
     public boolean needLargerSegments() {
-        return segments.get() > manySegments;
+        return segments.get() > manySegments || openSegments.size > 2 * manyOpenSegments;
     }
 
     /** Whether so many files are in use that {@link #makeRoom} finds none to close. */

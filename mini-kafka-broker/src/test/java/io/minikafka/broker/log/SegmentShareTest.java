@@ -12,6 +12,7 @@ import io.minikafka.broker.log.segment.Segment;
 import io.minikafka.broker.storage.LocalFileSystem;
 import io.minikafka.broker.storage.OpenFiles;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -134,6 +135,52 @@ final class SegmentShareTest {
         test.log.deleteRecordsBefore(ROUNDS);
         assertThat(test.files("index")).hasSize(2);
         assertThat(test.files(".deleted")).isEmpty();
+    }
+
+    @Test
+    void smallSegmentsDoNotRollWhileTooManyWaitForTheirFlush() {
+        open(KEPT);
+        test.storage = neverRun -> {};
+
+        for (int i = 0; !open.needLargerSegments(); i++) {
+            assertThat(i).isLessThan((int) open.manySegments() / 10);
+            open.segmentOpened(new Unflushed());
+        }
+        for (int i = 0; i < ROUNDS; i++) {
+            test.log.append(Keyed.batch(test.clock.millis(), "key=value"), 0);
+            test.roll();
+        }
+
+        assertThat(test.log.segmentCount()).isEqualTo(1);
+    }
+
+    private static final class Unflushed implements OpenFiles.Reopenable {
+        @Override
+        public void tryClose() {}
+
+        @Override
+        public boolean takeUsed() {
+            return true;
+        }
+    }
+
+    @Test
+    void aRecoveryOfVeryManySegmentsWritesTheirIndexesAtOnce() throws IOException {
+        open(KEPT);
+        test.storage = neverRun -> {};
+        for (int i = 0; i < ROUNDS; i++) {
+            test.log.append(batch(100 + i, "a".repeat(100)), 0);
+        }
+        int entries = test.log.view().segment(0).offsetIndex().file().count();
+        test.roll();
+        test.close();
+        Files.write(test.files(".index").get(0), new byte[0]);
+        while (open.keepsRecoveredSegment()) {}
+
+        test.open(LastStop.UNCLEAN, 0);
+
+        assertThat(test.files(".index").get(0)).hasSize(8L * entries);
+        assertThat(readAll(test.log, 200)).hasSize(ROUNDS);
     }
 
     @Test

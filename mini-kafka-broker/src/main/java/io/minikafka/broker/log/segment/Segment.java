@@ -148,20 +148,22 @@ public final class Segment {
 
     /** Does nothing while somebody uses the segment, or a flush is due. */
     void tryDropParts() {
-        holders.ifUnused(() -> {
-            synchronized (holders) {
-                SegmentParts idle = parts;
-                if (idle != null && !idle.awaitsFlush(syncedBytes >= sealedBytes)) {
-                    offsetEntries = idle.offsetIndex.file().count();
-                    timeEntries = idle.timeIndex.file().count();
-                    idle.log.closeUntilUsed();
-                    bytesWhenDropped = (int) Math.min(Integer.MAX_VALUE, bytesWhenClosed());
-                    parts = null;
-                    idle.channels().forEach(LazyChannel::close);
-                    files.openFiles().segmentClosed(idle);
-                }
+        holders.ifUnused(this::dropParts);
+    }
+
+    private void dropParts() {
+        synchronized (holders) {
+            SegmentParts idle = parts;
+            if (idle != null && !idle.awaitsFlush(syncedBytes >= sealedBytes)) {
+                offsetEntries = idle.offsetIndex.file().count();
+                timeEntries = idle.timeIndex.file().count();
+                idle.log.closeUntilUsed();
+                bytesWhenDropped = (int) Math.min(Integer.MAX_VALUE, bytesWhenClosed());
+                parts = null;
+                idle.channels().forEach(LazyChannel::close);
+                files.openFiles().segmentClosed(idle);
             }
-        });
+        }
     }
 
     private Path path(String suffix) {
@@ -299,6 +301,21 @@ public final class Segment {
             holders.lend();
             offerParts();
         }
+    }
+
+    /** Recovery, which is the only user, is done with it. After very many segments, it writes the indexes at once, to free the heap. */
+    public void recovered() {
+        if (!files.openFiles().keepsRecoveredSegment()) {
+            try {
+                flushIndexes();
+                offsetIndex().file().forceChanges();
+                timeIndex().file().forceChanges();
+                dropParts();
+            } catch (IOException e) { // a log can be recovered on a full disk
+                LOG.debug("the indexes of {} stay in memory", path(), e);
+            }
+        }
+        closeUntilUsed();
     }
 
     /** For recovery, which is the only user. */
