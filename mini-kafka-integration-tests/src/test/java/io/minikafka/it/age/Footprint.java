@@ -90,7 +90,18 @@ final class Footprint {
         return className.matches("io\\.(minikafka|micrometer)\\..*")
                 && !className.startsWith(Footprint.class.getName())
                 && !className.startsWith(DescribeHistory.class.getName())
-                && !className.endsWith(".LeaderEpochs$Entry");
+                && !className.endsWith(".LeaderEpochs$Entry")
+                && !isEnum(className);
+    }
+
+    /** All its constants appear at its first use, which may be a rare error. */
+    private static boolean isEnum(String className) {
+        try {
+            return Class.forName(className, false, Footprint.class.getClassLoader())
+                    .isEnum();
+        } catch (ClassNotFoundException lambda) {
+            return false;
+        }
     }
 
     private static String histogram() throws JMException {
