@@ -45,6 +45,11 @@ final class Footprint {
             this.part = part;
             this.tolerance = tolerance;
         }
+
+        /** A class whose first use is a rare error may then build a whole table. */
+        long allowedAfter(long earlier) {
+            return earlier == 0 && this == OBJECTS ? 2 * tolerance : (long) (earlier * (1 + part)) + tolerance;
+        }
     }
 
     private record Amount(Unit unit, String of) {}
@@ -90,18 +95,7 @@ final class Footprint {
         return className.matches("io\\.(minikafka|micrometer)\\..*")
                 && !className.startsWith(Footprint.class.getName())
                 && !className.startsWith(DescribeHistory.class.getName())
-                && !className.endsWith(".LeaderEpochs$Entry")
-                && !isEnum(className);
-    }
-
-    /** All its constants appear at its first use, which may be a rare error. */
-    private static boolean isEnum(String className) {
-        try {
-            return Class.forName(className, false, Footprint.class.getClassLoader())
-                    .isEnum();
-        } catch (ClassNotFoundException lambda) {
-            return false;
-        }
+                && !className.endsWith(".LeaderEpochs$Entry");
     }
 
     private static String histogram() throws JMException {
@@ -181,8 +175,7 @@ final class Footprint {
         return amounts.entrySet().stream()
                 .filter(now -> {
                     Unit unit = now.getKey().unit();
-                    return now.getValue()
-                            > earlier.amounts.getOrDefault(now.getKey(), 0L) * (1 + unit.part) + unit.tolerance;
+                    return now.getValue() > unit.allowedAfter(earlier.amounts.getOrDefault(now.getKey(), 0L));
                 })
                 .map(now -> "%s of %s: from %d to %d"
                         .formatted(
