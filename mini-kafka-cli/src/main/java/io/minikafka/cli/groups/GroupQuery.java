@@ -2,7 +2,6 @@ package io.minikafka.cli.groups;
 
 import io.minikafka.cli.connection.Session;
 import io.minikafka.common.Redrive;
-import io.minikafka.common.api.ApiRequest;
 import io.minikafka.common.api.DescribeGroups;
 import io.minikafka.common.error.ErrorCode;
 import java.util.ArrayList;
@@ -14,13 +13,16 @@ import java.util.OptionalLong;
 final class GroupQuery {
     private static final String DEAD = "dead"; // there is no such group
 
+    /** A response takes the heap of the broker, and has a limited number of partitions. */
+    private static final int AT_ONCE = 200;
+
     private GroupQuery() {}
 
     /** Describes groups in the given order. Fails if one of them does not exist. */
     static List<DescribeGroups.Group> describe(Session session, List<String> groupIds) {
         List<DescribeGroups.Group> groups = new ArrayList<>();
-        for (int from = 0; from < groupIds.size(); from += ApiRequest.MAX_NAMES) {
-            List<String> some = groupIds.subList(from, Math.min(groupIds.size(), from + ApiRequest.MAX_NAMES));
+        for (int from = 0; from < groupIds.size(); from += AT_ONCE) {
+            List<String> some = groupIds.subList(from, Math.min(groupIds.size(), from + AT_ONCE));
             groups.addAll(session.call(new DescribeGroups.Request(some)).groups);
         }
         for (DescribeGroups.Group group : groups) {
