@@ -451,7 +451,7 @@ public final class CompactionTest {
             CompactionConfig config = CONFIG.compaction().orElseThrow();
 
             try (Compaction pass =
-                    new Compaction(test.log, config, test.dirtyRange(), new OffsetMap(1024), () -> true)) {
+                    new Compaction(test.log, config, test.dirtyRange(), new OffsetMap(1024), () -> true, () -> 0)) {
                 test.log.close();
                 pass.step();
 

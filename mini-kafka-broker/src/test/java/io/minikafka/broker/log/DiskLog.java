@@ -171,7 +171,7 @@ public final class DiskLog implements SimulatedLog {
         long safeOffset = log.transactions().lastStableOffset(log.storedRecoveryPoint());
         DirtyRange range = DirtyRange.of(log.view(), cleanedUpTo, safeOffset, compaction, clock.millis(), clock);
         return new Compaction(
-                log, compaction, range, new OffsetMap(KEY_TABLE_BYTES.get(random.nextInt(3))), () -> true);
+                log, compaction, range, new OffsetMap(KEY_TABLE_BYTES.get(random.nextInt(3))), () -> true, () -> 0);
     }
 
     @Override

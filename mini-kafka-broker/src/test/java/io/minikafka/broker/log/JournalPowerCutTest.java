@@ -168,7 +168,7 @@ final class JournalPowerCutTest {
         log.rollIf(active -> true, log.nowMs());
         CompactionConfig config = log.config().compaction().orElseThrow();
         DirtyRange range = DirtyRange.of(log.view(), 0, 4, config, Long.MAX_VALUE, BrokerClock.system());
-        try (Compaction pass = new Compaction(log, config, range, new OffsetMap(1024), () -> true)) {
+        try (Compaction pass = new Compaction(log, config, range, new OffsetMap(1024), () -> true, () -> 0)) {
             while (!pass.isEnded()) {
                 pass.step();
             }

@@ -164,7 +164,7 @@ public final class TestLog implements AutoCloseable {
     public Compaction compact(int mapBytes) throws IOException {
         DirtyRange range = dirtyRange();
         CompactionConfig compaction = config.compaction().orElseThrow();
-        try (Compaction pass = new Compaction(log, compaction, range, new OffsetMap(mapBytes), () -> true)) {
+        try (Compaction pass = new Compaction(log, compaction, range, new OffsetMap(mapBytes), () -> true, () -> 0)) {
             while (!pass.isEnded()) {
                 pass.step();
             }

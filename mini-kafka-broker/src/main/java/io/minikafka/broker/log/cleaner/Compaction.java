@@ -50,23 +50,13 @@ public final class Compaction implements AutoCloseable {
     private boolean ended;
     private boolean complete;
 
-    /** A pass that shares the disk with no other. */
-    public Compaction(
-            PartitionLog log,
-            CompactionConfig config,
-            DirtyRange range,
-            OffsetMap map,
-            BooleanSupplier removesExpired) {
-        this(log, config, range, map, removesExpired, () -> 0);
-    }
-
     /**
      * @param map is cleared first
      * @param removesExpired whether tombstones and markers before the dirty part are removed after their delete horizon. Not
      *     asked before the first step
      * @param claimedByOthers the sum of {@link #claimedBytes} of the other passes
      */
-    Compaction(
+    public Compaction(
             PartitionLog log,
             CompactionConfig config,
             DirtyRange range,
