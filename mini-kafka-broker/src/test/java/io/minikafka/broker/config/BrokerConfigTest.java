@@ -329,7 +329,7 @@ final class BrokerConfigTest {
                         "TlsConfig[mode=ON, isRequired=false, provider=Optional[JDK], "
                                 + "offer=TlsOffer[suites=[TLS_AES_256_GCM_SHA384], unsupported=[TLSv1]], own=Optional[/keys], clientAuth=REQUIRE, "
                                 + "trusted=Optional[/trusted (PKCS12)], "
-                                + "clientNames=PrincipalMapping[rules=[Rule[pattern=CN=(.*), replacement=$1, letters=L]]], clusterKey=Optional[/cluster.p12]]");
+                                + "clientNames=PrincipalMapping[rules=[Rule[source=RULE, pattern=CN=(.*), replacement=$1, letters=L]]], clusterKey=Optional[/cluster.p12]]");
         assertThat(config.security().superUsers()).containsExactlyInAnyOrder("User:ann", "User:bob");
         assertThat(config.security().allowsWithoutAcls()).isTrue();
         assertThat(config.security().adminPassword().orElseThrow().value()).isEqualTo("secret");
