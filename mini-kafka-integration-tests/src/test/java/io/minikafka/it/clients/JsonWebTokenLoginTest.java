@@ -83,7 +83,7 @@ final class JsonWebTokenLoginTest {
         }
         assertThatThrownBy(() -> admin("sasl.oauthbearer.token.endpoint.url", "https://provider"))
                 .isInstanceOf(ConfigException.class)
-                .hasMessageContaining("sasl.oauthbearer.jwt.retriever.class");
+                .hasMessageContaining("sasl.oauthbearer.client.credentials.client.secret");
     }
 
     @Test
