@@ -22,6 +22,7 @@ import javax.net.ssl.SSLContext;
 public final class ReadinessPage {
     private static final String STARTING = "the broker is starting";
 
+    private static final int MAX_READY_BYTES = 1024;
     private static final String HANGING = "the disk hangs";
 
     private final CommonOptions common;
@@ -43,6 +44,15 @@ public final class ReadinessPage {
                                     : "wait for it, and start the brokers that are missing, if any"));
         } catch (IOException | GeneralSecurityException | CliException | BrokerException e) {
             return Optional.empty(); // the caller has a failure of its own to show
+        }
+    }
+
+    /** Whether a Mini Kafka broker says that it is ready. */
+    public boolean isReady() {
+        try (InputStream in = open().getInputStream()) {
+            return new String(in.readNBytes(MAX_READY_BYTES), StandardCharsets.UTF_8).contains("\"ready\"");
+        } catch (IOException | GeneralSecurityException | CliException | BrokerException e) {
+            return false;
         }
     }
 

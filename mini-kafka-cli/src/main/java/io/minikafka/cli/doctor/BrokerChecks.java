@@ -129,8 +129,15 @@ final class BrokerChecks {
                     || e.getMessage().contains(" cannot log in at ")) {
                 throw e;
             }
-            throw new ReadinessPage(common)
-                    .unavailable()
+            ReadinessPage page = new ReadinessPage(common);
+            if (page.isReady()) {
+                throw new CliException(
+                        e.exitCode(),
+                        "the broker is ready, but: " + e.getMessage(),
+                        "raise --timeout; a login waits while other clients at this address send wrong passwords for that user",
+                        e);
+            }
+            throw page.unavailable()
                     .orElseGet(() -> new CliException(
                             e.exitCode(),
                             "something listens at " + common.bootstrap() + ", but it does not answer like Mini Kafka: "
