@@ -109,6 +109,18 @@ final class DailyWork {
         }
     }
 
+    /** Each election begins their sessions anew, and the days pass faster than a session. */
+    void awaitCrashedConsumers() throws IOException {
+        try (Calls calls = new Calls(brokers, secret)) {
+            Calls.eventually()
+                    .untilAsserted(() -> assertThat(brokers.ids())
+                            .flatMap(id ->
+                                    calls.call(() -> id, "listGroups", "{}").findParents("groupId"))
+                            .noneMatch(group -> group.get("groupId").asText().startsWith("crashed-")
+                                    && !group.get("state").asText().equals("empty")));
+        }
+    }
+
     private static String acl(int day) {
         return "{type:'topic',name:'scratch-%d',principal:'User:job-%d',operation:'read'}".formatted(day, day);
     }

@@ -87,6 +87,9 @@ final class YearSoakTest {
                 if (day > QUARTER && day <= 2 * QUARTER) {
                     work.crashConsumer(day);
                 }
+                if (day == 2 * QUARTER) {
+                    work.awaitCrashedConsumers();
+                }
 
                 if (day > QUARTER - 2 * FORTNIGHT && day <= QUARTER) {
                     third.raiseTo(new Footprint().withFiles(folder).withMetrics(brokers.metrics()));
