@@ -110,6 +110,7 @@ public final class GroupLag {
         ListedGroups.Sample sample = new ListedGroups(groups.requests.runtime)
                 .aliveFirst(group -> group.members().commitsOffsets(), MAX_OBSERVED_IDLE);
         unobserved = sample.leftOut();
+        verdicts.expire(epochMillis.getAsLong());
         return sample.groups();
     }
 

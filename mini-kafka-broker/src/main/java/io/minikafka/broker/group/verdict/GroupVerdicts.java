@@ -63,6 +63,13 @@ public final class GroupVerdicts {
         }
     }
 
+    /** Forgets what is outdated, also on a broker that has no group to judge any more. */
+    public void expire(long nowMs) {
+        synchronized (lock) {
+            prune(nowMs);
+        }
+    }
+
     private GroupHistory follow(GroupActivity group, List<PartitionLag> partitions) {
         prune(group.timeMs());
         GroupHistory history = histories.computeIfAbsent(group.groupId(), id -> new GroupHistory());
