@@ -62,7 +62,7 @@ public final class Peers implements AutoCloseable {
         static final Sender SELF = new Sender("", Optional.empty());
 
         public static Sender of(Access user) {
-            return new Sender(user.host() + " " + user.principal(), Optional.of(user));
+            return new Sender(user.user(), Optional.of(user));
         }
 
         /** For a client of a cluster without logins. */

@@ -38,6 +38,7 @@ public final class Access {
                     value -> value,
                     value -> value.name().toLowerCase(Locale.ROOT).replace('_', ' ')));
 
+    private final Identity identity;
     private final String principal;
     private final String host;
     private final Authorizer authorizer;
@@ -48,9 +49,14 @@ public final class Access {
 
     /** @param principal such as {@code User:ann} */
     public Access(String principal, String host, Authorizer authorizer) {
-        this.principal = principal;
+        this(new Identity(principal), host, authorizer);
+    }
+
+    public Access(Identity identity, String host, Authorizer authorizer) {
+        this.identity = identity;
+        this.principal = identity.principal();
         this.host = host;
-        this.authorizer = authorizer;
+        this.authorizer = identity.groups().isEmpty() ? authorizer : authorizer.withGroups(identity.groups());
     }
 
     /** Whether this is a broker, which may do everything. */
@@ -63,20 +69,35 @@ public final class Access {
         return authorizer.isAdmin(principal);
     }
 
-    /** Says whose access this is, for {@link #of}. */
+    /**
+     * Says whose access this is, for {@link #of}. With groups, the text has no space. So a release that knows no groups refuses
+     * it, and does not take it for the user alone.
+     */
     public String user() {
-        return host + " " + principal;
+        return identity.groups().isEmpty() ? host + " " + principal : host + "," + identity.toText();
     }
 
     /** The access of a {@link #user}, or empty if the text names none. */
     public static Optional<Access> of(String user, Authorizer authorizer) {
         String[] parts = user.split(" ", 2);
-        return parts.length == 2 ? Optional.of(new Access(parts[1], parts[0], authorizer)) : Optional.empty();
+        if (parts.length == 2) {
+            return Optional.of(new Access(parts[1], parts[0], authorizer));
+        }
+        int comma = user.indexOf(',');
+        return comma < 0
+                ? Optional.empty()
+                : Identity.parse(user.substring(comma + 1))
+                        .filter(identity -> !identity.groups().isEmpty())
+                        .map(identity -> new Access(identity, user.substring(0, comma), authorizer));
     }
 
     /** The {@link #user}, for {@link Logins#forwarded} of another broker. */
     public byte[] toBytes() {
         return user().getBytes(StandardCharsets.UTF_8);
+    }
+
+    public Identity identity() {
+        return identity;
     }
 
     public String principal() {

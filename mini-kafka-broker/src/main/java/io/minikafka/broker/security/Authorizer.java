@@ -2,6 +2,7 @@ package io.minikafka.broker.security;
 
 import io.minikafka.common.acl.AclOperation;
 import io.minikafka.common.acl.ResourceType;
+import java.util.List;
 
 /** Decides who may do what. Any thread may ask. */
 public interface Authorizer {
@@ -49,6 +50,15 @@ public interface Authorizer {
     /** Whether no ACL can keep the user from anything. */
     default boolean isAdmin(String principal) {
         return false;
+    }
+
+    /**
+     * The authorizer for a user who belongs to these groups.
+     *
+     * @param groups principals, such as {@code Group:payments}
+     */
+    default Authorizer withGroups(List<String> groups) {
+        return this;
     }
 
     /** Writes a refused request to the audit log. Not to be called for what is only left out of a list. */

@@ -37,7 +37,7 @@ public final class JsonWebTokens {
     private final TokenRefusals refusals;
 
     /** Whose token it is, and until when. */
-    record Owner(String user, long expiresMs) {}
+    record Owner(Identity user, long expiresMs) {}
 
     /**
      * @param reader one thread, which gets the keys of the provider
@@ -95,18 +95,15 @@ public final class JsonWebTokens {
         config.issuer().ifPresent(rules::setExpectedIssuer);
         try {
             JwtClaims claims = rules.build().processToClaims(token);
-            String user = claims.getStringClaimValue(config.userClaim());
-            if (user == null || user.isBlank()) {
-                throw refusals.of("it has no " + config.userClaim());
-            }
-            if (!LoginPolicy.isUserName(user)) {
-                throw refusals.of("its " + config.userClaim() + " is the name of clients that have not logged in");
-            }
-            return new Owner(user, claims.getExpirationTime().getValueInMillis());
+            return new Owner(
+                    config.claims().read(claims.getClaimsMap()),
+                    claims.getExpirationTime().getValueInMillis());
         } catch (InvalidJwtException e) {
             throw refusals.of(e);
         } catch (MalformedClaimException e) {
-            throw refusals.of("its " + config.userClaim() + " is no text");
+            throw refusals.of("its exp is no number");
+        } catch (BrokerException e) {
+            throw refusals.of(e.getMessage());
         }
     }
 }

@@ -23,6 +23,7 @@ import java.util.Optional;
  * @param issuer empty for any
  * @param audience empty for any
  * @param userClaim contains the name of the user
+ * @param groupsClaim contains the groups of the user; empty if users have none
  */
 public record JwtConfig(
         URI keys,
@@ -30,6 +31,7 @@ public record JwtConfig(
         Optional<String> issuer,
         List<String> audience,
         String userClaim,
+        Optional<String> groupsClaim,
         int clockSkewSeconds,
         ProviderTls tls) {
 
@@ -59,9 +61,15 @@ public record JwtConfig(
             "",
             Parser.text(),
             "Issuer that a token must name. If unset, any issuer is accepted");
-    private static final Key<String> USER_CLAIM = new Key<>(
+    public static final Key<String> USER_CLAIM = new Key<>(
             "sasl.oauthbearer.sub.claim.name", "sub", Parser.word(), "Token claim that contains the user name");
-    private static final Key<Integer> SKEW_SECONDS = new Key<>(
+    public static final Key<String> GROUPS_CLAIM = new Key<>(
+            "sasl.oauthbearer.groups.claim.name",
+            "",
+            Parser.text(),
+            "Token claim that contains the user's groups or roles, such as groups or realm_access.roles. ACLs and super.users"
+                    + " name them as Group:NAME. If it is set, tokens without this claim are rejected");
+    static final Key<Integer> SKEW_SECONDS = new Key<>(
             "sasl.oauthbearer.clock.skew.seconds",
             "30",
             Parser.int32(0, Integer.MAX_VALUE),
@@ -85,6 +93,7 @@ public record JwtConfig(
             ANY_AUDIENCE,
             ISSUER,
             USER_CLAIM,
+            GROUPS_CLAIM,
             SKEW_SECONDS,
             TRUSTSTORE,
             TRUSTSTORE_PASSWORD);
@@ -103,6 +112,19 @@ public record JwtConfig(
             throw new ConfigException(KEYS_URL.name() + " needs " + AUDIENCE.name() + ": " + AUDIENCE.meaning()
                     + ". If the provider's tokens have no audience, set " + ANY_AUDIENCE.name() + "=true");
         }
+        return Optional.of(new JwtConfig(
+                url,
+                Duration.ofMillis(s.get(REFRESH_MS)),
+                Optional.of(s.get(ISSUER)).filter(issuer -> !issuer.isEmpty()),
+                s.get(AUDIENCE),
+                s.get(USER_CLAIM),
+                IdentityClaims.of(s).groupsClaim(),
+                s.get(SKEW_SECONDS),
+                tls(s, tlsOptions)));
+    }
+
+    /** How the broker connects to the provider. */
+    static ProviderTls tls(Settings s, Map<String, String> tlsOptions) {
         Map<String, String> tls = new HashMap<>(tlsOptions);
         if (!s.get(TRUSTSTORE).isEmpty()
                 && tls.keySet().stream().noneMatch(name -> name.startsWith("ssl.truststore."))) {
@@ -111,14 +133,11 @@ public record JwtConfig(
                     ClientTls.TRUSTSTORE_PASSWORD.name(),
                     s.get(TRUSTSTORE_PASSWORD).value());
         }
-        return Optional.of(new JwtConfig(
-                url,
-                Duration.ofMillis(s.get(REFRESH_MS)),
-                Optional.of(s.get(ISSUER)).filter(issuer -> !issuer.isEmpty()),
-                s.get(AUDIENCE),
-                s.get(USER_CLAIM),
-                s.get(SKEW_SECONDS),
-                new ProviderTls(tls)));
+        return new ProviderTls(tls);
+    }
+
+    public IdentityClaims claims() {
+        return new IdentityClaims(userClaim, groupsClaim);
     }
 
     /** Whoever replaces the keys on their way can log in as anybody, so HTTP needs the consent that Kafka demands for each URL. */

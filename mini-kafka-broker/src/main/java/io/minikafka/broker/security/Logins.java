@@ -200,7 +200,12 @@ public final class Logins {
     }
 
     private Access access(String user, String host, String mechanism) {
-        Access access = new Access(Acl.principal(user), host, authorizer);
+        return access(new Identity(Acl.principal(user)), host, mechanism);
+    }
+
+    /** The access of a user who has just proved who he is. Writes the login to the audit log. */
+    public Access access(Identity user, String host, String mechanism) {
+        Access access = new Access(user, host, authorizer);
         audit.loggedIn(access, mechanism);
         return access;
     }

@@ -2,6 +2,7 @@ package io.minikafka.broker.security;
 
 import io.minikafka.common.acl.AclOperation;
 import io.minikafka.common.acl.ResourceType;
+import java.util.List;
 
 /** In a cluster whose brokers have a key: no user can act as one of them, not even who may do everything else. */
 public record UsersOnly(Authorizer users) implements Authorizer {
@@ -23,6 +24,11 @@ public record UsersOnly(Authorizer users) implements Authorizer {
     @Override
     public boolean isAdmin(String principal) {
         return users.isAdmin(principal);
+    }
+
+    @Override
+    public Authorizer withGroups(List<String> groups) {
+        return new UsersOnly(users.withGroups(groups));
     }
 
     @Override

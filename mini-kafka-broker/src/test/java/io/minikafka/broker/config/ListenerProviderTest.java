@@ -68,6 +68,8 @@ final class ListenerProviderTest {
                 "id",
                 "sasl.oauthbearer.sub.claim.name",
                 "name",
+                "sasl.oauthbearer.groups.claim.name",
+                "roles",
                 "sasl.oauthbearer.clock.skew.seconds",
                 "46",
                 "sasl.oauthbearer.truststore.location",
@@ -77,7 +79,7 @@ final class ListenerProviderTest {
 
         assertThat(provider("INT").orElseThrow())
                 .hasToString("JwtConfig[keys=https://other/keys, refreshInterval=PT1.045S, issuer=Optional[id], "
-                        + "audience=[here, there], userClaim=name, clockSkewSeconds=46, "
+                        + "audience=[here, there], userClaim=name, groupsClaim=Optional[roles], clockSkewSeconds=46, "
                         + "tls=[ssl.truststore.location, ssl.truststore.password]]");
     }
 

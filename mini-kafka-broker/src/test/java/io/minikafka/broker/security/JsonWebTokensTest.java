@@ -43,6 +43,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 @Tag("slow")
 final class JsonWebTokensTest {
+    private static final Identity ANN = new Identity("User:ann");
     private static final RsaJsonWebKey FIRST = key("first"); // making one takes long
 
     @TempDir
@@ -115,7 +116,7 @@ final class JsonWebTokensTest {
     void aTokenNamesItsUserUntilItExpires() throws JoseException {
         String token = signed(claims(), FIRST);
 
-        assertThat(owner(token)).isEqualTo(new JsonWebTokens.Owner("ann", nowMs + 60_000));
+        assertThat(owner(token)).isEqualTo(new JsonWebTokens.Owner(ANN, nowMs + 60_000));
         nowMs += 91_000;
         assertThatThrownBy(() -> owner(token)).hasMessageContaining("it has expired");
     }
@@ -172,7 +173,7 @@ final class JsonWebTokensTest {
         publish(key);
         Files.writeString(keysFile(), Files.readString(keysFile()) + "\r\n", StandardCharsets.UTF_16);
 
-        assertThat(owner(signed(claims(), key)).user()).isEqualTo("ann");
+        assertThat(owner(signed(claims(), key)).user()).isEqualTo(ANN);
     }
 
     @Test
@@ -180,7 +181,7 @@ final class JsonWebTokensTest {
         PublicJsonWebKey key = edKey("ed");
         publish(FIRST, key);
 
-        assertThat(owner(signed(claims(), key)).user()).isEqualTo("ann");
+        assertThat(owner(signed(claims(), key)).user()).isEqualTo(ANN);
     }
 
     @Test
@@ -188,13 +189,13 @@ final class JsonWebTokensTest {
         PublicJsonWebKey old = edKey(null);
         PublicJsonWebKey next = edKey(null);
         publish(old);
-        assertThat(owner(signed(claims(), old)).user()).isEqualTo("ann");
+        assertThat(owner(signed(claims(), old)).user()).isEqualTo(ANN);
 
         publish(old, next);
         nowMs += 11_000;
 
-        assertThat(owner(signed(claims(), next)).user()).isEqualTo("ann");
-        assertThat(owner(signed(claims(), old)).user()).isEqualTo("ann");
+        assertThat(owner(signed(claims(), next)).user()).isEqualTo(ANN);
+        assertThat(owner(signed(claims(), old)).user()).isEqualTo(ANN);
         assertThatThrownBy(() -> owner(signed(claims(), edKey(null))))
                 .hasMessageContaining("no key of the identity provider");
         Files.delete(keysFile());
@@ -202,7 +203,7 @@ final class JsonWebTokensTest {
             nowMs += 11_000;
             assertThat(owner(signed(claims(), next)).user())
                     .as("without the provider")
-                    .isEqualTo("ann");
+                    .isEqualTo(ANN);
         }
     }
 
@@ -223,14 +224,14 @@ final class JsonWebTokensTest {
 
     @Test
     void aNewKeyIsFoundAtOnceButNotLookedForAllTheTime() throws JoseException, IOException {
-        assertThat(owner(signed(claims(), FIRST)).user()).isEqualTo("ann");
+        assertThat(owner(signed(claims(), FIRST)).user()).isEqualTo(ANN);
         RsaJsonWebKey next = key("next");
         publish(next);
         String token = signed(claims(), next);
 
         assertThatThrownBy(() -> owner(token)).as("asked a moment ago").hasMessageContaining("does not count");
         nowMs += 11_000;
-        assertThat(owner(token).user()).isEqualTo("ann");
+        assertThat(owner(token).user()).isEqualTo(ANN);
     }
 
     @Test
@@ -254,7 +255,7 @@ final class JsonWebTokensTest {
         } finally {
             reader.shutdown();
         }
-        assertThat(tokens.ownerOf(token).user()).isEqualTo("ann");
+        assertThat(tokens.ownerOf(token).user()).isEqualTo(ANN);
     }
 
     /** Strangers can send tokens with unknown keys as often as they like. */
@@ -275,7 +276,7 @@ final class JsonWebTokensTest {
         assertThat(reads).hasSize(1);
         reads.get(0).run();
         assertThat(waiting).allMatch(CompletableFuture::isDone);
-        assertThat(owner(token).user()).isEqualTo("ann");
+        assertThat(owner(token).user()).isEqualTo(ANN);
     }
 
     @Test
@@ -296,7 +297,7 @@ final class JsonWebTokensTest {
         Files.delete(keysFile());
         nowMs += Duration.ofHours(2).toMillis();
 
-        assertThat(owner(signed(claims(), FIRST)).user()).isEqualTo("ann");
+        assertThat(owner(signed(claims(), FIRST)).user()).isEqualTo(ANN);
         assertThatThrownBy(() -> owner(signed(claims(), key("next"))))
                 .hasMessageContaining("their file cannot be read")
                 .cause()
@@ -325,8 +326,8 @@ final class JsonWebTokensTest {
         settings.remove("sasl.oauthbearer.expected.audience");
         tokens = tokens(Runnable::run);
 
-        assertThat(owner(signed(without, FIRST)).user()).isEqualTo("ann");
-        assertThat(owner(signed(claims(), FIRST)).user()).isEqualTo("ann");
+        assertThat(owner(signed(without, FIRST)).user()).isEqualTo(ANN);
+        assertThat(owner(signed(claims(), FIRST)).user()).isEqualTo(ANN);
     }
 
     @Test
@@ -341,7 +342,7 @@ final class JsonWebTokensTest {
         idle.refresh();
 
         assertThat(idle.problems()).isEmpty();
-        assertThat(owner(signed(claims(), FIRST)).user()).isEqualTo("ann");
+        assertThat(owner(signed(claims(), FIRST)).user()).isEqualTo(ANN);
     }
 
     @Test

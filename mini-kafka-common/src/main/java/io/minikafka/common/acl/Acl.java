@@ -4,8 +4,11 @@ import java.util.Objects;
 
 /** One permission, or one prohibition: who, from where, may or may not do what, with which resources. */
 public final class Acl {
-    /** With which the principals of users begin. There are no others. */
+    /** With which the principals of users begin. */
     public static final String USER = "User:";
+
+    /** With which the principals of groups of users begin. An identity provider says who belongs to them. */
+    public static final String GROUP = "Group:";
 
     /** In {@link #principal}: everybody. */
     public static final String EVERYBODY = USER + "*";
@@ -16,7 +19,7 @@ public final class Acl {
     public final ResourceType type;
     public final PatternType pattern;
     public final String name;
-    /** Such as {@code User:ann}. */
+    /** Such as {@code User:ann} or {@code Group:payments}. */
     public final String principal;
     /** An IP address, or {@link #ANY}. */
     public final String host;
@@ -67,6 +70,11 @@ public final class Acl {
     /** How ACLs name a user. */
     public static String principal(String user) {
         return USER + user;
+    }
+
+    /** How ACLs name a group of users. */
+    public static String group(String name) {
+        return GROUP + name;
     }
 
     @Override

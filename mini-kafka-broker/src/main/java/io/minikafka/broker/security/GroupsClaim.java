@@ -1,0 +1,66 @@
+package io.minikafka.broker.security;
+
+import static io.minikafka.broker.security.IdentityClaims.refusal;
+
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Reads a user's groups from a token. It refuses a token that may not have all of them, because an ACL that denies could be missed.
+ *
+ * @param name of the claim; a dot may lead into a nested object
+ */
+record GroupsClaim(String name) {
+    static final int MAX_GROUPS = 1000;
+    static final int MAX_BYTES = 16 << 10;
+
+    private static final String FEWER = "let the identity provider send only the groups that ACLs name";
+
+    List<String> read(Map<String, Object> claims) {
+        if (isElsewhere(claims)) {
+            throw refusal("the identity provider has left out its claim " + name
+                    + ", as Entra ID does for a user with too many groups; " + FEWER + ", or use roles");
+        }
+        Object claim = find(claims, name);
+        if (claim == null) {
+            throw refusal("it has no claim " + name + ", which " + JwtConfig.GROUPS_CLAIM.name()
+                    + " names; let the identity provider add the claim, and give each user at least one group,"
+                    + " because providers omit an empty claim");
+        }
+        List<String> groups = new ArrayList<>();
+        int bytes = 0;
+        for (Object element : claim instanceof List<?> list ? list : List.of(claim)) {
+            if (!(element instanceof String group)) {
+                throw refusal("its claim " + name + " is neither a text nor a list of texts; correct "
+                        + JwtConfig.GROUPS_CLAIM.name() + ", with a dot before the name of a nested claim");
+            }
+            groups.add(group);
+            bytes += group.getBytes(StandardCharsets.UTF_8).length;
+        }
+        if (groups.size() > MAX_GROUPS || bytes > MAX_BYTES) {
+            throw refusal("its claim " + name + " is too large; allowed: " + MAX_GROUPS + " groups whose names have "
+                    + MAX_BYTES + " bytes in all; " + FEWER);
+        }
+        return groups;
+    }
+
+    /** Whether the token refers to another source (OpenID Connect Core, 5.6.2), or only says that there are groups. */
+    private boolean isElsewhere(Map<String, Object> claims) {
+        boolean isDistributed = claims.get("_claim_names") instanceof Map<?, ?> names
+                && names.keySet().stream().anyMatch(other -> (name + ".").startsWith(other + "."));
+        return isDistributed || (name.equals("groups") && "true".equals(String.valueOf(claims.get("hasgroups"))));
+    }
+
+    /** Returns null if there is no such claim. Names may contain dots themselves, as URLs do, so the longest one is tried first. */
+    private static Object find(Map<?, ?> claims, String path) {
+        Object found = claims.get(path);
+        for (int dot = path.lastIndexOf('.'); found == null && dot > 0; dot = path.lastIndexOf('.', dot - 1)) {
+            if (claims.get(path.substring(0, dot)) instanceof Map<?, ?> nested) {
+                found = find(nested, path.substring(dot + 1));
+            }
+        }
+        return found;
+    }
+}
