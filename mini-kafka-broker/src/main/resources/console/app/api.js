@@ -8,7 +8,7 @@ import { currentUser, toLogin } from './session.js';
  *
  * @typedef {{method: string, params: object, broker?: string}} Call `broker` is the id of the one that has to answer; without it, a
  *   cluster answers as a whole
- * @typedef {{code: number, message: string, data?: {error?: string, retriable?: boolean}}} RpcError
+ * @typedef {{code: number, message: string, data?: {error?: string, retriable?: boolean, skippedBy?: string}}} RpcError
  */
 
 const TIMEOUT_MS = 20_000;
@@ -23,6 +23,7 @@ export class BrokerError extends Error {
         this.code = error.code;
         this.error = error.data?.error ?? '';
         this.retriable = error.data?.retriable === true;
+        this.skippedBy = error.data?.skippedBy ?? '';
     }
 }
 

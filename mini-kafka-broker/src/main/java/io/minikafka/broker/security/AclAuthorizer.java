@@ -116,21 +116,29 @@ public final class AclAuthorizer implements Authorizer {
             String principal, String host, AclOperation operation, ResourceType type, String name) {
         Permissions now = permissions;
         if (superUsers.contains(principal)) {
-            return new ExplainAccess.Result(true, principal + " is one of the super.users", Optional.empty());
+            return new ExplainAccess.Result(
+                    true, principal + " is one of the super.users", Optional.empty(), ExplainAccess.BY_ROLE);
         }
         if (now.admins.contains(principal)) {
-            return new ExplainAccess.Result(true, principal + " is an administrator", Optional.empty());
+            return new ExplainAccess.Result(
+                    true, principal + " is an administrator", Optional.empty(), ExplainAccess.BY_ROLE);
         }
         AclIndex index = now.indexes.get(type);
         Acl deciding = index.deciding(principal, host, operation, name);
         if (deciding != null) {
             boolean allowed = deciding.permission == AclPermission.ALLOW;
             return new ExplainAccess.Result(
-                    allowed, allowed ? "an ACL allows it" : "an ACL forbids it", Optional.of(deciding));
+                    allowed,
+                    allowed ? "an ACL allows it" : "an ACL forbids it",
+                    Optional.of(deciding),
+                    ExplainAccess.BY_ACL);
         }
         return allowsWithoutAcls && !index.hasAcls(name)
                 ? new ExplainAccess.Result(
-                        true, "there is no ACL for it (allow.everyone.if.no.acl.found)", Optional.empty())
-                : new ExplainAccess.Result(false, "no ACL allows it", Optional.empty());
+                        true,
+                        "there is no ACL for it (allow.everyone.if.no.acl.found)",
+                        Optional.empty(),
+                        ExplainAccess.BY_DEFAULT)
+                : new ExplainAccess.Result(false, "no ACL allows it", Optional.empty(), ExplainAccess.BY_DEFAULT);
     }
 }

@@ -1,5 +1,5 @@
 // @ts-check
-import { AwayError } from '../../api.js';
+import { AwayError, BrokerError } from '../../api.js';
 import { errorBox } from '../../components/errors.js';
 import { formDialog } from '../../components/form-dialog.js';
 import { notify } from '../../components/notices.js';
@@ -16,7 +16,6 @@ import { allSteps } from './steps.js';
  */
 
 const MOST_NAMED = 10;
-const READERS_UNKNOWN = 'cannot tell whether other groups read';
 const REPEAT = 'The table shows which dead letters are settled. Repeating this settles only the others.';
 
 /**
@@ -82,7 +81,7 @@ export function settleDialog(groupId, action, letter) {
             warnings = warningsOf(found);
             return found;
         } catch (e) {
-            if (!(e instanceof Error && e.message.startsWith(READERS_UNKNOWN))) throw e;
+            if (!(e instanceof BrokerError && e.skippedBy === 'force')) throw e;
             warnings = [`The broker ${e.message}`];
             return allSteps({ ...request, dryRun: true, force: true }, closed.signal);
         }

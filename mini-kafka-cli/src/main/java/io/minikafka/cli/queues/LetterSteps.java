@@ -148,7 +148,7 @@ final class LetterSteps implements AutoCloseable {
         String message = failure.getMessage();
         String advice =
                 Stream.of(failure.next(), next).filter(text -> !text.isEmpty()).collect(Collectors.joining("; then "));
-        if (message.startsWith(OtherReaders.UNKNOWN)) {
+        if (OtherReaders.areUnknown(refusal)) {
             advice = (advice.isEmpty() ? "try again" : advice) + "; --force skips this check";
         } else if (refusal.code() == ErrorCode.RESOURCE_NOT_FOUND) {
             message = refusal.getMessage();

@@ -15,7 +15,9 @@ import io.minikafka.common.api.DescribeUsers;
 import io.minikafka.common.api.ExplainAccess;
 import io.minikafka.common.api.ListGroups;
 import io.minikafka.common.api.Metadata;
+import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
+import io.minikafka.common.error.ErrorDetail;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -32,7 +34,7 @@ import java.util.stream.Stream;
 
 /** What the cluster has now. It asks only for what is used, so a file with only topics needs no other permissions. */
 final class ClusterState {
-    private static final Pattern REFUSED_USER = Pattern.compile("User:(.+?) has no permission to ");
+    private static final Pattern REFUSAL_OF_OLDER_BROKER = Pattern.compile("User:(.+?) has no permission to ");
 
     private final Session session;
     private final Map<String, List<ConfigEntry>> topicConfigs = new HashMap<>();
@@ -161,8 +163,14 @@ final class ClusterState {
     boolean isExempt(String principal) {
         return exempt.computeIfAbsent(principal, key -> {
             ExplainAccess.Result answer = explain(principal, ResourceType.CLUSTER);
-            return answer.allowed && answer.acl.isEmpty() && !answer.reason.contains("allow.everyone.if.no.acl.found");
+            return answer.decidedBy.isEmpty()
+                    ? isExemptOnOlderBroker(answer)
+                    : answer.decidedBy.equals(ExplainAccess.BY_ROLE);
         });
+    }
+
+    private static boolean isExemptOnOlderBroker(ExplainAccess.Result answer) {
+        return answer.allowed && answer.acl.isEmpty() && !answer.reason.contains("allow.everyone.if.no.acl.found");
     }
 
     /** The setting {@code allow.everyone.if.no.acl.found}, or false while every resource has an ACL. */
@@ -191,9 +199,9 @@ final class ClusterState {
         try {
             acls = acls();
         } catch (CliException e) {
-            Matcher refusal = REFUSED_USER.matcher(e.getMessage());
-            if (Plan.hasCode(e, ErrorCode.CLUSTER_AUTHORIZATION_FAILED) && refusal.find()) {
-                return Optional.of(refusal.group(1));
+            if (e.getCause() instanceof BrokerException refusal
+                    && refusal.code() == ErrorCode.CLUSTER_AUTHORIZATION_FAILED) {
+                return Optional.of(refusedUser(refusal).orElseThrow(() -> e));
             }
             throw e;
         }
@@ -206,6 +214,15 @@ final class ClusterState {
                 .filter(Resource.ALL_TOPICS::covers)
                 .allMatch(topics -> rules.allows(caller(), AclOperation.DESCRIBE, topics));
         return seesAll ? Optional.empty() : Optional.of(caller().name());
+    }
+
+    private static Optional<String> refusedUser(BrokerException refusal) {
+        String principal = refusal.details().get(ErrorDetail.PRINCIPAL);
+        if (principal != null) {
+            return Optional.of(principal.substring(Acl.USER.length()));
+        }
+        Matcher sentence = REFUSAL_OF_OLDER_BROKER.matcher(refusal.getMessage());
+        return sentence.find() ? Optional.of(sentence.group(1)) : Optional.empty();
     }
 
     Map<QuotaOwner, Map<String, Double>> quotas() {

@@ -1,5 +1,8 @@
 package io.minikafka.common.error;
 
+import java.util.Collections;
+import java.util.EnumMap;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
@@ -14,6 +17,7 @@ public class BrokerException extends io.minikafka.common.rpc.BrokerException {
 
     private final ErrorCode code;
     private final CurrentLeader currentLeader; // null unless the broker named it
+    private EnumMap<ErrorDetail, String> details; // null without any; complete before this is thrown
 
     public BrokerException(ErrorCode code, String message) {
         this(code, message, null);
@@ -59,6 +63,19 @@ public class BrokerException extends io.minikafka.common.rpc.BrokerException {
     /** The leader that the broker named when it refused the request. */
     public Optional<CurrentLeader> currentLeader() {
         return Optional.ofNullable(currentLeader);
+    }
+
+    /** Adds a detail to a new exception, and returns that exception. */
+    public BrokerException with(ErrorDetail detail, String value) {
+        if (details == null) {
+            details = new EnumMap<>(ErrorDetail.class);
+        }
+        details.put(detail, value);
+        return this;
+    }
+
+    public Map<ErrorDetail, String> details() {
+        return details == null ? Map.of() : Collections.unmodifiableMap(details);
     }
 
     /** Whether the same request may succeed later without anybody changing it. */

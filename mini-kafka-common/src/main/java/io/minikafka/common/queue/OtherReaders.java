@@ -6,6 +6,7 @@ import io.minikafka.common.api.DescribeQueues;
 import io.minikafka.common.api.ListGroups;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
+import io.minikafka.common.error.ErrorDetail;
 import io.minikafka.common.rpc.RpcError;
 import java.util.Collection;
 import java.util.Collections;
@@ -20,6 +21,8 @@ import java.util.stream.Collectors;
 public final class OtherReaders {
     /** How the message begins if the groups cannot be listed. */
     public static final String UNKNOWN = "cannot tell whether other groups read ";
+
+    private static final String FORCE = "force";
 
     final Set<String> groups = new TreeSet<>();
     /** The topics whose {@code retention.consumed.by} the user may not read. */
@@ -37,10 +40,17 @@ public final class OtherReaders {
                 readers.addAmong(calls, all.subList(from, Math.min(all.size(), from + ApiRequest.MAX_NAMES)), topics);
             }
         } catch (BrokerException e) {
-            throw new BrokerException(e.code(), UNKNOWN + String.join(", ", topics) + ": " + e.getMessage(), e);
+            throw new BrokerException(e.code(), UNKNOWN + String.join(", ", topics) + ": " + e.getMessage(), e)
+                    .with(ErrorDetail.SKIPPED_BY, FORCE);
         }
         readers.groups.remove(groupId);
         return readers;
+    }
+
+    /** Whether a step has failed because the groups cannot be listed. An older broker says that only in its message. */
+    public static boolean areUnknown(BrokerException failure) {
+        return FORCE.equals(failure.details().get(ErrorDetail.SKIPPED_BY))
+                || failure.getMessage().startsWith(UNKNOWN);
     }
 
     /** The reason for which a retry needs {@code force}. */

@@ -4,7 +4,10 @@ import com.fasterxml.jackson.core.JsonGenerator;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.CurrentLeader;
 import io.minikafka.common.error.ErrorCode;
+import io.minikafka.common.error.ErrorDetail;
 import java.io.IOException;
+import java.util.EnumMap;
+import java.util.Map;
 import java.util.Optional;
 
 /** The failure of one element of a result, or of a whole request: {@code {"code","message","data":{…}}}. */
@@ -14,24 +17,29 @@ public final class RpcError implements Json.Writer {
     /** For NOT_LEADER_OR_FOLLOWER: the leader, if the broker knows it. */
     public final Optional<CurrentLeader> leader;
 
+    private final Map<ErrorDetail, String> details;
+
     public RpcError(ErrorCode code, String message) {
-        this(code, message, Optional.empty());
+        this(code, message, Optional.empty(), Map.of());
     }
 
-    private RpcError(ErrorCode code, String message, Optional<CurrentLeader> leader) {
+    private RpcError(ErrorCode code, String message, Optional<CurrentLeader> leader, Map<ErrorDetail, String> details) {
         this.code = code;
         this.message = message;
         this.leader = leader;
+        this.details = details;
     }
 
     public static RpcError of(BrokerException e) {
-        return new RpcError(e.code(), e.getMessage(), e.currentLeader());
+        return new RpcError(e.code(), e.getMessage(), e.currentLeader(), e.details());
     }
 
     public BrokerException exception() {
-        return leader.isPresent()
+        BrokerException failure = leader.isPresent()
                 ? BrokerException.notLeader(message, leader.get())
                 : new BrokerException(code, message);
+        details.forEach(failure::with);
+        return failure;
     }
 
     public static RpcError read(JsonObject in) {
@@ -39,12 +47,22 @@ public final class RpcError implements Json.Writer {
         String message = in.string("message", "");
         ErrorCode code = ErrorCode.of(number);
         boolean newer = code == ErrorCode.UNKNOWN_SERVER_ERROR && number != code.number();
+        JsonObject data = in.has("data") ? in.object("data") : JsonObject.EMPTY;
         return new RpcError(
                 code,
                 newer ? "error " + number + ": " + message : message,
-                code == ErrorCode.NOT_LEADER_OR_FOLLOWER && in.has("data")
-                        ? readLeader(in.object("data"))
-                        : Optional.empty());
+                code == ErrorCode.NOT_LEADER_OR_FOLLOWER ? readLeader(data) : Optional.empty(),
+                readDetails(data));
+    }
+
+    private static Map<ErrorDetail, String> readDetails(JsonObject data) {
+        Map<ErrorDetail, String> details = new EnumMap<>(ErrorDetail.class);
+        for (ErrorDetail detail : ErrorDetail.values()) {
+            if (data.has(detail.field())) {
+                details.put(detail, data.string(detail.field()));
+            }
+        }
+        return details;
     }
 
     private static Optional<CurrentLeader> readLeader(JsonObject data) {
@@ -77,6 +95,9 @@ public final class RpcError implements Json.Writer {
         out.writeObjectFieldStart("data");
         out.writeStringField("error", code.name());
         out.writeBooleanField("retriable", code.retriable());
+        for (Map.Entry<ErrorDetail, String> detail : details.entrySet()) {
+            out.writeStringField(detail.getKey().field(), detail.getValue());
+        }
         Optional<CurrentLeader> named = leader.flatMap(known -> LeaderAddresses.of(known, out));
         if (named.isPresent()) {
             writeLeader(out, named.get());
