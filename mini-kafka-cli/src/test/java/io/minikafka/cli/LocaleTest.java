@@ -69,6 +69,12 @@ final class LocaleTest {
     }
 
     @Test
+    void theLauncherKeepsTheCharactersOfVariables() throws Exception {
+        assertThat(run("MINI_KAFKA_CONTEXT=\"$(printf 'M\\303\\274ller')\" ./mini-kafka topics list"))
+                .contains("Müller");
+    }
+
+    @Test
     void theJarAloneRefusesAndNamesTheLocale() throws Exception {
         assertThat(run("LANG=POSIX \"$JAVA_HOME/bin/java\" -jar lib/mini-kafka-cli.jar" + COMMAND))
                 .contains("argument 4 has characters that Java cannot read, because the locale (LANG=POSIX)");

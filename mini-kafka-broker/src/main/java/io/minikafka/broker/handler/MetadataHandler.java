@@ -18,6 +18,7 @@ import io.minikafka.broker.topic.Topics;
 import io.minikafka.common.TopicName;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.acl.AclOperation;
+import io.minikafka.common.acl.ResourceType;
 import io.minikafka.common.api.ApiMethod;
 import io.minikafka.common.api.Metadata;
 import io.minikafka.common.error.BrokerException;
@@ -134,7 +135,15 @@ public final class MetadataHandler implements HandlerSet {
                 brokers,
                 answers,
                 metadata.hasSchemas(),
-                metadata.mayHaveStreamsGroups());
+                metadata.mayHaveStreamsGroups(),
+                request.topics.isEmpty() && changesDefaultsOfHiddenTopics(access));
+    }
+
+    private boolean changesDefaultsOfHiddenTopics(Access access) {
+        return !access.isUnrestricted()
+                && access.allowsCluster(AclOperation.ALTER_CONFIGS)
+                && metadata.image().topics().keySet().stream()
+                        .anyMatch(name -> !access.allows(AclOperation.DESCRIBE, ResourceType.TOPIC, name));
     }
 
     /** Clients send changes to the controller, and any broker takes them. So one stands in if they are not told of it. */

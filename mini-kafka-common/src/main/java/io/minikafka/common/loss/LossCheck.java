@@ -49,7 +49,7 @@ public final class LossCheck {
                 .forEach((topic, cuts) -> found.add(losses.ofTrim(topic, cuts)));
         found.removeIf(loss -> loss.records.equals(OptionalLong.of(0)));
         request.groups.forEach(change -> ofQueue(change).ifPresent(found::add));
-        for (Metadata.Topic topic : topics(Optional.of(request.deleteTopics))) {
+        for (Metadata.Topic topic : metadata(Optional.of(request.deleteTopics)).topics) {
             if (exists(topic.error)) {
                 found.add(losses.ofDeletedTopic(topic.name));
             }
@@ -90,7 +90,8 @@ public final class LossCheck {
         if (defaults.isEmpty()) {
             return List.of();
         }
-        List<String> names = topics(Optional.empty()).stream()
+        Metadata.Result all = metadata(Optional.empty());
+        List<String> names = all.topics.stream()
                 .filter(topic -> !topic.internal)
                 .map(topic -> topic.name)
                 .collect(Collectors.toList());
@@ -100,6 +101,10 @@ public final class LossCheck {
                     topicConfigs(names.subList(from, Math.min(names.size(), from + TOPICS_PER_REQUEST)))) {
                 ofDefaults(topic, defaults).ifPresent(found::add);
             }
+        }
+        if (all.hasHiddenTopics) {
+            String why = "the new default may also delete records of topics that you may not describe";
+            found.add(new Loss(Loss.TOPIC, "*", OptionalLong.empty(), List.of(), List.of(why)));
         }
         return found;
     }
@@ -133,8 +138,8 @@ public final class LossCheck {
         return defaults;
     }
 
-    private List<Metadata.Topic> topics(Optional<List<String>> names) {
-        return calls.call(new Metadata.Request(names, false, true)).topics;
+    private Metadata.Result metadata(Optional<List<String>> names) {
+        return calls.call(new Metadata.Request(names, false, true));
     }
 
     private List<DescribeConfigs.Topic> topicConfigs(List<String> names) {

@@ -90,6 +90,21 @@ final class FlowTest {
     }
 
     @Test
+    void aNewDefaultWarnsOfTopicsThatTheCallerCannotSee() throws IOException {
+        String change = "brokers:[{set:{'log.retention.ms':'3600000'}}]";
+        assertThat(shop.call("checkLoss", change).get("losses").findValuesAsText("name"))
+                .containsExactly("jobs", "orders");
+
+        deny("describe", "topic", "orders");
+        assertThat(shop.call("checkLoss", change).get("losses").toString())
+                .contains("jobs", "topics that you may not describe")
+                .doesNotContain("orders");
+
+        deny("alter_configs", "cluster", "kafka-cluster");
+        assertThat(shop.call("metadata", "").has("hasHiddenTopics")).isFalse();
+    }
+
+    @Test
     void theCommandPrintsTheSameAndEscapesNames() throws IOException {
         new FlowCalls(broker, "a\\u202eb").write("orders", 0, 1);
         takeSample();

@@ -62,9 +62,9 @@ final class Throughput {
         Optional<String> name = request.topic.or(() -> request.groupId);
         Optional<Trend> found = name.isPresent() ? named.of(name.get()) : Optional.of(all);
         List<String> notes = new ArrayList<>(missing);
-        if (found.isEmpty() && named.hasRefusedSince(fromMs)) {
-            notes.add("it keeps the history of " + Trends.MAX_NAMES + " topics and as many groups, and has none of "
-                    + name.get());
+        if (name.isPresent() && !named.isCompleteSince(name.get(), fromMs)) {
+            notes.add("it keeps the history of " + Trends.MAX_NAMES + " topics and as many groups, and "
+                    + (found.isEmpty() ? "has none of " : "may lack the earlier values of ") + name.get());
         }
         Trend trend = found.orElseGet(Trend::new);
         List<Point> points = new ArrayList<>();

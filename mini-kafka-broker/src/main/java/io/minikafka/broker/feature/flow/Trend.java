@@ -49,6 +49,20 @@ final class Trend {
 
     private final Map<Measure, float[]> sums = new EnumMap<>(Measure.class);
     private long lastMs; // of the last value other than 0
+    private final long refusedMs;
+
+    /** @param refusedMs the last time at which a value of this name may have found no room */
+    Trend(long refusedMs) {
+        this.refusedMs = refusedMs;
+    }
+
+    Trend() {
+        this(Long.MIN_VALUE);
+    }
+
+    boolean isCompleteSince(long timeMs) {
+        return refusedMs < timeMs;
+    }
 
     /** The times never fall. */
     void add(long timeMs, Measure measure, double value) {

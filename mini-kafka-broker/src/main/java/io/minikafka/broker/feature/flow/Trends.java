@@ -24,7 +24,7 @@ final class Trends {
                 refusedMs = timeMs;
                 return;
             }
-            trend = new Trend();
+            trend = new Trend(refusedMs);
             byName.put(name, trend);
         }
         if (trend != null) {
@@ -36,9 +36,9 @@ final class Trends {
         return Optional.ofNullable(byName.get(name));
     }
 
-    /** Whether a name without a trend may have had values since this time. */
-    boolean hasRefusedSince(long timeMs) {
-        return refusedMs >= timeMs;
+    /** Whether the name has had room for all its values since this time. */
+    boolean isCompleteSince(String name, long timeMs) {
+        return of(name).map(trend -> trend.isCompleteSince(timeMs)).orElse(refusedMs < timeMs);
     }
 
     /** Drops the empty trends, and those whose name is gone. */

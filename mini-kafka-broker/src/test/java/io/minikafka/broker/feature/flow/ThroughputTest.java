@@ -92,6 +92,26 @@ final class ThroughputTest {
     }
 
     @Test
+    void aTopicThatGetsItsHistoryLateSaysSoWhileTheGapIsShown() {
+        advance(0);
+        advance(5_000);
+        for (int i = 0; i < Trends.MAX_NAMES; i++) {
+            throughput.addTraffic("topic" + i, 1, 0, 0);
+        }
+        throughput.addTraffic("late", 1, 0, 0);
+        advance(2 * HOUR_MS);
+        throughput.advance(window, topic -> !topic.equals("topic0"));
+        throughput.addTraffic("late", 1, 0, 0);
+
+        assertThat(ofTopic("late", 24).missing)
+                .singleElement()
+                .asString()
+                .contains("may lack the earlier values of late");
+        assertThat(ofTopic("late", 1).missing).isEmpty();
+        assertThat(ofTopic("topic1", 24).missing).isEmpty();
+    }
+
+    @Test
     void aLagThatIsPartlyUnknownIsOmitted() {
         advance(0);
         advance(5_000);
