@@ -4,7 +4,6 @@ import io.minikafka.broker.coordinator.CoordinatorRuntime;
 import io.minikafka.broker.security.Access;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.api.OffsetCommit;
-import io.minikafka.common.api.TopicIdPartition;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import java.util.HashMap;
@@ -26,9 +25,6 @@ import java.util.stream.Stream;
 public final class MirroredGroups {
     private final GroupCoordinator groups;
 
-    /** The offset of a group in one partition. */
-    public record Offset(long offset, String metadata, OffsetOrigin origin) {}
-
     /**
      * A group of this cluster, with its offsets in the topics of one mirror.
      *
@@ -39,17 +35,7 @@ public final class MirroredGroups {
             boolean isShare,
             boolean isInUse,
             boolean hadMembers,
-            Map<TopicPartition, Offset> offsets) {}
-
-    /**
-     * A new offset.
-     *
-     * @param offset {@link #REMOVED} to remove it. A share group can only forget whole topics
-     * @param leaderEpoch of the partition here, in which its log had all records before {@code offset}
-     */
-    public record Change(TopicIdPartition partition, long offset, String metadata, int leaderEpoch) {
-        public static final long REMOVED = -1;
-    }
+            Map<TopicPartition, GroupOffset> offsets) {}
 
     public MirroredGroups(GroupCoordinator groups) {
         this.groups = groups;
@@ -85,7 +71,7 @@ public final class MirroredGroups {
     }
 
     private static State state(Group group, Predicate<String> topics) {
-        Map<TopicPartition, Offset> offsets = new HashMap<>();
+        Map<TopicPartition, GroupOffset> offsets = new HashMap<>();
         Optional<StartOffsets> starts = group.members().startOffsets();
         if (starts.isPresent()) {
             offsets.putAll(starts.get().begun());
@@ -102,9 +88,9 @@ public final class MirroredGroups {
     }
 
     /** No release has copied the leader epoch of a commit, so one that has an epoch is a client's. */
-    private static Offset offset(CommittedOffset commit) {
+    private static GroupOffset offset(CommittedOffset commit) {
         OffsetOrigin origin = commit.leaderEpoch() >= 0 ? OffsetOrigin.LOCAL : commit.origin();
-        return new Offset(commit.offset(), commit.metadata(), origin);
+        return new GroupOffset(commit.offset(), commit.metadata(), origin);
     }
 
     /**
@@ -113,7 +99,7 @@ public final class MirroredGroups {
      *
      * @param guard runs just before the change, and may throw
      */
-    public CompletableFuture<Void> write(String groupId, boolean isShare, List<Change> changes, Runnable guard) {
+    public CompletableFuture<Void> write(String groupId, boolean isShare, List<OffsetChange> changes, Runnable guard) {
         return groups.requests.change(
                 Access.BROKER,
                 groupId,
@@ -126,10 +112,10 @@ public final class MirroredGroups {
                 () -> {});
     }
 
-    private void write(Group group, boolean isShare, List<Change> changes) {
+    private void write(Group group, boolean isShare, List<OffsetChange> changes) {
         State before = state(group, topic -> true);
         List<TopicPartition> removed = changes.stream()
-                .filter(change -> change.offset() == Change.REMOVED)
+                .filter(change -> change.offset() == OffsetChange.REMOVED)
                 .map(change -> change.partition().partition)
                 .toList();
         Set<String> forgotten =
@@ -143,8 +129,8 @@ public final class MirroredGroups {
         if (before.isInUse() || touchesLocal || (before.exists() && before.isShare() != isShare)) {
             throw BrokerException.ofElement(ErrorCode.REBALANCE_IN_PROGRESS, "a client has just used the group here");
         }
-        List<Change> written = changes.stream()
-                .filter(change -> change.offset() != Change.REMOVED)
+        List<OffsetChange> written = changes.stream()
+                .filter(change -> change.offset() != OffsetChange.REMOVED)
                 .toList();
         if (isShare) {
             writeStarts(group, written, forgotten);
@@ -162,12 +148,12 @@ public final class MirroredGroups {
     }
 
     /** If a loss of power took such a change, the group would skip records. Without any other, it would only repeat some. */
-    private static boolean preventsSkipping(Change change, State before) {
-        Offset old = before.offsets().get(change.partition().partition);
+    private static boolean preventsSkipping(OffsetChange change, State before) {
+        GroupOffset old = before.offsets().get(change.partition().partition);
         return old == null || change.offset() < old.offset();
     }
 
-    private void writeStarts(Group group, List<Change> written, Set<String> forgotten) {
+    private void writeStarts(Group group, List<OffsetChange> written, Set<String> forgotten) {
         if (!written.isEmpty()) {
             String host = Access.BROKER.host();
             group.become((GroupKind.WithStartOffsets<?>) groups.kind(GroupType.SHARE), host)
@@ -178,7 +164,7 @@ public final class MirroredGroups {
         group.members().startOffsets().ifPresent(starts -> starts.removeTopics(forgotten));
     }
 
-    private static void writeCommits(Group group, List<Change> written, List<TopicPartition> removed) {
+    private static void writeCommits(Group group, List<OffsetChange> written, List<TopicPartition> removed) {
         group.offsets().remove(removed, List.of());
         group.offsets().usedBy(Access.BROKER.host());
         List<OffsetCommit.Partition> commits = written.stream()

@@ -9,10 +9,10 @@ import java.util.Set;
 public interface StartOffsets {
 
     /** The start offsets in the existing partitions in which the group has begun to read. */
-    Map<TopicPartition, MirroredGroups.Offset> begun();
+    Map<TopicPartition, GroupOffset> begun();
 
     /** Stores the start offsets that a mirror has found at its source. Their memory is charged to {@code host}. */
-    void copy(List<MirroredGroups.Change> changes, String host);
+    void copy(List<OffsetChange> changes, String host);
 
     void removeTopics(Set<String> names);
 

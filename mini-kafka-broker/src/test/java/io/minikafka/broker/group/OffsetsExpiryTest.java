@@ -104,7 +104,7 @@ final class OffsetsExpiryTest {
         TopicIdPartition copied =
                 new TopicIdPartition(order(0), harness.topics.get("orders").id());
         new MirroredGroups(harness.coordinator)
-                .write(GROUP, false, List.of(new MirroredGroups.Change(copied, 5, "", -1)), () -> {})
+                .write(GROUP, false, List.of(new OffsetChange(copied, 5, "", -1)), () -> {})
                 .join();
         harness.commit("", -1, 5, order(1));
 

@@ -1,9 +1,9 @@
 package io.minikafka.broker.feature.mirror;
 
+import io.minikafka.broker.group.GroupOffset;
 import io.minikafka.broker.group.MirroredGroups;
-import io.minikafka.broker.group.MirroredGroups.Change;
-import io.minikafka.broker.group.MirroredGroups.Offset;
 import io.minikafka.broker.group.MirroredGroups.State;
+import io.minikafka.broker.group.OffsetChange;
 import io.minikafka.broker.group.OffsetOrigin;
 import io.minikafka.broker.handler.CoordinatorFinder;
 import io.minikafka.broker.metadata.MetadataImage;
@@ -91,7 +91,7 @@ record LocalGroups(TargetCluster cluster) {
         return read(mirror, group)
                 .thenApply(state -> isUsed(state)
                         ? Optional.ofNullable(state.offsets().get(partition))
-                                .map(Offset::offset)
+                                .map(GroupOffset::offset)
                                 .orElse(0L)
                         : Long.MAX_VALUE);
     }
@@ -103,7 +103,8 @@ record LocalGroups(TargetCluster cluster) {
                 || state.offsets().values().stream().anyMatch(one -> one.origin() == OffsetOrigin.LOCAL);
     }
 
-    CompletableFuture<?> write(MirrorImage mirror, String group, State seen, boolean isShare, List<Change> changes) {
+    CompletableFuture<?> write(
+            MirrorImage mirror, String group, State seen, boolean isShare, List<OffsetChange> changes) {
         OptionalInt coordinator = coordinator(group);
         if (isOutdated(coordinator)) {
             return commitAsClient(coordinator.getAsInt(), group, seen, isShare, changes);
@@ -121,13 +122,13 @@ record LocalGroups(TargetCluster cluster) {
     }
 
     private CompletableFuture<?> commitAsClient(
-            int broker, String group, State seen, boolean isShare, List<Change> changes) {
+            int broker, String group, State seen, boolean isShare, List<OffsetChange> changes) {
         if (isShare) {
             throw notUpgraded(broker);
         }
         List<OffsetCommit.Partition> commits = changes.stream()
                 .filter(change -> {
-                    Offset old = seen.offsets().get(change.partition().partition);
+                    GroupOffset old = seen.offsets().get(change.partition().partition);
                     return old == null || change.offset() > old.offset();
                 })
                 .map(change -> new OffsetCommit.Partition(
@@ -225,11 +226,12 @@ record LocalGroups(TargetCluster cluster) {
     }
 
     private static State state(JsonObject in) {
-        Map<TopicPartition, Offset> offsets = new HashMap<>();
+        Map<TopicPartition, GroupOffset> offsets = new HashMap<>();
         for (JsonObject one : in.list("partitions", object -> object)) {
             offsets.put(
                     partition(one),
-                    new Offset(one.int64("offset"), one.string("metadata"), one.oneOf("origin", OffsetOrigin.class)));
+                    new GroupOffset(
+                            one.int64("offset"), one.string("metadata"), one.oneOf("origin", OffsetOrigin.class)));
         }
         return new State(
                 in.bool("exists", false),
@@ -240,23 +242,24 @@ record LocalGroups(TargetCluster cluster) {
     }
 
     private static State state(OffsetFetch.Result fetched) {
-        Map<TopicPartition, Offset> offsets = new HashMap<>();
+        Map<TopicPartition, GroupOffset> offsets = new HashMap<>();
         fetched.partitions.stream()
                 .filter(one -> one.offset >= 0)
-                .forEach(one -> offsets.put(one.partition, new Offset(one.offset, one.metadata, OffsetOrigin.UNKNOWN)));
+                .forEach(one ->
+                        offsets.put(one.partition, new GroupOffset(one.offset, one.metadata, OffsetOrigin.UNKNOWN)));
         return new State(!offsets.isEmpty(), false, false, false, offsets);
     }
 
-    private static JsonObject json(Change change) {
+    private static JsonObject json(OffsetChange change) {
         return json(change.partition().partition, change.offset(), change.metadata())
                 .with("topicId", change.partition().topicId)
                 .with("leaderEpoch", (long) change.leaderEpoch());
     }
 
-    private static Change change(JsonObject in) {
-        return new Change(
+    private static OffsetChange change(JsonObject in) {
+        return new OffsetChange(
                 new TopicIdPartition(partition(in), in.string("topicId")),
-                in.int64("offset", Change.REMOVED, Long.MAX_VALUE),
+                in.int64("offset", OffsetChange.REMOVED, Long.MAX_VALUE),
                 in.string("metadata"),
                 in.int32("leaderEpoch"));
     }

@@ -3,8 +3,8 @@ package io.minikafka.broker.feature.mirror;
 import io.minikafka.broker.feature.mirror.OffsetRules.Decision;
 import io.minikafka.broker.feature.mirror.OffsetRules.Verdict;
 import io.minikafka.broker.feature.mirror.source.Source;
-import io.minikafka.broker.group.MirroredGroups.Change;
 import io.minikafka.broker.group.MirroredGroups.State;
+import io.minikafka.broker.group.OffsetChange;
 import io.minikafka.broker.metadata.MirrorImage;
 import io.minikafka.broker.metadata.TopicImage;
 import io.minikafka.common.OffsetAndMetadata;
@@ -92,7 +92,7 @@ record OffsetCopy(
             wanted.clear();
         }
         Map<TopicPartition, OffsetAndMetadata> startsHere = new TreeMap<>(wanted);
-        List<Change> changes = new ArrayList<>();
+        List<OffsetChange> changes = new ArrayList<>();
         Map<Verdict, TopicPartition> conflicts = new EnumMap<>(Verdict.class);
         note(
                 id,
@@ -123,7 +123,7 @@ record OffsetCopy(
                 Verdict verdict = OffsetRules.onlyHere(logs.get(partition), ours);
                 conflicts.putIfAbsent(verdict, partition);
                 if (verdict == Verdict.REMOVE) {
-                    changes.add(change(partition, Change.REMOVED, ""));
+                    changes.add(change(partition, OffsetChange.REMOVED, ""));
                 }
             }
         }
@@ -158,9 +158,9 @@ record OffsetCopy(
         return wanted;
     }
 
-    private Change change(TopicPartition partition, long offset, String metadata) {
+    private OffsetChange change(TopicPartition partition, long offset, String metadata) {
         TopicImage topic = topics.get(partition.topic());
-        return new Change(
+        return new OffsetChange(
                 new TopicIdPartition(partition, topic.topicId()),
                 offset,
                 metadata,

@@ -1,6 +1,6 @@
 package io.minikafka.broker.feature.mirror;
 
-import io.minikafka.broker.group.MirroredGroups.Offset;
+import io.minikafka.broker.group.GroupOffset;
 import io.minikafka.broker.group.MirroredGroups.State;
 import io.minikafka.broker.group.OffsetOrigin;
 import io.minikafka.common.OffsetAndMetadata;
@@ -47,12 +47,13 @@ final class OffsetRules {
      * @param covered an offset that the source had at a time up to which all its records are here
      */
     static Decision follow(OffsetAndMetadata theirs, Optional<OffsetAndMetadata> covered, CopyStatus log, State group) {
-        Optional<Offset> ours = Optional.ofNullable(group.offsets().get(log.partition()));
-        long oursOrStart = Math.max(log.startOffset(), ours.map(Offset::offset).orElse(0L));
+        Optional<GroupOffset> ours = Optional.ofNullable(group.offsets().get(log.partition()));
+        long oursOrStart =
+                Math.max(log.startOffset(), ours.map(GroupOffset::offset).orElse(0L));
         long goal = Math.max(log.startOffset(), theirs.offset());
         // Such metadata advances a redrive as an offset does, so it has to wait for the source's records, too.
         boolean settlesMore = RedrivePosition.listsOffsets(theirs.metadata())
-                && !ours.map(Offset::metadata).equals(Optional.of(theirs.metadata()));
+                && !ours.map(GroupOffset::metadata).equals(Optional.of(theirs.metadata()));
         if (group.isInUse()
                 || ours.filter(one -> one.origin() == OffsetOrigin.LOCAL).isPresent()) {
             boolean isSame = ours.isPresent() && oursOrStart == goal && !settlesMore;
@@ -73,16 +74,16 @@ final class OffsetRules {
                 ? theirs.metadata()
                 : covered.filter(one -> one.offset() == offset)
                         .map(OffsetAndMetadata::metadata)
-                        .or(() -> ours.map(Offset::metadata))
+                        .or(() -> ours.map(GroupOffset::metadata))
                         .orElse("");
-        boolean isWritten = ours.equals(Optional.of(new Offset(offset, metadata, OffsetOrigin.SOURCE)));
+        boolean isWritten = ours.equals(Optional.of(new GroupOffset(offset, metadata, OffsetOrigin.SOURCE)));
         return new Decision(
                 isWritten ? Verdict.KEEP : Verdict.WRITE, new OffsetAndMetadata(offset, metadata), isComplete);
     }
 
     /** For a partition in which only this cluster has an offset. A group that has moved here keeps all its copied offsets. */
     static Verdict onlyHere(CopyStatus log, State group) {
-        Offset ours = group.offsets().get(log.partition());
+        GroupOffset ours = group.offsets().get(log.partition());
         if (group.isInUse() || group.offsets().values().stream().anyMatch(one -> one.origin() == OffsetOrigin.LOCAL)) {
             return Verdict.KEEP;
         }

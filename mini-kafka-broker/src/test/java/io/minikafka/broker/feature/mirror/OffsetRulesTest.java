@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.minikafka.broker.feature.mirror.OffsetRules.Decision;
 import io.minikafka.broker.feature.mirror.OffsetRules.Verdict;
-import io.minikafka.broker.group.MirroredGroups.Offset;
+import io.minikafka.broker.group.GroupOffset;
 import io.minikafka.broker.group.MirroredGroups.State;
 import io.minikafka.broker.group.OffsetOrigin;
 import io.minikafka.common.OffsetAndMetadata;
@@ -27,7 +27,7 @@ final class OffsetRulesTest {
                 false,
                 isInUse,
                 false,
-                offset == null ? Map.of() : Map.of(ORDERS, new Offset(offset, "", origin)));
+                offset == null ? Map.of() : Map.of(ORDERS, new GroupOffset(offset, "", origin)));
     }
 
     @ParameterizedTest(name = "{0}")
@@ -92,11 +92,11 @@ final class OffsetRulesTest {
 
     @Test
     void aGroupThatHasMovedHereKeepsItsCopiedOffsetsWhenTheSourceDeletesIt() {
-        Map<TopicPartition, Offset> offsets = Map.of(
+        Map<TopicPartition, GroupOffset> offsets = Map.of(
                 ORDERS,
-                new Offset(100, "", OffsetOrigin.SOURCE),
+                new GroupOffset(100, "", OffsetOrigin.SOURCE),
                 new TopicPartition("orders", 1),
-                new Offset(7, "", OffsetOrigin.LOCAL));
+                new GroupOffset(7, "", OffsetOrigin.LOCAL));
 
         assertThat(OffsetRules.onlyHere(LOG, new State(true, false, false, true, offsets)))
                 .isEqualTo(Verdict.KEEP);

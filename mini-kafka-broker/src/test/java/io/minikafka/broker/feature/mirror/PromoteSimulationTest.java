@@ -3,7 +3,7 @@ package io.minikafka.broker.feature.mirror;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.minikafka.broker.feature.mirror.source.Source;
-import io.minikafka.broker.group.MirroredGroups.Offset;
+import io.minikafka.broker.group.GroupOffset;
 import io.minikafka.broker.group.MirroredGroups.State;
 import io.minikafka.broker.group.OffsetOrigin;
 import io.minikafka.common.OffsetAndMetadata;
@@ -81,7 +81,7 @@ final class PromoteSimulationTest {
         boolean isSealed;
         long openFrom = Long.MAX_VALUE;
         WriteTimes writes = WriteTimes.NONE;
-        Offset offset; // null while the group has none here
+        GroupOffset offset; // null while the group has none here
         /** For each offset that the group has had at the source: the ends of all partitions when it first had it. */
         final TreeMap<Long, List<Long>> endsAtCommit = new TreeMap<>();
 
@@ -253,7 +253,7 @@ final class PromoteSimulationTest {
                                 covered.flatMap(then -> then.offsetOf("g", log.id)),
                                 reports.get(log.id),
                                 ours);
-                        log.offset = new Offset(decision.offset().offset(), "", OffsetOrigin.SOURCE);
+                        log.offset = new GroupOffset(decision.offset().offset(), "", OffsetOrigin.SOURCE);
                         if (decision.isComplete()) {
                             continue;
                         }

@@ -1,6 +1,8 @@
 package io.minikafka.broker.feature.bucket.topic;
 
+import io.minikafka.broker.group.GroupOffset;
 import io.minikafka.broker.group.MirroredGroups;
+import io.minikafka.broker.group.OffsetChange;
 import io.minikafka.broker.group.OffsetsOfTopic;
 import io.minikafka.broker.topic.TopicChanges;
 import io.minikafka.common.TopicPartition;
@@ -57,7 +59,7 @@ record GroupRestore(String topic, String topicId, OffsetsOfTopic.OfGroup saved) 
 
     CompletableFuture<Outcome> run(MirroredGroups groups, TopicChanges.Mode mode) {
         return groups.read(saved.groupId(), topic::equals).thenCompose(now -> {
-            List<MirroredGroups.Change> changes = changesFrom(now);
+            List<OffsetChange> changes = changesFrom(now);
             Outcome outcome = changes.isEmpty() ? Outcome.RESTORED : outcomeOf(changes, now);
             if (changes.isEmpty() || outcome != Outcome.RESTORED || mode == TopicChanges.Mode.VALIDATE) {
                 return CompletableFuture.completedFuture(outcome);
@@ -73,13 +75,13 @@ record GroupRestore(String topic, String topicId, OffsetsOfTopic.OfGroup saved) 
     }
 
     /** They need no leader epoch, because the logs are committed and on the disk before any group gets its offsets. */
-    private List<MirroredGroups.Change> changesFrom(MirroredGroups.State now) {
-        List<MirroredGroups.Change> changes = new ArrayList<>();
+    private List<OffsetChange> changesFrom(MirroredGroups.State now) {
+        List<OffsetChange> changes = new ArrayList<>();
         for (OffsetsOfTopic.Offset wanted : saved.offsets()) {
             TopicPartition partition = new TopicPartition(topic, wanted.partition());
-            MirroredGroups.Offset own = now.offsets().get(partition);
+            GroupOffset own = now.offsets().get(partition);
             if (own == null || own.offset() != wanted.offset()) {
-                changes.add(new MirroredGroups.Change(
+                changes.add(new OffsetChange(
                         new TopicIdPartition(partition, topicId),
                         wanted.offset(),
                         wanted.metadata(),
@@ -89,7 +91,7 @@ record GroupRestore(String topic, String topicId, OffsetsOfTopic.OfGroup saved) 
         return changes;
     }
 
-    private Outcome outcomeOf(List<MirroredGroups.Change> changes, MirroredGroups.State now) {
+    private Outcome outcomeOf(List<OffsetChange> changes, MirroredGroups.State now) {
         if (now.exists() && now.isShare() != saved.isShare()) {
             return Outcome.OTHER_TYPE;
         }

@@ -8,11 +8,12 @@ import io.minikafka.broker.feature.queue.core.StoredQueue;
 import io.minikafka.broker.group.Group;
 import io.minikafka.broker.group.GroupContext;
 import io.minikafka.broker.group.GroupMemory;
+import io.minikafka.broker.group.GroupOffset;
 import io.minikafka.broker.group.GroupParts;
 import io.minikafka.broker.group.GroupTopic;
 import io.minikafka.broker.group.GroupTopics;
 import io.minikafka.broker.group.GroupType;
-import io.minikafka.broker.group.MirroredGroups;
+import io.minikafka.broker.group.OffsetChange;
 import io.minikafka.broker.group.OffsetOrigin;
 import io.minikafka.broker.group.StartOffsets;
 import io.minikafka.common.TopicPartition;
@@ -210,9 +211,9 @@ final class GroupQueues implements StartOffsets {
     }
 
     @Override
-    public void copy(List<MirroredGroups.Change> copied, String host) {
+    public void copy(List<OffsetChange> copied, String host) {
         Map<GroupQueue, StoredQueue.Change> changes = new LinkedHashMap<>();
-        for (MirroredGroups.Change change : copied) {
+        for (OffsetChange change : copied) {
             GroupQueue queue = findOrAdd(change.partition(), host);
             changes.put(queue, queue.state.copy(Position.at(change.offset(), change.leaderEpoch())));
         }
@@ -220,7 +221,7 @@ final class GroupQueues implements StartOffsets {
     }
 
     @Override
-    public Map<TopicPartition, MirroredGroups.Offset> begun() {
+    public Map<TopicPartition, GroupOffset> begun() {
         return queues.values().stream()
                 .filter(queue -> queue.existsIn(topics.get())
                         && queue.state.head().position().hasBegun())
@@ -228,8 +229,8 @@ final class GroupQueues implements StartOffsets {
     }
 
     /** Every release marks a start offset that a mirror has copied, so an offset without the mark is not a copy. */
-    private static MirroredGroups.Offset offset(Head head) {
-        return new MirroredGroups.Offset(
+    private static GroupOffset offset(Head head) {
+        return new GroupOffset(
                 head.position().start(),
                 "",
                 head.owner().equals(Head.MIRROR) ? OffsetOrigin.SOURCE : OffsetOrigin.LOCAL);
