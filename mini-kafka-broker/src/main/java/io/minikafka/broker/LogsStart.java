@@ -1,12 +1,12 @@
 package io.minikafka.broker;
 
 import io.minikafka.broker.handler.LogHandlers;
-import io.minikafka.broker.log.EmptyLogGuard;
 import io.minikafka.broker.log.LogContext;
 import io.minikafka.broker.log.LogManager;
 import io.minikafka.broker.log.PartitionLog;
 import io.minikafka.broker.log.cleaner.LogCleaner;
 import io.minikafka.broker.log.cleaner.OtherReplicas;
+import io.minikafka.broker.log.recovery.EmptyLogGuard;
 import io.minikafka.broker.log.sync.JournalConfig;
 import io.minikafka.broker.metadata.LocalMetadata;
 import io.minikafka.broker.metadata.MetadataStore;

@@ -8,7 +8,7 @@ import io.minikafka.broker.config.ValueOrigins;
 import io.minikafka.broker.feature.bucket.restore.RestoreCommand;
 import io.minikafka.broker.feature.bucket.restore.VerifyCommand;
 import io.minikafka.broker.health.HeapGuard;
-import io.minikafka.broker.log.LogRepair;
+import io.minikafka.broker.log.recovery.LogRepair;
 import io.minikafka.broker.tls.TlsConfig;
 import io.minikafka.broker.tool.AcceptLoss;
 import io.minikafka.broker.tool.ExitStatus;

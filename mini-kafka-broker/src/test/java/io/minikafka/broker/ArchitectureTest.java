@@ -24,6 +24,12 @@ import io.minikafka.broker.group.GroupCoordinator;
 import io.minikafka.broker.group.GroupLag;
 import io.minikafka.broker.group.GroupsOfKind;
 import io.minikafka.broker.group.MemberConnection;
+import io.minikafka.broker.log.recovery.Damage;
+import io.minikafka.broker.log.recovery.EmptyLogGuard;
+import io.minikafka.broker.log.recovery.Gap;
+import io.minikafka.broker.log.recovery.LogCheck;
+import io.minikafka.broker.log.recovery.LogDamage;
+import io.minikafka.broker.log.recovery.LogRepair;
 import io.minikafka.broker.metadata.MetadataStore;
 import io.minikafka.broker.overload.HeapBudgets;
 import io.minikafka.broker.security.Access;
@@ -76,6 +82,7 @@ final class ArchitectureTest {
             List.of("health"),
             List.of("log.segment", "log.journal"),
             List.of("log.producer", "log.sync", "log.loss"),
+            List.of("log.recovery"),
             List.of("log", "security"),
             List.of("connection", "tls", "log.cleaner"),
             List.of("network", "metadata"),
@@ -252,6 +259,35 @@ final class ArchitectureTest {
                 .doNotBelongToAnyOf(HeapBudgets.class)
                 .should()
                 .callMethod(Runtime.class, "maxMemory")
+                .check(CLASSES);
+    }
+
+    /** These are public only because {@code log} is another package. */
+    @Test
+    void onlyTheLogDrivesItsRecovery() {
+        Set<Class<?>> forAll =
+                Set.of(Damage.class, EmptyLogGuard.class, Gap.class, LogCheck.class, LogDamage.class, LogRepair.class);
+        Set<String> forTheLog = Set.of(
+                "checkRead",
+                "open",
+                "presumeMissing",
+                "readFailed",
+                "requireNonePendingFrom",
+                "skippedByRebuild",
+                "storeWithout");
+
+        noClasses()
+                .that()
+                .resideOutsideOfPackages("..broker.log", "..broker.log.recovery")
+                .should()
+                .dependOnClassesThat(JavaClass.Predicates.resideInAPackage("..broker.log.recovery")
+                        .and(DescribedPredicate.not(
+                                JavaClass.Predicates.belongToAnyOf(forAll.toArray(Class<?>[]::new)))))
+                .orShould()
+                .accessTargetWhere(DescribedPredicate.describe(
+                        "the target is a step of opening or reading a log",
+                        call -> call.getTargetOwner().isEquivalentTo(LogDamage.class)
+                                && forTheLog.contains(call.getName())))
                 .check(CLASSES);
     }
 

@@ -1,5 +1,6 @@
 package io.minikafka.broker.log;
 
+import io.minikafka.broker.log.recovery.EmptyLogGuard;
 import io.minikafka.broker.log.segment.LogErrors;
 import io.minikafka.broker.log.segment.RetentionConfig;
 import io.minikafka.common.error.BrokerException;

@@ -33,9 +33,9 @@ final class FlushRotation {
 
     /** The logs whose turn it is, and those that exceed a limit. */
     Set<PartitionLog> next(List<PartitionLog> logs) {
-        waiting.removeIf(log -> log.isClosed() || log.isUnchanged());
+        waiting.removeIf(log -> log.isClosed() || log.flusher.isUnchanged());
         for (PartitionLog log : logs) {
-            if (!log.isUnchanged()) {
+            if (!log.flusher.isUnchanged()) {
                 waiting.add(log);
             }
         }

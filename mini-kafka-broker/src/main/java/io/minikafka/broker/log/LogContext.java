@@ -2,6 +2,7 @@ package io.minikafka.broker.log;
 
 import io.minikafka.broker.clock.BrokerClock;
 import io.minikafka.broker.log.producer.ProducerStates;
+import io.minikafka.broker.log.recovery.ReadCheckBudget;
 import io.minikafka.broker.log.sync.FlushThreads;
 import io.minikafka.broker.log.sync.SharedSyncs;
 import io.minikafka.broker.log.sync.SyncContext;

@@ -1,5 +1,6 @@
 package io.minikafka.broker.log;
 
+import io.minikafka.broker.log.recovery.StartMark;
 import io.minikafka.broker.log.segment.LogView;
 import io.minikafka.broker.log.segment.Segment;
 import io.minikafka.broker.log.segment.SegmentBatches;

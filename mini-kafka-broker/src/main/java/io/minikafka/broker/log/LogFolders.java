@@ -171,6 +171,14 @@ final class LogFolders {
         }
     }
 
+    /** False if the folder is known to be that of a topic with another id. */
+    boolean mayBelongTo(TopicPartition partition, String topicId, FolderListing listing) {
+        return topicId(partition, listing)
+                .or(() -> notedTopicId(partition))
+                .orElse(topicId)
+                .equals(topicId);
+    }
+
     /** Writes the topic id into the folder. Only if it is not noted, it has to survive a power cut. */
     void claim(TopicPartition partition, String topicId) {
         boolean isNoted = notedTopicId(partition).equals(Optional.of(topicId));

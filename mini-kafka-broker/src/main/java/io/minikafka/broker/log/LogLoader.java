@@ -1,6 +1,14 @@
 package io.minikafka.broker.log;
 
 import io.minikafka.broker.log.loss.UnannouncedLosses;
+import io.minikafka.broker.log.recovery.Damage;
+import io.minikafka.broker.log.recovery.DerivedState;
+import io.minikafka.broker.log.recovery.LastStop;
+import io.minikafka.broker.log.recovery.LogCheckpoints;
+import io.minikafka.broker.log.recovery.LogRecovery;
+import io.minikafka.broker.log.recovery.MissingOffsets;
+import io.minikafka.broker.log.recovery.StartMark;
+import io.minikafka.broker.log.recovery.UnconfirmedStart;
 import io.minikafka.broker.log.segment.LogConfig;
 import io.minikafka.broker.log.segment.OffsetIndex;
 import io.minikafka.broker.log.segment.RetentionConfig;
@@ -8,6 +16,7 @@ import io.minikafka.broker.log.segment.Segment;
 import io.minikafka.broker.log.segment.SegmentAppender;
 import io.minikafka.broker.log.segment.SegmentEntries;
 import io.minikafka.broker.log.segment.SegmentFiles;
+import io.minikafka.broker.log.segment.SegmentSwap;
 import io.minikafka.broker.log.segment.TimeIndex;
 import io.minikafka.broker.log.segment.TransactionIndex;
 import io.minikafka.broker.log.sync.FlushProgress;
@@ -33,14 +42,8 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Threads: one.
  */
-public final class LogLoader {
+final class LogLoader {
     private static final Logger LOG = LoggerFactory.getLogger(LogLoader.class);
-
-    /** How the broker stopped before this start. */
-    public enum LastStop {
-        CLEAN,
-        UNCLEAN
-    }
 
     private final TopicPartition partition;
     private final FolderListing listing;
@@ -99,8 +102,10 @@ public final class LogLoader {
             LeaderEpochs epochs = loadEpochs(segments, trustedUpTo);
             UnannouncedLosses losses =
                     UnannouncedLosses.in(files, listing, context.clock().millis());
-            OpenedLog found = new LogRecovery(partition, segments, epochs, producers, config, context)
+            LogRecovery.Result result = new LogRecovery(
+                            partition, segments, new State(epochs, producers), config, files, context.clock())
                     .run(lastStop, checkpoints, losses);
+            OpenedLog found = OpenedLog.recovered(segments, result, producers, epochs, losses.all());
             reportLostEnd(found, checkpoints);
             boolean isLost =
                     found.endOffset() < startOffset && found.outOfService().isEmpty();
@@ -342,6 +347,34 @@ public final class LogLoader {
         } catch (IOException | NumberFormatException e) {
             LOG.warn("{}: {} cannot be read and is written again: {}", partition, LeaderEpochs.FILE, e.toString());
             return new LeaderEpochs();
+        }
+    }
+
+    private record State(LeaderEpochs epochs, LogProducers producers) implements DerivedState {
+        @Override
+        public int latestEpoch() {
+            return epochs.latest();
+        }
+
+        @Override
+        public int epochAt(long offset) {
+            return epochs.epochAt(offset);
+        }
+
+        @Override
+        public void truncateEpochs(long endOffset) {
+            epochs.truncate(endOffset);
+        }
+
+        @Override
+        public void readFrom(long offset) {
+            producers.readFrom(offset);
+        }
+
+        @Override
+        public void recovered(RecordBatch header, long nowMs) {
+            epochs.appended(header.partitionLeaderEpoch(), header.baseOffset());
+            producers.recovered(header, nowMs);
         }
     }
 }

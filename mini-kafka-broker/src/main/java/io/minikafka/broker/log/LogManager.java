@@ -1,9 +1,12 @@
 package io.minikafka.broker.log;
 
-import io.minikafka.broker.log.LogLoader.LastStop;
 import io.minikafka.broker.log.loss.Loss;
 import io.minikafka.broker.log.loss.ReportedLosses;
 import io.minikafka.broker.log.loss.UnannouncedLosses;
+import io.minikafka.broker.log.recovery.EmptyLogGuard;
+import io.minikafka.broker.log.recovery.JournalRecovery;
+import io.minikafka.broker.log.recovery.LastStop;
+import io.minikafka.broker.log.recovery.LogCheckpoints;
 import io.minikafka.broker.log.segment.LogConfig;
 import io.minikafka.broker.log.segment.LogErrors;
 import io.minikafka.broker.log.sync.FlushProgress;
@@ -72,7 +75,7 @@ public final class LogManager {
             DataFolder folder, LogContext context, JournalConfig journal, Optional<EmptyLogGuard> guard) {
         LogManager manager = new LogManager(folder, context, journal, guard);
         manager.folders.deleteLeftovers();
-        manager.replay.run(manager.folders);
+        manager.replay.run(manager.folders::partitions);
         return manager;
     }
 
@@ -374,7 +377,12 @@ public final class LogManager {
             if (!folder.isInCluster() && !folders.exists(partition, listing) && syncedOffset == 0) {
                 createMissingFolder(partition, listing);
             }
-            Optional<String> refusal = guard.flatMap(it -> it.check(partition, spec, syncedOffset, folders, listing));
+            Optional<String> refusal = guard.filter(it -> !spec.replicated())
+                    .flatMap(it -> it.check(
+                            partition,
+                            syncedOffset,
+                            listing,
+                            () -> folders.mayBelongTo(partition, spec.topicId(), listing)));
             return refusal.isPresent()
                     ? outOfService(partition, spec, refusal.get())
                     : openLog(partition, spec, listing);

@@ -1,5 +1,7 @@
 package io.minikafka.broker.log;
 
+import io.minikafka.broker.log.recovery.LogCheckpoints;
+import io.minikafka.broker.log.recovery.StartMark;
 import io.minikafka.broker.storage.CheckpointText;
 import io.minikafka.broker.storage.FileSystem;
 import io.minikafka.broker.storage.FolderListing;

@@ -1,5 +1,7 @@
 package io.minikafka.broker.log;
 
+import io.minikafka.broker.log.recovery.LogCheck;
+import io.minikafka.broker.log.recovery.StartMark;
 import io.minikafka.broker.log.segment.LogErrors;
 import io.minikafka.broker.log.segment.LogView;
 import io.minikafka.broker.log.segment.RetentionConfig;
@@ -109,7 +111,7 @@ final class LogTrim {
     }
 
     private boolean needsRepair(long from, long upTo) {
-        LogCheck check = new LogCheck(log);
+        LogCheck check = log.damage().check();
         for (long offset = from; offset < upTo; ) {
             offset = check.step(offset, Integer.MAX_VALUE).nextOffset();
         }

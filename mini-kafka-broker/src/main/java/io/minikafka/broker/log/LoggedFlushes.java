@@ -56,7 +56,7 @@ final class LoggedFlushes {
         boolean complete = true;
         for (int i = 0; i < logs.size(); i++) {
             PartitionLog log = logs.get(i);
-            if (!log.isUnchanged()) {
+            if (!log.flusher.isUnchanged()) {
                 boolean flushes = isDue.test(log) || failing.contains(log.partition());
                 complete &= flushes ? flush(log) : run(log, log.flusher::syncBatches);
             } else if (i % turns == turn) {

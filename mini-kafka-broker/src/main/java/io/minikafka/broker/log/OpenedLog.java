@@ -2,6 +2,7 @@ package io.minikafka.broker.log;
 
 import io.minikafka.broker.log.loss.Loss;
 import io.minikafka.broker.log.loss.UnannouncedLosses;
+import io.minikafka.broker.log.recovery.LogRecovery;
 import io.minikafka.broker.log.segment.Segment;
 import io.minikafka.broker.log.segment.SegmentAppender;
 import io.minikafka.broker.log.sync.FlushProgress;
@@ -28,6 +29,24 @@ record OpenedLog(
         long recoveredBytes,
         List<Loss> losses,
         Optional<String> outOfService) {
+
+    static OpenedLog recovered(
+            List<Segment> segments,
+            LogRecovery.Result result,
+            LogProducers producers,
+            LeaderEpochs epochs,
+            List<Loss> losses) {
+        return new OpenedLog(
+                segments,
+                result.end(),
+                segments.get(0).baseOffset(),
+                producers,
+                epochs,
+                result.progress(),
+                result.recoveredBytes(),
+                losses,
+                result.outOfService());
+    }
 
     /** The same log with a start offset of at least {@code offset}, if it goes that far. */
     OpenedLog startingAt(long offset) {

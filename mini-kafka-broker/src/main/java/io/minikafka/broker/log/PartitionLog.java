@@ -1,17 +1,23 @@
 package io.minikafka.broker.log;
 
-import io.minikafka.broker.log.LogLoader.LastStop;
 import io.minikafka.broker.log.loss.Loss;
 import io.minikafka.broker.log.loss.UnannouncedLosses;
 import io.minikafka.broker.log.producer.AppendResult;
 import io.minikafka.broker.log.producer.LastWrite;
 import io.minikafka.broker.log.producer.ProducerStates;
 import io.minikafka.broker.log.producer.TransactionGuard;
+import io.minikafka.broker.log.recovery.Gap;
+import io.minikafka.broker.log.recovery.IndexRebuild;
+import io.minikafka.broker.log.recovery.LastStop;
+import io.minikafka.broker.log.recovery.LogCheckpoints;
+import io.minikafka.broker.log.recovery.LogDamage;
+import io.minikafka.broker.log.recovery.MissingOffsets;
 import io.minikafka.broker.log.segment.LogConfig;
 import io.minikafka.broker.log.segment.LogErrors;
 import io.minikafka.broker.log.segment.LogFiles;
 import io.minikafka.broker.log.segment.LogView;
 import io.minikafka.broker.log.segment.SegmentAppender;
+import io.minikafka.broker.log.segment.SegmentSwap;
 import io.minikafka.broker.log.segment.TimestampOffset;
 import io.minikafka.broker.log.sync.LogDurability;
 import io.minikafka.broker.log.sync.OutOfService;
@@ -60,7 +66,7 @@ public final class PartitionLog implements AutoCloseable {
     private final List<Loss> unannouncedLosses; // when it was opened
     final long recoveredBytes;
     private final MissingOffsets missing;
-    private final LogDamage damage = new LogDamage(this);
+    private final LogDamage damage;
     private volatile long storedRecoveryPoint; // written by whoever writes the checkpoint file
 
     private PartitionLog(
@@ -82,12 +88,10 @@ public final class PartitionLog implements AutoCloseable {
                 context.sharedSyncs(),
                 this::view);
         this.writer = new LogWriter(partition, folder, config, context, opened, durability, this::flushSoon);
-        this.reader = new LogReader(
-                partition,
-                folder,
-                writer::view,
-                new IndexRebuild(partition, context, writer)::schedule,
-                damage::readFailed);
+        CheckedParts parts = new CheckedParts(this, writer);
+        this.damage = new LogDamage(parts, missing, context.readChecks());
+        this.reader =
+                new LogReader(partition, folder, writer::view, new IndexRebuild(parts)::schedule, damage::readFailed);
         this.cache = new LogCache(partition, context, writer);
         this.appends = new LogAppends(writer, durability, context.appenders().of(partition));
         this.flusher = new LogFlusher(partition, files, context, writer, opened, durability);
@@ -150,7 +154,7 @@ public final class PartitionLog implements AutoCloseable {
             trim.keepStartMark();
         }
         durability.start();
-        damage.open(missing, listing);
+        damage.open(listing);
         writer.completeProducers(damage::skippedByRebuild);
     }
 
@@ -461,11 +465,6 @@ public final class PartitionLog implements AutoCloseable {
      */
     public void flush() throws IOException {
         flusher.flush();
-    }
-
-    /** See {@link LogFlusher#isUnchanged}. */
-    boolean isUnchanged() {
-        return flusher.isUnchanged();
     }
 
     /** The checkpoint file now has {@code point}; snapshots that only an older one needs are deleted. */

@@ -1,5 +1,6 @@
 package io.minikafka.broker.log;
 
+import io.minikafka.broker.log.segment.EmptyBatch;
 import io.minikafka.broker.log.segment.LogErrors;
 import io.minikafka.broker.log.segment.SegmentFiles;
 import io.minikafka.broker.storage.FileSystem;
@@ -92,8 +93,8 @@ public final class RepairedSegment implements AutoCloseable {
     /** Syncs the file. If compaction has removed the last batch before {@code upTo}, an empty one shows that nothing is missing. */
     public void finish(long upTo) throws IOException {
         if (endOffset < upTo) {
-            append(ByteBuffer.wrap(SetAsideSegments.emptyBatch(
-                    upTo - 1, 1, Math.max(lastEpoch, log.epochs().at(upTo - 1)))));
+            append(ByteBuffer.wrap(
+                    EmptyBatch.of(upTo - 1, 1, Math.max(lastEpoch, log.epochs().at(upTo - 1)))));
         }
         channel.force(true);
     }
@@ -131,7 +132,7 @@ public final class RepairedSegment implements AutoCloseable {
         files.syncFolder(folder);
         files.rename(file, SegmentFiles.path(folder, baseOffset, SegmentFiles.LOG));
         files.syncFolder(folder);
-        DamageFile.store(files, folder, LogDamage.without(log.damage().all(), baseOffset, endOffset));
+        log.damage().storeWithout(baseOffset, endOffset);
     }
 
     /** Deletes the file, unless it has become part of the log. */

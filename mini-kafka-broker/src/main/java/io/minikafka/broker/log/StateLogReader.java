@@ -1,5 +1,8 @@
 package io.minikafka.broker.log;
 
+import io.minikafka.broker.log.recovery.DamagedStateException;
+import io.minikafka.broker.log.recovery.LogRepair;
+import io.minikafka.broker.log.segment.BatchScanner;
 import io.minikafka.broker.log.segment.BatchWalker;
 import io.minikafka.broker.log.segment.LogErrors;
 import io.minikafka.broker.log.segment.LogView;
@@ -89,7 +92,7 @@ public final class StateLogReader {
             throw damaged();
         }
         int end = walker.nextPosition();
-        if (end - position > READ_BYTES && !LogRepair.isIntact(segment.channel(), walker)) {
+        if (end - position > READ_BYTES && !BatchScanner.isIntact(segment.channel(), walker)) {
             throw damaged(); // before memory is allocated for a wrong length
         }
         while (walker.advance() && walker.nextPosition() - position <= READ_BYTES) {

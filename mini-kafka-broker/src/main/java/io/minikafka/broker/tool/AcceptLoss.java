@@ -1,6 +1,6 @@
 package io.minikafka.broker.tool;
 
-import io.minikafka.broker.log.LogRepair;
+import io.minikafka.broker.log.recovery.LogRepair;
 import io.minikafka.broker.metadata.TopicNames;
 import io.minikafka.broker.storage.FileSystem;
 import io.minikafka.broker.tool.dump.BrokerLock;

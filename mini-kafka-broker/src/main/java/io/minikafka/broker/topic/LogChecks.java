@@ -1,8 +1,8 @@
 package io.minikafka.broker.topic;
 
-import io.minikafka.broker.log.Damage;
-import io.minikafka.broker.log.LogCheck;
 import io.minikafka.broker.log.PartitionLog;
+import io.minikafka.broker.log.recovery.Damage;
+import io.minikafka.broker.log.recovery.LogCheck;
 import io.minikafka.broker.log.segment.LogView;
 import io.minikafka.broker.log.segment.SegmentFiles;
 import io.minikafka.common.api.CheckLog;
@@ -38,7 +38,7 @@ public record LogChecks(TopicRegistry registry, Executor cleaner, LongAdder chec
                 .orElseThrow(() -> new BrokerException(
                         ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, "this broker has no replica of " + request.partition))
                 .log();
-        LogCheck.Step step = new LogCheck(log).step(request.offset, STEP_BYTES);
+        LogCheck.Step step = log.damage().check().step(request.offset, STEP_BYTES);
         checkedBytes.add(step.bytes());
         return new CheckLog.Result(
                 step.nextOffset(),

@@ -1,7 +1,7 @@
 package io.minikafka.broker.topic;
 
-import io.minikafka.broker.log.Gap;
 import io.minikafka.broker.log.loss.Loss;
+import io.minikafka.broker.log.recovery.Gap;
 import io.minikafka.common.api.DismissLosses;
 import io.minikafka.common.api.LostOffsets;
 import io.minikafka.common.error.BrokerException;

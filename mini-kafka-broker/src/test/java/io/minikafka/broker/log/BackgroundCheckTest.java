@@ -7,6 +7,7 @@ import io.minikafka.broker.clock.TestClock;
 import io.minikafka.broker.disk.SteppedDisk;
 import io.minikafka.broker.log.cleaner.BackgroundCheck;
 import io.minikafka.broker.log.cleaner.CheckConfig;
+import io.minikafka.broker.log.recovery.Damage;
 import io.minikafka.broker.log.segment.LogConfig;
 import io.minikafka.broker.storage.DataFolder;
 import io.minikafka.common.TopicPartition;

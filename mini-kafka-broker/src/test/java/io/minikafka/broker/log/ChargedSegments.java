@@ -1,6 +1,6 @@
 package io.minikafka.broker.log;
 
-import io.minikafka.broker.log.LogLoader.LastStop;
+import io.minikafka.broker.log.recovery.LastStop;
 import io.minikafka.broker.log.segment.AbortedEntry;
 import io.minikafka.broker.log.segment.SegmentFiles;
 import io.minikafka.broker.log.segment.TransactionIndex;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.minikafka.broker.disk.FaultyDisk;
 import io.minikafka.broker.disk.PowerLossDisk;
 import io.minikafka.broker.log.Keyed.Stored;
-import io.minikafka.broker.log.LogLoader.LastStop;
+import io.minikafka.broker.log.recovery.LastStop;
 import io.minikafka.broker.log.segment.CompactionConfig;
 import io.minikafka.broker.log.segment.LogConfig;
 import io.minikafka.broker.log.segment.SegmentFiles;

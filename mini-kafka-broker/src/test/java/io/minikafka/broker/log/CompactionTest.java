@@ -7,14 +7,15 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.minikafka.broker.disk.FaultyDisk;
 import io.minikafka.broker.log.Keyed.Stored;
-import io.minikafka.broker.log.LogLoader.LastStop;
 import io.minikafka.broker.log.cleaner.Compaction;
 import io.minikafka.broker.log.cleaner.OffsetMap;
 import io.minikafka.broker.log.producer.AppendResult;
+import io.minikafka.broker.log.recovery.LastStop;
 import io.minikafka.broker.log.segment.CompactionConfig;
 import io.minikafka.broker.log.segment.LogConfig;
 import io.minikafka.broker.log.segment.RetentionConfig;
 import io.minikafka.broker.log.segment.TimestampOffset;
+import io.minikafka.broker.log.segment.UncleanableException;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import io.minikafka.common.record.Compression;

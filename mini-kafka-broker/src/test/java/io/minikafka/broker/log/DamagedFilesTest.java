@@ -9,6 +9,7 @@ import io.minikafka.broker.clock.BrokerClock;
 import io.minikafka.broker.disk.FaultyDisk;
 import io.minikafka.broker.log.producer.TransactionGuard;
 import io.minikafka.broker.log.producer.TransactionMarker;
+import io.minikafka.broker.log.recovery.Damage;
 import io.minikafka.broker.log.segment.OpenTransaction;
 import io.minikafka.broker.log.segment.SegmentFiles;
 import io.minikafka.broker.security.Access;

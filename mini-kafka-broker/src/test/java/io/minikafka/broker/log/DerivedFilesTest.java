@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.minikafka.broker.disk.BadSector;
+import io.minikafka.broker.log.recovery.LastStop;
 import io.minikafka.broker.log.segment.LogConfig;
 import io.minikafka.broker.log.segment.SegmentFiles;
 import io.minikafka.broker.log.segment.TransactionIndex;
@@ -86,7 +87,7 @@ final class DerivedFilesTest {
             }
         }
 
-        test.open(LogLoader.LastStop.CLEAN, 12);
+        test.open(LastStop.CLEAN, 12);
 
         assertThat(committed()).isEqualTo(committed);
     }
@@ -115,7 +116,7 @@ final class DerivedFilesTest {
         }
         disk.breakAt(test.files(SegmentFiles.LOG).get(0), 0);
         test.files = disk;
-        test.open(LogLoader.LastStop.CLEAN, 6);
+        test.open(LastStop.CLEAN, 6);
         return committed;
     }
 
@@ -144,7 +145,7 @@ final class DerivedFilesTest {
         assertThat(test.log.durability().outOfService()).isEmpty();
 
         disk.recover();
-        new LogCheck(test.log).step(0, 1 << 20);
+        test.log.damage().check().step(0, 1 << 20);
 
         assertThatThrownBy(this::committed).hasMessageContaining("could not be read when the log was opened");
         test.reopenAfterCrash();

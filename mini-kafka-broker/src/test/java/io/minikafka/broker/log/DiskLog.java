@@ -2,12 +2,13 @@ package io.minikafka.broker.log;
 
 import io.minikafka.broker.clock.BrokerClock;
 import io.minikafka.broker.disk.PowerLossDisk;
-import io.minikafka.broker.log.LogLoader.LastStop;
 import io.minikafka.broker.log.cleaner.Compaction;
 import io.minikafka.broker.log.cleaner.DirtyRange;
 import io.minikafka.broker.log.cleaner.OffsetMap;
 import io.minikafka.broker.log.producer.TransactionGuard;
 import io.minikafka.broker.log.producer.TransactionMarker;
+import io.minikafka.broker.log.recovery.LastStop;
+import io.minikafka.broker.log.recovery.LogCheckpoints;
 import io.minikafka.broker.log.segment.CompactionConfig;
 import io.minikafka.broker.log.segment.FlushConfig;
 import io.minikafka.broker.log.segment.FlushPolicy;

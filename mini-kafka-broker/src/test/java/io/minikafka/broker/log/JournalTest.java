@@ -9,6 +9,7 @@ import io.minikafka.broker.clock.TestClock;
 import io.minikafka.broker.disk.FaultyDisk;
 import io.minikafka.broker.log.journal.JournalFile;
 import io.minikafka.broker.log.loss.Loss;
+import io.minikafka.broker.log.recovery.LogRepair;
 import io.minikafka.broker.log.segment.FlushConfig;
 import io.minikafka.broker.log.segment.Segment;
 import io.minikafka.broker.storage.DataFolder;

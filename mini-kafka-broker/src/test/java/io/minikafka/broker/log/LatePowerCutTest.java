@@ -8,7 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.minikafka.broker.disk.FaultyDisk;
 import io.minikafka.broker.disk.PowerLossDisk;
 import io.minikafka.broker.log.Batches.Read;
-import io.minikafka.broker.log.LogLoader.LastStop;
+import io.minikafka.broker.log.recovery.LastStop;
 import io.minikafka.broker.log.segment.FlushConfig;
 import io.minikafka.broker.log.segment.FlushPolicy;
 import io.minikafka.broker.log.segment.LogConfig;

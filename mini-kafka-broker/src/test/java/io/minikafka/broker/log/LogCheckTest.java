@@ -5,6 +5,9 @@ import static io.minikafka.broker.log.Keyed.texts;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.minikafka.broker.log.recovery.Damage;
+import io.minikafka.broker.log.recovery.LastStop;
+import io.minikafka.broker.log.recovery.StartMark;
 import io.minikafka.broker.log.segment.LogConfig;
 import io.minikafka.broker.log.segment.RetentionConfig;
 import io.minikafka.broker.log.segment.SegmentFiles;
@@ -40,7 +43,7 @@ final class LogCheckTest {
     private static TestLog written(Path folder) {
         TestLog test = new TestLog(folder, new LogConfig(8192, 60_000, 50, 1 << 20, TimestampType.CREATE_TIME));
         test.replicated = true;
-        test.open(LogLoader.LastStop.UNCLEAN, 0);
+        test.open(LastStop.UNCLEAN, 0);
         for (int i = 0; i < 9; i++) {
             test.log.append(batch(test.clock.millis(), "a=" + i, "b=" + i), i / 3);
             if (i % 3 == 2) {
@@ -61,7 +64,7 @@ final class LogCheckTest {
 
     private List<Damage> checkAll() {
         for (long offset = 0; offset < test.log.logEndOffset(); ) {
-            offset = new LogCheck(test.log).step(offset, 1).nextOffset();
+            offset = test.log.damage().check().step(offset, 1).nextOffset();
         }
         return test.log.damage().all();
     }
@@ -136,8 +139,7 @@ final class LogCheckTest {
         test.reopenAfterCleanStop().close();
         Files.write(segment(6), new byte[0]);
 
-        assertThat(test.open(LogLoader.LastStop.CLEAN, 18).damage().all())
-                .containsExactly(new Damage(6, 8, Damage.Kind.MISSING));
+        assertThat(test.open(LastStop.CLEAN, 18).damage().all()).containsExactly(new Damage(6, 8, Damage.Kind.MISSING));
     }
 
     @Test
@@ -172,7 +174,7 @@ final class LogCheckTest {
         SegmentFiles.delete(test.files, test.folder, 0);
 
         for (int start = 0; start < 2; start++) {
-            test.open(LogLoader.LastStop.UNCLEAN, recoveryPoint);
+            test.open(LastStop.UNCLEAN, recoveryPoint);
 
             assertThat(test.log.logStartOffset()).isZero();
             assertThat(test.log.logEndOffset()).isEqualTo(18);
@@ -180,7 +182,7 @@ final class LogCheckTest {
             test.close();
         }
 
-        test.open(LogLoader.LastStop.UNCLEAN, recoveryPoint).deleteRecordsBefore(6); // as the leader says
+        test.open(LastStop.UNCLEAN, recoveryPoint).deleteRecordsBefore(6); // as the leader says
         assertThat(test.reopenAfterCleanStop().damage().all()).isEmpty();
         assertThat(texts(test.log)).hasSize(12);
     }
@@ -323,7 +325,7 @@ final class LogCheckTest {
             }
             test.disk.goOn();
 
-            assertThat(test.open(LogLoader.LastStop.UNCLEAN, 18).logEndOffset()).isEqualTo(18);
+            assertThat(test.open(LastStop.UNCLEAN, 18).logEndOffset()).isEqualTo(18);
             assertThat(Files.readAllBytes(segment(6))).isEqualTo(checkAll().isEmpty() ? intact : damaged);
         }
         assertThat(texts(test.log)).isEqualTo(all);

@@ -10,6 +10,7 @@ import io.minikafka.broker.clock.BrokerClock;
 import io.minikafka.broker.clock.TestClock;
 import io.minikafka.broker.disk.Checkpoints;
 import io.minikafka.broker.disk.FaultyDisk;
+import io.minikafka.broker.log.recovery.ReadCheckBudget;
 import io.minikafka.broker.log.segment.LogConfig;
 import io.minikafka.broker.log.segment.SegmentFiles;
 import io.minikafka.broker.log.sync.SharedSyncs;

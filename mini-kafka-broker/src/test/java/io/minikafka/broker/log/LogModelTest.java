@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.minikafka.broker.log.Batches.Read;
-import io.minikafka.broker.log.LogLoader.LastStop;
 import io.minikafka.broker.log.producer.ActiveProducer;
 import io.minikafka.broker.log.producer.AppendResult;
 import io.minikafka.broker.log.producer.ProducerStates;
+import io.minikafka.broker.log.recovery.LastStop;
 import io.minikafka.broker.log.segment.LogConfig;
 import io.minikafka.broker.log.segment.RetentionConfig;
 import io.minikafka.broker.log.segment.SegmentFiles;

@@ -7,7 +7,7 @@ import static io.minikafka.broker.log.Batches.values;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.minikafka.broker.log.Batches.Read;
-import io.minikafka.broker.log.LogLoader.LastStop;
+import io.minikafka.broker.log.recovery.LastStop;
 import io.minikafka.broker.log.segment.LogConfig;
 import io.minikafka.broker.log.segment.SegmentFiles;
 import io.minikafka.broker.log.segment.TimestampOffset;

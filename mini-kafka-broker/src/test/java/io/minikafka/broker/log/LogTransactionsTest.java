@@ -5,11 +5,11 @@ import static io.minikafka.broker.log.Batches.transactional;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.minikafka.broker.log.LogLoader.LastStop;
 import io.minikafka.broker.log.producer.ActiveProducer;
 import io.minikafka.broker.log.producer.AppendResult;
 import io.minikafka.broker.log.producer.TransactionGuard;
 import io.minikafka.broker.log.producer.TransactionMarker;
+import io.minikafka.broker.log.recovery.LastStop;
 import io.minikafka.broker.log.segment.AbortedEntry;
 import io.minikafka.broker.log.segment.FlushConfig;
 import io.minikafka.broker.log.segment.FlushPolicy;

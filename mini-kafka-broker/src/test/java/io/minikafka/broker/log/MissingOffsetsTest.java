@@ -4,6 +4,7 @@ import static io.minikafka.broker.log.Keyed.batch;
 import static io.minikafka.broker.log.Keyed.texts;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.minikafka.broker.log.recovery.LastStop;
 import io.minikafka.broker.log.segment.CompactionConfig;
 import io.minikafka.broker.log.segment.LogConfig;
 import io.minikafka.broker.log.segment.SegmentFiles;
@@ -113,7 +114,7 @@ final class MissingOffsetsTest {
 
     private void reopenWithoutCheckpoints() {
         test.log.close();
-        test.open(LogLoader.LastStop.UNCLEAN, 0);
+        test.open(LastStop.UNCLEAN, 0);
     }
 
     /** The log is only trusted as far as its segments follow each other, but nothing else is deleted. */
@@ -190,7 +191,7 @@ final class MissingOffsetsTest {
             killed = isKilledWhileOpening(again);
             again.disk.goOn();
 
-            again.open(LogLoader.LastStop.UNCLEAN, 0);
+            again.open(LastStop.UNCLEAN, 0);
 
             assertThat(again.log.append(batch(500, "g=1"), 0).baseOffset())
                     .as("killed after change %s", kills)
@@ -205,7 +206,7 @@ final class MissingOffsetsTest {
 
     private static boolean isKilledWhileOpening(TestLog log) {
         try {
-            log.open(LogLoader.LastStop.UNCLEAN, 0);
+            log.open(LastStop.UNCLEAN, 0);
             log.close();
             return false;
         } catch (BrokerException e) {

@@ -11,8 +11,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.management.ThreadMXBean;
 import io.minikafka.broker.log.Batches.Read;
-import io.minikafka.broker.log.LogLoader.LastStop;
 import io.minikafka.broker.log.producer.AppendResult;
+import io.minikafka.broker.log.recovery.LastStop;
+import io.minikafka.broker.log.recovery.LogCheckpoints;
+import io.minikafka.broker.log.recovery.ReadCheckBudget;
 import io.minikafka.broker.log.segment.FlushConfig;
 import io.minikafka.broker.log.segment.LogConfig;
 import io.minikafka.broker.log.segment.TimestampOffset;

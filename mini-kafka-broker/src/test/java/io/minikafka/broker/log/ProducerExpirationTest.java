@@ -3,8 +3,8 @@ package io.minikafka.broker.log;
 import static io.minikafka.broker.log.Batches.batch;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.minikafka.broker.log.LogLoader.LastStop;
 import io.minikafka.broker.log.producer.AppendResult;
+import io.minikafka.broker.log.recovery.LastStop;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

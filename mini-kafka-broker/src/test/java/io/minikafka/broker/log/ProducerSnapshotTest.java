@@ -4,8 +4,8 @@ import static io.minikafka.broker.log.Batches.batch;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.minikafka.broker.log.LogLoader.LastStop;
 import io.minikafka.broker.log.producer.AppendResult;
+import io.minikafka.broker.log.recovery.LastStop;
 import io.minikafka.broker.log.segment.BatchWalker;
 import io.minikafka.broker.log.segment.LogConfig;
 import io.minikafka.broker.log.segment.SegmentFiles;

@@ -3,7 +3,7 @@ package io.minikafka.broker.log;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.minikafka.broker.disk.SteppedDisk;
-import io.minikafka.broker.log.LogLoader.LastStop;
+import io.minikafka.broker.log.recovery.LastStop;
 import io.minikafka.broker.log.segment.LogConfig;
 import io.minikafka.common.record.TimestampType;
 import java.io.IOException;

@@ -6,6 +6,7 @@ import static io.minikafka.broker.log.Batches.transactional;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.minikafka.broker.log.recovery.LastStop;
 import io.minikafka.broker.log.segment.FlushConfig;
 import io.minikafka.broker.log.segment.FlushPolicy;
 import io.minikafka.broker.log.segment.LogConfig;
@@ -261,7 +262,7 @@ final class ReplicaTest {
         test.log.deleteRecordsBefore(2);
         test.log.close();
 
-        test.open(LogLoader.LastStop.UNCLEAN, 0);
+        test.open(LastStop.UNCLEAN, 0);
 
         assertThat(test.log.epochs().endOf(1)).isEqualTo(new EpochEnd(1, 1));
         assertThat(test.log.epochs().at(1)).isEqualTo(2);

@@ -6,6 +6,7 @@ import static io.minikafka.broker.log.Batches.values;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.minikafka.broker.log.recovery.LastStop;
 import io.minikafka.broker.log.segment.LogConfig;
 import io.minikafka.broker.log.segment.RetentionConfig;
 import io.minikafka.broker.log.segment.SegmentFiles;
@@ -271,7 +272,7 @@ final class RetentionTest {
         for (Path file : test.files(".log")) {
             Files.delete(file); // even then
         }
-        PartitionLog reopened = test.open(LogLoader.LastStop.UNCLEAN, 35);
+        PartitionLog reopened = test.open(LastStop.UNCLEAN, 35);
         assertThat(reopened.logStartOffset()).isEqualTo(35);
         assertThat(reopened.append(batch(5, "next"), 0).baseOffset()).isEqualTo(35);
     }
@@ -287,7 +288,7 @@ final class RetentionTest {
             channel.truncate(200); // two records are left, of those that were deleted
         }
 
-        PartitionLog reopened = test.open(LogLoader.LastStop.UNCLEAN, 0);
+        PartitionLog reopened = test.open(LastStop.UNCLEAN, 0);
 
         assertThat(reopened.logStartOffset()).isEqualTo(5);
         assertThat(reopened.append(batch(5, "next"), 0).baseOffset()).isEqualTo(5);

@@ -4,7 +4,7 @@ import static io.minikafka.broker.log.Batches.batch;
 import static io.minikafka.broker.log.Batches.readAll;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.minikafka.broker.log.LogLoader.LastStop;
+import io.minikafka.broker.log.recovery.LastStop;
 import io.minikafka.broker.log.segment.CompactionConfig;
 import io.minikafka.broker.log.segment.LogConfig;
 import io.minikafka.broker.log.segment.RetentionConfig;

@@ -4,10 +4,12 @@ import static io.minikafka.broker.log.Batches.batch;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.minikafka.broker.log.LogLoader.LastStop;
+import io.minikafka.broker.log.recovery.LastStop;
+import io.minikafka.broker.log.recovery.LogRepair;
 import io.minikafka.broker.log.segment.CompactionConfig;
 import io.minikafka.broker.log.segment.LogConfig;
 import io.minikafka.broker.log.segment.SegmentFiles;
+import io.minikafka.broker.log.segment.SegmentSwap;
 import io.minikafka.broker.storage.FileSystem;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.record.TimestampType;

@@ -4,6 +4,7 @@ import static io.minikafka.broker.log.Batches.batch;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.minikafka.broker.clock.TestClock;
+import io.minikafka.broker.log.recovery.LastStop;
 import io.minikafka.broker.log.segment.RetentionConfig;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -64,7 +65,7 @@ final class SteadyClockTest {
         TestLog test = new TestLog(data, TestLog.SMALL.with(week));
         test.ageClock = steady;
         try (test) {
-            test.open(LogLoader.LastStop.UNCLEAN, 0).append(batch(clock.millis(), "a"), 0);
+            test.open(LastStop.UNCLEAN, 0).append(batch(clock.millis(), "a"), 0);
 
             clock.moveWallClock(JUMP);
             test.log.applyRetention(1);

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.minikafka.broker.disk.FaultyDisk;
-import io.minikafka.broker.log.LogLoader.LastStop;
+import io.minikafka.broker.log.recovery.LastStop;
 import io.minikafka.broker.storage.LocalFileSystem;
 import io.minikafka.broker.storage.OpenFiles;
 import java.nio.file.Path;

@@ -1,10 +1,10 @@
 package io.minikafka.broker.cluster.repair;
 
 import io.minikafka.broker.cluster.controller.ReportedDamage;
-import io.minikafka.broker.log.Damage;
 import io.minikafka.broker.log.LogManager;
 import io.minikafka.broker.log.LogSpec;
 import io.minikafka.broker.log.PartitionLog;
+import io.minikafka.broker.log.recovery.Damage;
 import io.minikafka.broker.log.sync.OutOfService;
 import io.minikafka.broker.metadata.PartitionImage;
 import io.minikafka.broker.storage.HeadroomException;

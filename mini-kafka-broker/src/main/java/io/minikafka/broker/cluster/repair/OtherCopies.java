@@ -1,8 +1,8 @@
 package io.minikafka.broker.cluster.repair;
 
 import io.minikafka.broker.cluster.Peers;
-import io.minikafka.broker.log.LogCheck;
 import io.minikafka.broker.log.PartitionLog;
+import io.minikafka.broker.log.recovery.LogCheck;
 import io.minikafka.broker.metadata.MetadataStore;
 import io.minikafka.broker.metadata.PartitionImage;
 import io.minikafka.broker.topic.Partition;
@@ -101,7 +101,8 @@ public record OtherCopies(int brokerId, MetadataStore metadata, TopicRegistry re
                         && request.lastEpoch != log.epochs().at(request.endOffset - 1))) {
             return new ReadIntact.Result(true, false, request.endOffset, "");
         }
-        LogCheck.Part part = new LogCheck(log)
+        LogCheck.Part part = log.damage()
+                .check()
                 .read(
                         request.offset,
                         request.endOffset,

@@ -1,7 +1,7 @@
 package io.minikafka.broker.cluster.repair;
 
-import io.minikafka.broker.log.Damage;
-import io.minikafka.broker.log.LogDamage;
+import io.minikafka.broker.log.recovery.Damage;
+import io.minikafka.broker.log.recovery.LogDamage;
 import io.minikafka.broker.topic.Partition;
 import io.minikafka.broker.topic.TopicRegistry;
 import io.minikafka.common.TopicPartition;

@@ -1,9 +1,9 @@
 package io.minikafka.broker.cluster.repair;
 
-import io.minikafka.broker.log.Damage;
-import io.minikafka.broker.log.LogCheck;
 import io.minikafka.broker.log.PartitionLog;
 import io.minikafka.broker.log.RepairedSegment;
+import io.minikafka.broker.log.recovery.Damage;
+import io.minikafka.broker.log.recovery.LogCheck;
 import io.minikafka.broker.log.segment.LogView;
 import io.minikafka.broker.log.segment.Segment;
 import io.minikafka.broker.storage.FileSystem;
@@ -61,8 +61,10 @@ final class SegmentRepair {
     }
 
     private void confirm(Damage suspected) throws IOException {
-        Optional<Damage> found =
-                new LogCheck(log).step(suspected.from(), OtherCopies.PART_BYTES).damage();
+        Optional<Damage> found = log.damage()
+                .check()
+                .step(suspected.from(), OtherCopies.PART_BYTES)
+                .damage();
         if (found.isEmpty()) {
             outcome.complete(Outcome.UNNECESSARY);
             return;
@@ -125,7 +127,7 @@ final class SegmentRepair {
             askOthers(lacksUpTo, this::received);
         } else {
             LogCheck.Part own =
-                    new LogCheck(log).read(offset, endOffset, OtherCopies.PART_BYTES, LogCheck.Gaps.EXPECTED);
+                    log.damage().check().read(offset, endOffset, OtherCopies.PART_BYTES, LogCheck.Gaps.EXPECTED);
             if (own.isIntact()) {
                 append(own);
             } else {

@@ -1,9 +1,9 @@
 package io.minikafka.broker.feature.queue;
 
 import io.minikafka.broker.feature.queue.core.QueueLog;
-import io.minikafka.broker.log.LogCheck;
-import io.minikafka.broker.log.LogDamage;
 import io.minikafka.broker.log.LogRegion;
+import io.minikafka.broker.log.recovery.LogCheck;
+import io.minikafka.broker.log.recovery.LogDamage;
 import io.minikafka.broker.log.segment.TimestampOffset;
 import io.minikafka.broker.topic.NotLocalException;
 import io.minikafka.broker.topic.Partition;

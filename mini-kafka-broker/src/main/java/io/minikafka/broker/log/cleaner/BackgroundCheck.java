@@ -2,9 +2,9 @@ package io.minikafka.broker.log.cleaner;
 
 import io.minikafka.broker.clock.TimerClock;
 import io.minikafka.broker.health.PeriodicTasks;
-import io.minikafka.broker.log.LogCheck;
 import io.minikafka.broker.log.LogManager;
 import io.minikafka.broker.log.PartitionLog;
+import io.minikafka.broker.log.recovery.LogCheck;
 import io.minikafka.broker.overload.TokenBucket;
 import io.minikafka.broker.storage.DataFolder;
 import io.minikafka.broker.storage.OffsetCheckpoint;
@@ -121,7 +121,9 @@ public final class BackgroundCheck {
     private Optional<LogCheck.Step> check(PartitionLog log) {
         try {
             boolean hasGrown = log.logEndOffset() > ends.get(log.partition());
-            LogCheck check = hasGrown ? new LogCheck(log).sparingAppends() : new LogCheck(log);
+            LogCheck check = hasGrown
+                    ? log.damage().check().sparingAppends()
+                    : log.damage().check();
             return Optional.of(check.step(offset, STEP_BYTES));
         } catch (RuntimeException e) { // the other logs have to be checked
             if (!log.isClosed() && log.durability().outOfService().isEmpty()) {

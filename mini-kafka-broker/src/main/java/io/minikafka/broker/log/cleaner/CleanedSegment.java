@@ -1,12 +1,12 @@
 package io.minikafka.broker.log.cleaner;
 
-import io.minikafka.broker.log.UncleanableException;
 import io.minikafka.broker.log.WritePacing;
 import io.minikafka.broker.log.segment.AbortedEntry;
 import io.minikafka.broker.log.segment.LogConfig;
 import io.minikafka.broker.log.segment.Segment;
 import io.minikafka.broker.log.segment.SegmentAppender;
 import io.minikafka.broker.log.segment.SegmentEntries;
+import io.minikafka.broker.log.segment.UncleanableException;
 import io.minikafka.broker.storage.FileSystem;
 import io.minikafka.common.record.RecordBatch;
 import java.io.IOException;

@@ -1,13 +1,12 @@
 package io.minikafka.broker.log.cleaner;
 
-import io.minikafka.broker.log.LogCheck;
 import io.minikafka.broker.log.PartitionLog;
-import io.minikafka.broker.log.UncleanableException;
 import io.minikafka.broker.log.segment.AbortedEntry;
 import io.minikafka.broker.log.segment.CompactionConfig;
 import io.minikafka.broker.log.segment.LogView;
 import io.minikafka.broker.log.segment.Segment;
 import io.minikafka.broker.log.segment.TransactionIndex;
+import io.minikafka.broker.log.segment.UncleanableException;
 import io.minikafka.common.record.RecordBatch;
 import io.minikafka.common.record.RecordCursor;
 import java.io.IOException;
@@ -112,7 +111,7 @@ public final class Compaction implements AutoCloseable {
         if (!source.isOpen() || !log.damage().isReplicated()) {
             return false;
         }
-        new LogCheck(log).step(source.confirmedOffset(), Integer.MAX_VALUE);
+        log.damage().check().step(source.confirmedOffset(), Integer.MAX_VALUE);
         return !log.damage().pending().isEmpty();
     }
 

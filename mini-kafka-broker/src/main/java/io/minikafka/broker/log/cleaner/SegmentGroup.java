@@ -1,13 +1,13 @@
 package io.minikafka.broker.log.cleaner;
 
 import io.minikafka.broker.log.PartitionLog;
-import io.minikafka.broker.log.SegmentSwap;
-import io.minikafka.broker.log.UncleanableException;
 import io.minikafka.broker.log.segment.LogConfig;
 import io.minikafka.broker.log.segment.LogView;
 import io.minikafka.broker.log.segment.OffsetIndex;
 import io.minikafka.broker.log.segment.Segment;
+import io.minikafka.broker.log.segment.SegmentSwap;
 import io.minikafka.broker.log.segment.TimeIndex;
+import io.minikafka.broker.log.segment.UncleanableException;
 import io.minikafka.broker.storage.FolderListing;
 import io.minikafka.common.record.BatchRewriter;
 import io.minikafka.common.record.RecordBatch;

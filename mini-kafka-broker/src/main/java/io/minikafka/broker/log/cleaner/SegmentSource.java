@@ -1,8 +1,8 @@
 package io.minikafka.broker.log.cleaner;
 
-import io.minikafka.broker.log.UncleanableException;
 import io.minikafka.broker.log.segment.BatchScanner;
 import io.minikafka.broker.log.segment.Segment;
+import io.minikafka.broker.log.segment.UncleanableException;
 import io.minikafka.broker.storage.FileSystem;
 import io.minikafka.common.record.RecordBatch;
 import java.io.IOException;

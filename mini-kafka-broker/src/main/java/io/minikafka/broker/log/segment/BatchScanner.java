@@ -50,6 +50,13 @@ public final class BatchScanner {
                 .limit(0);
     }
 
+    /** Whether the batch at which {@code walker} stands has the right CRC. */
+    public static boolean isIntact(FileChannel segment, BatchWalker walker) throws IOException {
+        return new BatchScanner(segment, walker.position(), walker.nextPosition(), walker.baseOffset(), 0)
+                .next()
+                .isPresent();
+    }
+
     /**
      * Returns the next valid batch. Only its header is sure to be in memory, until the next call. Empty at the end, and
      * at the first damage; the scan then cannot go on.

@@ -7,12 +7,12 @@ import io.minikafka.broker.disk.FaultyDisk;
 import io.minikafka.broker.log.CapturedLog;
 import io.minikafka.broker.log.Keyed;
 import io.minikafka.broker.log.Keyed.Read;
-import io.minikafka.broker.log.LogLoader;
-import io.minikafka.broker.log.SegmentSwap;
 import io.minikafka.broker.log.TestLog;
 import io.minikafka.broker.log.producer.AppendResult;
+import io.minikafka.broker.log.recovery.LastStop;
 import io.minikafka.broker.log.segment.CompactionConfig;
 import io.minikafka.broker.log.segment.LogConfig;
+import io.minikafka.broker.log.segment.SegmentSwap;
 import io.minikafka.broker.storage.FileSystem;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.record.Compression;
@@ -72,7 +72,7 @@ final class CompactionModelTest {
             test = opened;
             disk = new FaultyDisk(test.disk);
             test.files = disk;
-            test.open(LogLoader.LastStop.UNCLEAN, 0);
+            test.open(LastStop.UNCLEAN, 0);
             for (int i = 0; i < 1000; i++) {
                 step();
                 if (i % 10 == 0) {
@@ -113,9 +113,9 @@ final class CompactionModelTest {
         }
     }
 
-    private LogLoader.LastStop stopped() {
+    private LastStop stopped() {
         test.log.close();
-        return LogLoader.LastStop.UNCLEAN;
+        return LastStop.UNCLEAN;
     }
 
     private void append() {
@@ -192,7 +192,7 @@ final class CompactionModelTest {
             kills++;
         }
         check();
-        LogLoader.LastStop stopped = stopped();
+        LastStop stopped = stopped();
         disk.goOn();
         swaps += FileSystem.local().exists(test.folder.resolve(SegmentSwap.FILE)) ? 1 : 0;
         test.open(stopped, random.nextInt(4) == 0 ? 0 : test.log.storedRecoveryPoint());

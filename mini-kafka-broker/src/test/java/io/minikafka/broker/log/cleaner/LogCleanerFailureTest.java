@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.minikafka.broker.log.CapturedLog;
-import io.minikafka.broker.log.Damage;
 import io.minikafka.broker.log.Keyed;
 import io.minikafka.broker.log.PartitionLog;
+import io.minikafka.broker.log.recovery.Damage;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;

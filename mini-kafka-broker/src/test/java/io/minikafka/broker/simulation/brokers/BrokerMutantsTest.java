@@ -139,7 +139,7 @@ final class BrokerMutantsTest {
                         "the journal is not synced", "log/journal/JournalWriter.java", "channel.force(false);", "", 3),
                 new Mutant(
                         "a replay writes nothing",
-                        "log/JournalReplay.java",
+                        "log/recovery/JournalReplay.java",
                         "FileSystem.writeFully(segment, batches.flip(), copy.to());",
                         "",
                         1));

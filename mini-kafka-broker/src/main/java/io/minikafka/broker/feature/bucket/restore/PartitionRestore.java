@@ -6,7 +6,7 @@ import io.minikafka.broker.feature.bucket.core.Bucket;
 import io.minikafka.broker.feature.bucket.core.PartitionId;
 import io.minikafka.broker.feature.bucket.core.SavedRange;
 import io.minikafka.broker.feature.bucket.restore.RestoreOptions.Flag;
-import io.minikafka.broker.log.EmptyLogGuard;
+import io.minikafka.broker.log.recovery.EmptyLogGuard;
 import io.minikafka.broker.metadata.LocalMetadata;
 import io.minikafka.broker.metadata.MetadataImage;
 import io.minikafka.broker.metadata.TopicImage;

@@ -6,11 +6,11 @@ import io.minikafka.broker.feature.bucket.core.Download;
 import io.minikafka.broker.feature.bucket.core.Failures;
 import io.minikafka.broker.feature.bucket.core.LostRange;
 import io.minikafka.broker.feature.bucket.core.PartitionId;
-import io.minikafka.broker.log.LogCheck;
 import io.minikafka.broker.log.LogContext;
 import io.minikafka.broker.log.LogManager;
 import io.minikafka.broker.log.LogSpec;
 import io.minikafka.broker.log.PartitionLog;
+import io.minikafka.broker.log.recovery.LogCheck;
 import io.minikafka.broker.log.segment.FlushConfig;
 import io.minikafka.broker.log.segment.LogConfig;
 import io.minikafka.broker.log.sync.FlushThreads;
@@ -155,7 +155,7 @@ final class RestoredLogs implements Download.Target, AutoCloseable {
 
     /** Recovery notices neither damage in what was synced, nor that somebody has deleted segments to make room. */
     private static boolean isIntact(PartitionLog log, long startOffset) {
-        LogCheck check = new LogCheck(log);
+        LogCheck check = log.damage().check();
         long offset = log.logStartOffset();
         while (offset < log.logEndOffset()) {
             LogCheck.Step step = check.step(offset, CHECK_BYTES);

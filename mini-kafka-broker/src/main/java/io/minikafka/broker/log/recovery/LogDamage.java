@@ -1,4 +1,4 @@
-package io.minikafka.broker.log;
+package io.minikafka.broker.log.recovery;
 
 import io.minikafka.broker.log.loss.Loss;
 import io.minikafka.broker.log.segment.LogErrors;
@@ -34,7 +34,9 @@ public final class LogDamage {
     /** The search for the cause of a failed read runs on the reader's thread. The background check finds what it misses. */
     private static final int MAX_SEARCH_BYTES = 16 << 20;
 
-    private final PartitionLog log;
+    private final CheckedLog log;
+    private final MissingOffsets missing;
+    private final ReadCheckBudget budget;
     private final ReentrantLock lock = new ReentrantLock();
     private final DismissedGaps dismissed = new DismissedGaps();
     private final List<Long> skippedOffsets = new CopyOnWriteArrayList<>(); // see skippedByRebuild
@@ -43,14 +45,19 @@ public final class LogDamage {
     private volatile boolean areGapsKnown; // written once
     private volatile Damage unconfirmed; // null if the start of the log was known when it was opened
 
-    LogDamage(PartitionLog log) {
+    public LogDamage(CheckedLog log, MissingOffsets missing, ReadCheckBudget budget) {
         this.log = log;
+        this.missing = missing;
+        this.budget = budget;
     }
 
     /** Loads the stored damage, and searches for missing segments in the background. */
-    void open(MissingOffsets missing, FolderListing listing) throws IOException {
-        if (log.logEndOffset() > 0 && log.durability().outOfService().isEmpty() && listing.has(DamageFile.FILE)) {
-            known = without(DamageFile.load(log.files(), log.folder()), log.logEndOffset(), Long.MAX_VALUE);
+    public void open(FolderListing listing) throws IOException {
+        if (log.view().logEndOffset() > 0
+                && log.durability().outOfService().isEmpty()
+                && listing.has(DamageFile.FILE)) {
+            known = without(
+                    DamageFile.load(log.files(), log.folder()), log.view().logEndOffset(), Long.MAX_VALUE);
         }
         if (log.durability().outOfService().isEmpty() && listing.has(DismissedGaps.FILE)) {
             dismissed.load(log.files(), log.folder());
@@ -60,17 +67,22 @@ public final class LogDamage {
             all.addAll(without(known, 0, unconfirmed.upTo()));
             known = List.copyOf(all);
         }
-        if (log.segmentCount() == 1 || !log.context.onStorageThread(log.partition(), () -> findGaps(missing))) {
-            findGaps(missing);
+        if (log.view().segmentCount() == 1 || !log.onStorageThread(this::findGaps)) {
+            findGaps();
         }
     }
 
-    private void findGaps(MissingOffsets missing) {
+    private void findGaps() {
         try {
             missing.report(log.view(), this);
         } finally {
             areGapsKnown = true;
         }
+    }
+
+    /** Begins a check of the log as it is now. */
+    public LogCheck check() {
+        return new LogCheck(log, this);
     }
 
     /** Whether other brokers have replicas. */
@@ -80,7 +92,7 @@ public final class LogDamage {
 
     public void setReplicated(boolean replicated) {
         if (replicated && !isReplicated && log.durability().outOfService().isEmpty()) {
-            log.trim.keepStartMark();
+            log.keepStartMark();
         }
         isReplicated = replicated;
     }
@@ -98,9 +110,9 @@ public final class LogDamage {
                 .toList();
     }
 
-    /** Those of {@link PartitionLog#gaps} that no operator has dismissed. */
+    /** The gaps of a log without other replicas that no operator has dismissed. */
     public List<Gap> reportedGaps() {
-        return log.gaps().stream()
+        return missing.found().stream()
                 .filter(gap -> !gap.isSkipped() || !dismissed.covers(gap.firstOffset(), gap.endOffset()))
                 .toList();
     }
@@ -171,14 +183,14 @@ public final class LogDamage {
      * that a checkpoint has synced are checked. For a follower, which reads without a limit and would spread damage, it checks all of
      * them, and for a consumer as many as the {@link ReadCheckBudget} allows.
      */
-    void checkRead(long offset, int maxBytes, long upToOffset) {
-        if (!isReplicated || offset < log.logStartOffset()) {
+    public void checkRead(long offset, int maxBytes, long upToOffset) {
+        if (!isReplicated || offset < log.view().logStartOffset()) {
             return;
         }
         requireNonePendingFrom(offset);
         LogView view = log.view();
         long activeOffset = view.segment(view.segmentCount() - 1).baseOffset();
-        if (offset >= Math.max(activeOffset, log.flusher.progress().syncedOffset())) {
+        if (offset >= Math.max(activeOffset, log.syncedOffset())) {
             return;
         }
         if (upToOffset == Long.MAX_VALUE) {
@@ -190,8 +202,7 @@ public final class LogDamage {
 
     /** A consumer notices a wrong checksum by itself, but no gap. So its first batch is checked until all gaps are known. */
     private void checkWithinBudget(long offset, int maxBytes) {
-        ReadCheckBudget budget = log.context.readChecks();
-        int bytesLeft = budget.bytesLeft(log.context.clock().millis());
+        int bytesLeft = budget.bytesLeft(log.clock().millis());
         if (bytesLeft > 0 || !areGapsKnown) {
             budget.spend(requireIntact(offset, Math.min(maxBytes, bytesLeft)).bytes());
         }
@@ -208,18 +219,17 @@ public final class LogDamage {
         }
         log.durability().requireInService();
         requireNonePendingFrom(offset);
-        LogCheck.Step step = new LogCheck(log).search(offset, maxBytes);
+        LogCheck.Step step = check().search(offset, maxBytes);
         if (step.damage().isPresent()) {
             throw refusal(step.damage().get());
         }
         return step;
     }
 
-    /** See {@link FailedReads#report}. */
-    Optional<BrokerException> readFailed(long offset, int bytes) {
+    /** Looks for the cause of a failed read. Returns the error for the reader, if another replica may serve it better. */
+    public Optional<BrokerException> readFailed(long offset, int bytes) {
         try {
-            return new LogCheck(log)
-                    .search(offset, Math.min(bytes, MAX_SEARCH_BYTES))
+            return check().search(offset, Math.min(bytes, MAX_SEARCH_BYTES))
                     .damage()
                     .filter(damage -> isReplicated)
                     .map(this::refusal);
@@ -232,7 +242,7 @@ public final class LogDamage {
      * The producers and aborted transactions were rebuilt without the batches from {@code offset} to the end of their segment. They may
      * be wrong, which only damage in that segment excuses: its repair opens the log again.
      */
-    void skippedByRebuild(long offset) {
+    public void skippedByRebuild(long offset) {
         readFailed(offset, Integer.MAX_VALUE);
         skippedOffsets.add(offset);
         stopUnlessDamagedAround(offset);
@@ -260,13 +270,13 @@ public final class LogDamage {
     }
 
     /** See {@link UnconfirmedStart}. To be called first. */
-    void presumeMissing(Damage gap) {
+    public void presumeMissing(Damage gap) {
         unconfirmed = gap;
     }
 
     /** Whether nothing has shown yet that the records before the first segment were deleted on purpose. */
     public boolean isStartUnconfirmed() {
-        return unconfirmed != null && log.logStartOffset() == unconfirmed.from();
+        return unconfirmed != null && log.view().logStartOffset() == unconfirmed.from();
     }
 
     /** Whether these offsets are only presumed to be missing. If no other replica has them either, retention has deleted them. */
@@ -274,8 +284,8 @@ public final class LogDamage {
         return isStartUnconfirmed() && damage.upTo() <= unconfirmed.upTo();
     }
 
-    /** @throws BrokerException KAFKA_STORAGE_ERROR if damage is pending at or after {@code offset} */
-    void requireNonePendingFrom(long offset) {
+    /** Throws KAFKA_STORAGE_ERROR if damage is pending at or after {@code offset}. */
+    public void requireNonePendingFrom(long offset) {
         if (!known.isEmpty()) {
             for (Damage damage : pending()) {
                 if (offset < damage.upTo()) {
@@ -370,7 +380,7 @@ public final class LogDamage {
         return next;
     }
 
-    static List<Damage> without(List<Damage> all, long from, long upTo) {
+    private static List<Damage> without(List<Damage> all, long from, long upTo) {
         List<Damage> left = new ArrayList<>();
         for (Damage damage : all) {
             if (damage.from() < from) {
@@ -394,7 +404,12 @@ public final class LogDamage {
         } finally {
             lock.unlock();
         }
-        log.context.onStorageThread(log.partition(), this::store);
+        log.onStorageThread(this::store);
+    }
+
+    /** A repair has replaced these offsets while the log was closed. The next opening finds only the other damage in the file. */
+    public void storeWithout(long from, long upTo) throws IOException {
+        DamageFile.store(log.files(), log.folder(), without(all(), from, upTo));
     }
 
     private void store() {

@@ -1,4 +1,4 @@
-package io.minikafka.broker.log;
+package io.minikafka.broker.log.recovery;
 
 import io.minikafka.broker.log.segment.LogErrors;
 import io.minikafka.broker.log.segment.SegmentFiles;
@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 
 /**
@@ -48,13 +49,15 @@ public final class EmptyLogGuard {
         }
     }
 
-    /** Returns why the log must not be opened. The synced offset of a deleted topic with the same name does not count. */
-    Optional<String> check(
-            TopicPartition partition, LogSpec spec, long syncedOffset, LogFolders folders, FolderListing listing) {
-        if (spec.replicated() || syncedOffset == 0 || !isEmpty(folder, partition, listing)) {
-            return Optional.empty();
-        }
-        Optional<String> owner = folders.topicId(partition, listing).or(() -> folders.notedTopicId(partition));
-        return owner.orElse(spec.topicId()).equals(spec.topicId()) ? refusal.apply(partition) : Optional.empty();
+    /**
+     * Returns why the only replica of a partition must not be opened.
+     *
+     * @param isOfThisTopic false for the folder of a deleted topic with the same name, whose synced offset does not count
+     */
+    public Optional<String> check(
+            TopicPartition partition, long syncedOffset, FolderListing listing, BooleanSupplier isOfThisTopic) {
+        return syncedOffset != 0 && isEmpty(folder, partition, listing) && isOfThisTopic.getAsBoolean()
+                ? refusal.apply(partition)
+                : Optional.empty();
     }
 }

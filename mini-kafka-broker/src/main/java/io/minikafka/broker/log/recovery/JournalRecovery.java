@@ -1,4 +1,4 @@
-package io.minikafka.broker.log;
+package io.minikafka.broker.log.recovery;
 
 import io.minikafka.broker.log.journal.JournalFile;
 import io.minikafka.broker.log.journal.JournalMark;
@@ -10,7 +10,9 @@ import java.io.IOException;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -20,23 +22,23 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Threads: any.
  */
-final class JournalRecovery {
+public final class JournalRecovery {
     private static final Logger LOG = LoggerFactory.getLogger(JournalRecovery.class);
 
     private final DataFolder data;
     private final InstantSource clock;
     private final Map<TopicPartition, IOException> failures = new ConcurrentHashMap<>();
 
-    JournalRecovery(DataFolder data, InstantSource clock) {
+    public JournalRecovery(DataFolder data, InstantSource clock) {
         this.data = data;
         this.clock = clock;
     }
 
     /** Before any log is opened. */
-    void run(LogFolders folders) {
+    public void run(Supplier<Set<TopicPartition>> partitions) {
         if (data.files().exists(data.path().resolve(JournalFile.FOLDER))) {
             try {
-                failures.putAll(new JournalReplay(data, clock.millis()).run(folders.partitions()));
+                failures.putAll(new JournalReplay(data, clock.millis()).run(partitions.get()));
             } catch (IOException e) {
                 throw LogErrors.storageError("replaying the journal in " + data.path(), e);
             }
@@ -44,7 +46,7 @@ final class JournalRecovery {
     }
 
     /** Refuses to open or change a log whose replay has failed. */
-    void requireReplayed(TopicPartition partition) {
+    public void requireReplayed(TopicPartition partition) {
         IOException failure = failures.get(partition);
         if (failure != null) {
             throw LogErrors.storageError("replaying the journal into " + partition, failure);
@@ -52,7 +54,7 @@ final class JournalRecovery {
     }
 
     /** For a log that is opened for the first time. A replay deletes the marks, so one that is left has lost its journal. */
-    void removeMarks(TopicPartition partition, FolderListing listing) {
+    public void removeMarks(TopicPartition partition, FolderListing listing) {
         try {
             List<JournalMark> marks = JournalMark.among(listing.paths(), listing.folder());
             if (marks.isEmpty()) {
@@ -75,12 +77,12 @@ final class JournalRecovery {
         }
     }
 
-    void deleted(TopicPartition partition) {
+    public void deleted(TopicPartition partition) {
         failures.remove(partition);
     }
 
     /** Whether no log waits for the replay of the next start. */
-    boolean isComplete() {
+    public boolean isComplete() {
         return failures.isEmpty();
     }
 }

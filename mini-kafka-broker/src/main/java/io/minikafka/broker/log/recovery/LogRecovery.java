@@ -1,4 +1,4 @@
-package io.minikafka.broker.log;
+package io.minikafka.broker.log.recovery;
 
 import io.minikafka.broker.log.loss.Loss;
 import io.minikafka.broker.log.loss.UnannouncedLosses;
@@ -7,8 +7,10 @@ import io.minikafka.broker.log.segment.Segment;
 import io.minikafka.broker.log.segment.SegmentAppender;
 import io.minikafka.broker.log.sync.FlushProgress;
 import io.minikafka.broker.metadata.TopicNames;
+import io.minikafka.broker.storage.FileSystem;
 import io.minikafka.common.TopicPartition;
 import java.io.IOException;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import org.slf4j.Logger;
@@ -21,50 +23,59 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Threads: one.
  */
-final class LogRecovery {
+public final class LogRecovery {
     private static final Logger LOG = LoggerFactory.getLogger(LogRecovery.class);
 
     private final TopicPartition partition;
     private final List<Segment> segments;
-    private final LeaderEpochs epochs;
-    private final LogProducers producers;
+    private final DerivedState state;
     private final LogConfig config;
-    private final LogContext context;
+    private final FileSystem files;
+    private final InstantSource clock;
     private long recoveredBytes;
 
+    /**
+     * A log after its recovery.
+     *
+     * @param end of the log, where appends go on
+     * @param progress how far the log is on the disk
+     * @param recoveredBytes how much recovery has read
+     * @param outOfService why the log cannot be served; empty if it can
+     */
+    public record Result(
+            SegmentAppender end, FlushProgress progress, long recoveredBytes, Optional<String> outOfService) {}
+
     /** @param segments oldest first, at least one; those after a damage are taken out */
-    LogRecovery(
+    public LogRecovery(
             TopicPartition partition,
             List<Segment> segments,
-            LeaderEpochs epochs,
-            LogProducers producers,
+            DerivedState state,
             LogConfig config,
-            LogContext context) {
+            FileSystem files,
+            InstantSource clock) {
         this.partition = partition;
         this.segments = segments;
-        this.epochs = epochs;
-        this.producers = producers;
+        this.state = state;
         this.config = config;
-        this.context = context;
+        this.files = files;
+        this.clock = clock;
     }
 
-    /** @param losses has those of earlier starts, and gets the new ones */
-    OpenedLog run(LogLoader.LastStop lastStop, LogCheckpoints checkpoints, UnannouncedLosses losses)
-            throws IOException {
+    /** Recovers the log. {@code losses} has those of earlier starts, and gets the new ones. */
+    public Result run(LastStop lastStop, LogCheckpoints checkpoints, UnannouncedLosses losses) throws IOException {
         try {
             return recover(lastStop, checkpoints, losses);
         } catch (NotKeptException e) {
             List<Segment> later = segments.subList(segments.indexOf(e.end().segment()) + 1, segments.size());
             later.forEach(Segment::release);
             later.clear();
-            return opened(e.end(), checkpoints.progress(), losses, Optional.of(e.getMessage()));
+            return result(e.end(), checkpoints.progress(), losses, Optional.of(e.getMessage()));
         }
     }
 
-    private OpenedLog recover(LogLoader.LastStop lastStop, LogCheckpoints checkpoints, UnannouncedLosses losses)
-            throws IOException {
+    private Result recover(LastStop lastStop, LogCheckpoints checkpoints, UnannouncedLosses losses) throws IOException {
         long recoveryPoint = checkpoints.recoveryPoint();
-        boolean clean = lastStop == LogLoader.LastStop.CLEAN;
+        boolean clean = lastStop == LastStop.CLEAN;
         int first = clean ? segments.size() - 1 : segmentOf(recoveryPoint);
         for (int i = 0; i < first; i++) {
             if (segments.get(i).claimIndexRepair()) {
@@ -73,10 +84,10 @@ final class LogRecovery {
             }
         }
         if (!clean) {
-            epochs.truncate(Math.max(recoveryPoint, segments.get(0).baseOffset()));
+            state.truncateEpochs(Math.max(recoveryPoint, segments.get(0).baseOffset()));
         }
         SegmentRecovery recovery =
-                new SegmentRecovery(partition, epochs, producers, config, context, checkpoints, losses);
+                new SegmentRecovery(partition, state, config, files, clock.millis(), checkpoints, losses);
         SegmentAppender end = recovery.recover(segments.get(first), clean ? Long.MAX_VALUE : recoveryPoint);
         boolean goesOn = true;
         while (goesOn && isFollowed(end, recovery)) {
@@ -94,11 +105,11 @@ final class LogRecovery {
             throw new DamagedStateException(end.segment().path(), end.sizeInBytes(), end.nextOffset());
         }
         if (!goesOn) {
-            SetAsideSegments later = new SetAsideSegments(partition, segments, config, context, losses);
-            end = later.after(end, recovery.rest(), checkpoints.replicated(), Math.max(0, epochs.latest()));
+            SetAsideSegments later = new SetAsideSegments(partition, segments, config, files, clock.millis(), losses);
+            end = later.after(end, recovery.rest(), checkpoints.replicated(), Math.max(0, state.latestEpoch()));
         }
         recoveredBytes = clean ? 0 : recovery.scannedBytes();
-        return opened(end, progress, losses, Optional.empty());
+        return result(end, progress, losses, Optional.empty());
     }
 
     private boolean isOnlyCopyOfState(LogCheckpoints checkpoints) {
@@ -116,7 +127,7 @@ final class LogRecovery {
         return segments.get(segments.indexOf(end.segment()) + 1);
     }
 
-    private OpenedLog opened(
+    private Result result(
             SegmentAppender end, FlushProgress progress, UnannouncedLosses losses, Optional<String> outOfService)
             throws IOException {
         long endOffset = end.nextOffset();
@@ -128,18 +139,9 @@ final class LogRecovery {
                     progress.syncedOffset());
             losses.add(Loss.Kind.END, endOffset, progress.syncedOffset()); // the checkpoint is lowered next
         }
-        epochs.truncate(endOffset);
+        state.truncateEpochs(endOffset);
         end.resumeAge();
-        return new OpenedLog(
-                segments,
-                end,
-                segments.get(0).baseOffset(),
-                producers,
-                epochs,
-                progress.upTo(endOffset),
-                recoveredBytes,
-                losses.all(),
-                outOfService);
+        return new Result(end, progress.upTo(endOffset), recoveredBytes, outOfService);
     }
 
     private int segmentOf(long offset) {

@@ -1,4 +1,4 @@
-package io.minikafka.broker.log;
+package io.minikafka.broker.log.recovery;
 
 import io.minikafka.broker.log.segment.LogErrors;
 import io.minikafka.broker.log.segment.LogView;
@@ -24,7 +24,8 @@ import org.slf4j.LoggerFactory;
 public final class LogCheck {
     private static final Logger LOG = LoggerFactory.getLogger(LogCheck.class);
 
-    private final PartitionLog log;
+    private final CheckedLog log;
+    private final LogDamage known;
     private final LogView view;
     private boolean sparesAppends;
 
@@ -52,9 +53,9 @@ public final class LogCheck {
         UNEXPECTED
     }
 
-    /** Checks the log as it is now. */
-    public LogCheck(PartitionLog log) {
+    LogCheck(CheckedLog log, LogDamage known) {
         this.log = log;
+        this.known = known;
         this.view = log.view();
     }
 
@@ -71,7 +72,7 @@ public final class LogCheck {
 
     private Step step(long offset, int maxBytes, Consumer<SegmentCheck.Batch> intact) {
         log.durability().requireInService();
-        long first = log.damage().isReplicated()
+        long first = known.isReplicated()
                 ? view.segment(view.indexOf(view.logStartOffset())).baseOffset()
                 : view.logStartOffset();
         long from = Math.max(offset, first);
@@ -81,7 +82,7 @@ public final class LogCheck {
         int index = view.indexOf(from);
         Step step;
         try (FileChannel channel = open(index)) {
-            SegmentCheck check = new SegmentCheck(log, view, index, channel, maxBytes);
+            SegmentCheck check = new SegmentCheck(log, known.isReplicated(), view, index, channel, maxBytes);
             step = view.segment(index).whileUsed(() -> scan(check, from, maxBytes, intact));
         } catch (NoSuchFileException e) {
             step = unreadable(from, index);
@@ -90,7 +91,7 @@ public final class LogCheck {
             throw LogErrors.storageError("check of " + log.partition() + " at offset " + from, e);
         }
         requireOpen();
-        log.damage().checked(from, step.nextOffset, step.damage);
+        known.checked(from, step.nextOffset, step.damage);
         return step;
     }
 
@@ -99,7 +100,7 @@ public final class LogCheck {
             if (sparesAppends) {
                 return view.segment(index).openPrivately();
             }
-            log.appends.expectWaits();
+            log.expectWaits();
         }
         return view.segment(index).openUncached();
     }
@@ -183,23 +184,26 @@ public final class LogCheck {
         Segment segment = view.segment(index);
         if (offset < view.logStartOffset()
                 || offset >= view.logEndOffset()
-                || log.damage().isLostBetween(segment.baseOffset(), view.endOffsetOf(index))
+                || known.isLostBetween(segment.baseOffset(), view.endOffsetOf(index))
                 || !segment.tryRetain()) {
             return Step.unchecked(offset);
         }
         Step step;
         try {
-            step = upToDamage(new SegmentCheck(log, view, index, segment.channel(), maxBytes), offset, maxBytes);
+            step = upToDamage(
+                    new SegmentCheck(log, known.isReplicated(), view, index, segment.channel(), maxBytes),
+                    offset,
+                    maxBytes);
         } catch (IOException e) { // the process may only lack file descriptors, which a repair finds out first
             LOG.warn("{} cannot be opened: {}", segment.path(), e.toString());
-            boolean isSuspect = log.damage().isReplicated() || e instanceof NoSuchFileException;
+            boolean isSuspect = known.isReplicated() || e instanceof NoSuchFileException;
             step = isSuspect ? unreadable(offset, index) : Step.unchecked(offset);
         } finally {
             segment.release();
         }
         if (step.damage.isPresent()) {
             requireOpen();
-            log.damage().suspect(step.damage.get());
+            known.suspect(step.damage.get());
         }
         return step;
     }
@@ -211,7 +215,7 @@ public final class LogCheck {
             return Step.unchecked(offset); // no failure of the disk
         } catch (IOException e) {
             int index = view.indexOf(offset);
-            if (!log.damage().isKnownAt(Math.max(offset, check.nextOffset()))) {
+            if (!known.isKnownAt(Math.max(offset, check.nextOffset()))) {
                 LOG.warn("{} cannot be read: {}", view.segment(index).path(), e.toString());
             }
             return unreadable(Math.max(offset, check.nextOffset()), index);
@@ -225,7 +229,7 @@ public final class LogCheck {
             Optional<SegmentCheck.Batch> batch = check.next();
             if (batch.isEmpty()) {
                 // A repair finds the end of the damage. Without one, it is searched once, for the operator.
-                boolean needsEnd = !log.damage().isReplicated() && !log.damage().isKnownAt(check.nextOffset());
+                boolean needsEnd = !known.isReplicated() && !known.isKnownAt(check.nextOffset());
                 Optional<Damage> damage = needsEnd ? check.skipDamage() : check.damage();
                 return new Step(damage.map(Damage::upTo).orElse(check.nextOffset()), bytes, damage);
             }

@@ -1,4 +1,4 @@
-package io.minikafka.broker.log;
+package io.minikafka.broker.log.recovery;
 
 import io.minikafka.broker.storage.FileSystem;
 import java.io.IOException;
@@ -12,28 +12,28 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The empty file {@code start-OFFSET.tmp} of a replica, or of a log with a {@link LogStart}. It distinguishes lost first segments from
+ * The empty file {@code start-OFFSET.tmp} of a replica, or of a log with a {@code LogStart}. It distinguishes lost first segments from
  * those that retention has deleted. Renaming it takes no disk space. Releases that would not keep it up to date delete it because of its suffix.
  *
  * <p>Threads: the one that changes the files of the log.
  */
-final class StartMark {
+public final class StartMark {
     private static final Logger LOG = LoggerFactory.getLogger(StartMark.class);
     private static final Pattern NAME = Pattern.compile("start-([0-9]{1,18})\\.tmp");
 
     private StartMark() {}
 
-    static OptionalLong offsetOf(Path file) {
+    public static OptionalLong offsetOf(Path file) {
         Matcher name = NAME.matcher(file.getFileName().toString());
         return name.matches() ? OptionalLong.of(Long.parseLong(name.group(1))) : OptionalLong.empty();
     }
 
-    static OptionalLong find(Collection<Path> files) {
+    public static OptionalLong find(Collection<Path> files) {
         return files.stream().flatMapToLong(file -> offsetOf(file).stream()).max();
     }
 
     /** To be called before segments are deleted. If the mark cannot be written, there is none afterwards. */
-    static void set(FileSystem files, Path folder, long offset) throws IOException {
+    public static void set(FileSystem files, Path folder, long offset) throws IOException {
         OptionalLong before = find(files.list(folder));
         if (before.equals(OptionalLong.of(offset))) {
             return;
@@ -53,7 +53,7 @@ final class StartMark {
     }
 
     /** The caller syncs the folder. */
-    static void remove(FileSystem files, Path folder) throws IOException {
+    public static void remove(FileSystem files, Path folder) throws IOException {
         for (Path file : files.list(folder)) {
             if (offsetOf(file).isPresent()) {
                 files.delete(file);

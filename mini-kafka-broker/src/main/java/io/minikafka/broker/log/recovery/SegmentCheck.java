@@ -1,4 +1,4 @@
-package io.minikafka.broker.log;
+package io.minikafka.broker.log.recovery;
 
 import io.minikafka.broker.log.segment.BatchScanner;
 import io.minikafka.broker.log.segment.BatchSearch;
@@ -33,13 +33,13 @@ final class SegmentCheck {
     private long nextOffset;
 
     /** @param plannedBytes about how much the caller is going to read */
-    SegmentCheck(PartitionLog log, LogView view, int index, FileChannel channel, int plannedBytes) {
+    SegmentCheck(CheckedLog log, boolean isReplicated, LogView view, int index, FileChannel channel, int plannedBytes) {
         this.segment = view.segment(index);
         this.channel = channel;
         this.bytes = view.bytesOf(index);
         this.endOffset = view.endOffsetOf(index);
-        this.isReplicated = log.damage().isReplicated();
-        this.epochs = log.epochs().byStartOffset();
+        this.isReplicated = isReplicated;
+        this.epochs = log.epochs();
         this.chunkBytes = Math.max(BatchWalker.NEAR_BYTES, Math.min(plannedBytes, BatchWalker.FAR_BYTES));
         this.nextOffset = segment.baseOffset();
     }
@@ -158,7 +158,7 @@ final class SegmentCheck {
 
     private int nextCandidate() throws IOException {
         BatchWalker damaged = header(position);
-        if (damaged.advance() && LogRepair.isIntact(channel, damaged)) {
+        if (damaged.advance() && BatchScanner.isIntact(channel, damaged)) {
             return damaged.nextPosition();
         }
         return new BatchSearch(channel, position, bytes, nextOffset)

@@ -1,4 +1,4 @@
-package io.minikafka.broker.log;
+package io.minikafka.broker.log.recovery;
 
 import io.minikafka.broker.storage.CheckpointText;
 import io.minikafka.broker.storage.FileSystem;

@@ -1,4 +1,4 @@
-package io.minikafka.broker.log;
+package io.minikafka.broker.log.recovery;
 
 /**
  * Offsets between two segments that the only replica of a partition cannot serve. Each start finds them again, until the segment is put back

@@ -1,4 +1,4 @@
-package io.minikafka.broker.log;
+package io.minikafka.broker.log.recovery;
 
 import java.util.Locale;
 
@@ -20,7 +20,7 @@ public record Damage(long from, long upTo, Kind kind, boolean isLost) {
         }
     }
 
-    Damage(long from, long upTo, Kind kind) {
+    public Damage(long from, long upTo, Kind kind) {
         this(from, upTo, kind, false);
     }
 

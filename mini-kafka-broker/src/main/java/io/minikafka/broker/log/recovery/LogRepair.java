@@ -1,4 +1,4 @@
-package io.minikafka.broker.log;
+package io.minikafka.broker.log.recovery;
 
 import io.minikafka.broker.log.journal.JournalFile;
 import io.minikafka.broker.log.journal.JournalMark;
@@ -7,7 +7,9 @@ import io.minikafka.broker.log.loss.UnannouncedLosses;
 import io.minikafka.broker.log.segment.BatchScanner;
 import io.minikafka.broker.log.segment.BatchSearch;
 import io.minikafka.broker.log.segment.BatchWalker;
+import io.minikafka.broker.log.segment.EmptyBatch;
 import io.minikafka.broker.log.segment.SegmentFiles;
+import io.minikafka.broker.log.segment.SegmentSwap;
 import io.minikafka.broker.storage.FileSystem;
 import io.minikafka.broker.storage.FolderListing;
 import io.minikafka.common.record.RecordBatch;
@@ -22,7 +24,7 @@ import java.util.OptionalLong;
 import java.util.TreeSet;
 
 /**
- * Makes the log of a coordinator readable again for {@link StateLogReader}, by giving up what is damaged or missing. Each such
+ * Makes the log of a coordinator readable again for {@code StateLogReader}, by giving up what is damaged or missing. Each such
  * segment is written anew with its intact batches, and a copy of the old file is kept as {@code *.damaged}. The next start treats
  * the log as one that has lost records.
  *
@@ -127,7 +129,7 @@ public final class LogRepair {
         int position = 0;
         while (position < bytes) {
             BatchWalker walker = new BatchWalker(segment, position, bytes, BatchWalker.FAR_BYTES);
-            while (walker.advance() && isIntact(segment, walker)) {
+            while (walker.advance() && BatchScanner.isIntact(segment, walker)) {
                 int offsets = (int) (walker.lastOffset() - walker.baseOffset()) + 1;
                 batches.add(new Batch(
                         position,
@@ -145,13 +147,6 @@ public final class LogRepair {
             }
         }
         return batches;
-    }
-
-    /** Whether the batch at which {@code walker} stands has the right CRC. */
-    static boolean isIntact(FileChannel segment, BatchWalker walker) throws IOException {
-        return new BatchScanner(segment, walker.position(), walker.nextPosition(), walker.baseOffset(), 0)
-                .next()
-                .isPresent();
     }
 
     /** Moves a batch whose offset contradicts those around it to the end of the batch before. */
@@ -190,9 +185,7 @@ public final class LogRepair {
             }
             if (missing > 0) { // a compacted log may have a gap before it
                 FileSystem.writeFully(
-                        channel,
-                        ByteBuffer.wrap(SetAsideSegments.emptyBatch(nextOffset + missing - 1, 1, leaderEpoch)),
-                        position);
+                        channel, ByteBuffer.wrap(EmptyBatch.of(nextOffset + missing - 1, 1, leaderEpoch)), position);
             }
             channel.force(true);
         }

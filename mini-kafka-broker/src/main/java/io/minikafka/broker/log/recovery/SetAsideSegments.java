@@ -1,9 +1,10 @@
-package io.minikafka.broker.log;
+package io.minikafka.broker.log.recovery;
 
 import io.minikafka.broker.log.loss.Loss;
 import io.minikafka.broker.log.loss.UnannouncedLosses;
 import io.minikafka.broker.log.segment.BatchRuns;
 import io.minikafka.broker.log.segment.BatchSearch.Found;
+import io.minikafka.broker.log.segment.EmptyBatch;
 import io.minikafka.broker.log.segment.LogConfig;
 import io.minikafka.broker.log.segment.Segment;
 import io.minikafka.broker.log.segment.SegmentAppender;
@@ -13,7 +14,6 @@ import io.minikafka.broker.storage.FileSystem;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.record.RecordBatch;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -47,13 +47,14 @@ final class SetAsideSegments {
             TopicPartition partition,
             List<Segment> segments,
             LogConfig config,
-            LogContext context,
+            FileSystem files,
+            long nowMs,
             UnannouncedLosses losses) {
         this.partition = partition;
         this.segments = segments;
         this.config = config;
-        this.files = context.files();
-        this.nowMs = context.clock().millis();
+        this.files = files;
+        this.nowMs = nowMs;
         this.losses = losses;
     }
 
@@ -199,23 +200,9 @@ final class SetAsideSegments {
         }
     }
 
-    /** A batch that has so many offsets, but no records. */
-    static byte[] emptyBatch(long baseOffset, long offsets, int leaderEpoch) {
-        ByteBuffer batch = ByteBuffer.allocate(RecordBatch.HEADER_BYTES);
-        batch.putInt(RecordBatch.LENGTH_AT, RecordBatch.HEADER_BYTES - RecordBatch.LOG_OVERHEAD);
-        batch.put(RecordBatch.MAGIC_AT, RecordBatch.MAGIC);
-        batch.putInt(RecordBatch.LAST_OFFSET_DELTA_AT, (int) (offsets - 1));
-        batch.putLong(RecordBatch.BASE_TIMESTAMP_AT, RecordBatch.NO_TIMESTAMP);
-        batch.putLong(RecordBatch.MAX_TIMESTAMP_AT, RecordBatch.NO_TIMESTAMP);
-        RecordBatch header = RecordBatch.at(batch, 0);
-        header.assign(baseOffset, leaderEpoch);
-        header.setProducer(RecordBatch.NO_PRODUCER_ID, RecordBatch.NO_PRODUCER_EPOCH, RecordBatch.NO_SEQUENCE);
-        return batch.array();
-    }
-
     /** A segment of its own, so that the missing one can take its place. */
     private Segment emptySegment(Path folder, long baseOffset, long offsets, int leaderEpoch) throws IOException {
-        byte[] batch = emptyBatch(baseOffset, offsets, leaderEpoch);
+        byte[] batch = EmptyBatch.of(baseOffset, offsets, leaderEpoch);
         Segment segment = new Segment(files, folder, baseOffset, config.indexIntervalBytes(), SegmentEntries.NONE);
         segment.offsetIndex().file().create();
         segment.timeIndex().file().create();

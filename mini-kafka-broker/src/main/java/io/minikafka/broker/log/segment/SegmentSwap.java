@@ -1,6 +1,5 @@
-package io.minikafka.broker.log;
+package io.minikafka.broker.log.segment;
 
-import io.minikafka.broker.log.segment.SegmentFiles;
 import io.minikafka.broker.storage.CheckpointText;
 import io.minikafka.broker.storage.FileSystem;
 import io.minikafka.broker.storage.FolderListing;
@@ -76,14 +75,14 @@ public final class SegmentSwap {
     }
 
     /** Fails if a decided swap could not be finished: the next start has to do that before anything else changes. */
-    static void requireNone(FileSystem files, Path folder) throws IOException {
+    public static void requireNone(FileSystem files, Path folder) throws IOException {
         if (files.exists(folder.resolve(FILE))) {
             throw new IOException("a compaction in " + folder + " could not be finished; start the broker again");
         }
     }
 
     /** At a start: finishes a decided swap, and deletes the files of an undecided one. */
-    static void recover(FileSystem files, FolderListing listing, TopicPartition partition) throws IOException {
+    public static void recover(FileSystem files, FolderListing listing, TopicPartition partition) throws IOException {
         if (listing.has(FILE)) {
             SegmentSwap swap = read(files, listing.folder());
             swap.removeReplaced();

@@ -1,4 +1,4 @@
-package io.minikafka.broker.log;
+package io.minikafka.broker.log.recovery;
 
 import io.minikafka.broker.log.sync.FlushProgress;
 import java.util.Optional;
@@ -11,19 +11,19 @@ import java.util.Optional;
  * @param replicated whether other brokers have replicas, so that this one can get again what it has lost
  * @param failure why an attempt to open it has failed; then it is out of service, and its files are not touched again
  */
-record LogCheckpoints(FlushProgress progress, long cleanedUpTo, boolean replicated, Optional<String> failure) {
+public record LogCheckpoints(FlushProgress progress, long cleanedUpTo, boolean replicated, Optional<String> failure) {
     /** For a log without entries. */
-    static final LogCheckpoints NONE = new LogCheckpoints(0, 0, false);
+    public static final LogCheckpoints NONE = new LogCheckpoints(0, 0, false);
 
-    LogCheckpoints(long recoveryPoint, long cleanedUpTo, boolean replicated) {
+    public LogCheckpoints(long recoveryPoint, long cleanedUpTo, boolean replicated) {
         this(new FlushProgress(recoveryPoint, recoveryPoint), cleanedUpTo, replicated, Optional.empty());
     }
 
-    static LogCheckpoints failed(FlushProgress progress, String failure) {
+    public static LogCheckpoints failed(FlushProgress progress, String failure) {
         return new LogCheckpoints(progress, 0, false, Optional.of(failure));
     }
 
-    long recoveryPoint() {
+    public long recoveryPoint() {
         return progress.recoveryPoint();
     }
 

@@ -1,4 +1,4 @@
-package io.minikafka.broker.log;
+package io.minikafka.broker.log.recovery;
 
 import io.minikafka.broker.log.loss.Loss;
 import io.minikafka.broker.log.segment.BatchWalker;
@@ -28,7 +28,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Threads: any; reads through files of its own, so that a log with many segments does not keep them all open.
  */
-final class MissingOffsets {
+public final class MissingOffsets {
     private static final Logger LOG = LoggerFactory.getLogger(MissingOffsets.class);
 
     private final TopicPartition partition;
@@ -37,14 +37,14 @@ final class MissingOffsets {
     private volatile Optional<Loss> lostStart = Optional.empty(); // written by the thread that reports
     private final List<Gap> found = new CopyOnWriteArrayList<>();
 
-    MissingOffsets(TopicPartition partition, FileSystem files, long nowMs) {
+    public MissingOffsets(TopicPartition partition, FileSystem files, long nowMs) {
         this.nowMs = nowMs;
         this.partition = partition;
         this.files = files;
     }
 
     /** Logs an error if an index shows that segments are missing at the start of a log. */
-    void reportFirst(Set<Path> paths, long startOffset) {
+    public void reportFirst(Set<Path> paths, long startOffset) {
         long from = Math.max(firstIndex(paths), startOffset);
         firstSegment(paths).filter(first -> from < baseOffset(first)).ifPresent(first -> {
             Loss loss = new Loss(Loss.Kind.START, from, baseOffset(first), nowMs);
@@ -54,7 +54,7 @@ final class MissingOffsets {
     }
 
     /** What {@link #reportFirst} has found. The next start will not find it again. */
-    Optional<Loss> lostStart() {
+    public Optional<Loss> lostStart() {
         return lostStart;
     }
 
@@ -64,7 +64,7 @@ final class MissingOffsets {
      *
      * @return whether it has changed the folder
      */
-    boolean keepStart(Set<Path> paths, long startOffset, LogConfig config) throws IOException {
+    public boolean keepStart(Set<Path> paths, long startOffset, LogConfig config) throws IOException {
         Optional<Path> first = firstSegment(paths).filter(file -> startOffset < baseOffset(file));
         if (first.isEmpty()) {
             return false;
@@ -136,7 +136,7 @@ final class MissingOffsets {
     }
 
     /** The gaps between segments that were reported. */
-    List<Gap> found() {
+    public List<Gap> found() {
         return List.copyOf(found);
     }
 

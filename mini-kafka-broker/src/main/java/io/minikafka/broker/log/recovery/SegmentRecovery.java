@@ -1,8 +1,8 @@
-package io.minikafka.broker.log;
+package io.minikafka.broker.log.recovery;
 
-import io.minikafka.broker.log.SetAsideSegments.Rest;
 import io.minikafka.broker.log.loss.Loss;
 import io.minikafka.broker.log.loss.UnannouncedLosses;
+import io.minikafka.broker.log.recovery.SetAsideSegments.Rest;
 import io.minikafka.broker.log.segment.BatchRuns;
 import io.minikafka.broker.log.segment.BatchScanner;
 import io.minikafka.broker.log.segment.BatchSearch;
@@ -36,8 +36,7 @@ final class SegmentRecovery {
     private static final Logger LOG = LoggerFactory.getLogger(SegmentRecovery.class);
 
     private final TopicPartition partition;
-    private final LeaderEpochs epochs;
-    private final LogProducers producers;
+    private final DerivedState state;
     private final LogConfig config;
     private final FileSystem files;
     private final long nowMs;
@@ -51,18 +50,17 @@ final class SegmentRecovery {
 
     SegmentRecovery(
             TopicPartition partition,
-            LeaderEpochs epochs,
-            LogProducers producers,
+            DerivedState state,
             LogConfig config,
-            LogContext context,
+            FileSystem files,
+            long nowMs,
             LogCheckpoints checkpoints,
             UnannouncedLosses losses) {
         this.partition = partition;
-        this.epochs = epochs;
-        this.producers = producers;
+        this.state = state;
         this.config = config;
-        this.files = context.files();
-        this.nowMs = context.clock().millis();
+        this.files = files;
+        this.nowMs = nowMs;
         this.recoveryPoint = checkpoints.recoveryPoint();
         this.syncedOffset = checkpoints.syncedOffset();
         this.gapsUpTo = config.compaction().isPresent() ? Long.MAX_VALUE : checkpoints.cleanedUpTo();
@@ -100,7 +98,7 @@ final class SegmentRecovery {
                     appender.nextOffset());
             appender = SegmentAppender.rebuilding(segment, 0, config, nowMs);
         }
-        producers.readFrom(appender.nextOffset());
+        state.readFrom(appender.nextOffset());
         scan(appender, bytes);
         segment.indexRepaired();
         return appender;
@@ -203,8 +201,7 @@ final class SegmentRecovery {
     }
 
     private void add(SegmentAppender appender, RecordBatch header, int batchBytes) {
-        epochs.appended(header.partitionLeaderEpoch(), header.baseOffset());
-        producers.recovered(header, nowMs);
+        state.recovered(header, nowMs);
         appender.added(header.lastOffset(), header.latestRecordTime(), batchBytes);
     }
 
@@ -224,10 +221,10 @@ final class SegmentRecovery {
         int epoch = header.partitionLeaderEpoch();
         boolean fitsNext = walker.advance()
                 ? walker.baseOffset() == header.nextOffset() && epoch <= walker.leaderEpoch()
-                : header.nextOffset() == syncedOffset && epoch == epochs.latest();
+                : header.nextOffset() == syncedOffset && epoch == state.latestEpoch();
         boolean isKept = fitsNext
                 && header.baseOffset() == offset
-                && epoch >= epochs.latest()
+                && epoch >= state.latestEpoch()
                 && header.recordCount() == header.lastOffsetDelta() + 1
                 && !mayBeMarker(header);
         if (isKept) {
@@ -275,7 +272,7 @@ final class SegmentRecovery {
 
     /** The list of epochs is complete below the recovery point. After that, any batch may begin a new epoch. */
     private EpochRange epochsAt(long offset) {
-        int epoch = epochs.epochAt(offset);
+        int epoch = state.epochAt(offset);
         boolean isKnown = offset < recoveryPoint && epoch != RecordBatch.NO_LEADER_EPOCH;
         return new EpochRange(epoch, isKnown ? epoch : Integer.MAX_VALUE);
     }

@@ -1,4 +1,4 @@
-package io.minikafka.broker.log;
+package io.minikafka.broker.log.recovery;
 
 import io.minikafka.broker.log.journal.JournalEntry;
 import io.minikafka.broker.log.journal.JournalFile;

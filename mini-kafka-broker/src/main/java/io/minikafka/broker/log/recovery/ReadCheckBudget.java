@@ -1,4 +1,4 @@
-package io.minikafka.broker.log;
+package io.minikafka.broker.log.recovery;
 
 import java.util.concurrent.atomic.AtomicLong;
 
@@ -16,8 +16,6 @@ public final class ReadCheckBudget {
 
     private final AtomicLong spentBytes = new AtomicLong();
     private volatile long second; // in which they were spent
-
-    ReadCheckBudget() {}
 
     int bytesLeft(long nowMs) {
         if (second != nowMs / 1000) {

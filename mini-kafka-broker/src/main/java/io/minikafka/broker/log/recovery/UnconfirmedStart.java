@@ -1,4 +1,4 @@
-package io.minikafka.broker.log;
+package io.minikafka.broker.log.recovery;
 
 import io.minikafka.broker.log.segment.LogConfig;
 import io.minikafka.broker.log.segment.Segment;
@@ -22,14 +22,14 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Threads: the one that opens the log.
  */
-final class UnconfirmedStart {
+public final class UnconfirmedStart {
     private static final Logger LOG = LoggerFactory.getLogger(UnconfirmedStart.class);
     private static final String FILE = "start-unconfirmed.tmp";
 
     private UnconfirmedStart() {}
 
     /** Returns the empty segment that begins at {@code startOffset}. */
-    static Segment createPlaceholder(FileSystem files, Segment first, long startOffset, LogConfig config)
+    public static Segment createPlaceholder(FileSystem files, Segment first, long startOffset, LogConfig config)
             throws IOException {
         Path folder = first.path().getParent();
         LOG.info(
@@ -43,7 +43,7 @@ final class UnconfirmedStart {
         return MissingOffsets.createPlaceholder(files, first.path(), startOffset, config);
     }
 
-    static void removePlaceholder(FileSystem files, FolderListing listing) throws IOException {
+    public static void removePlaceholder(FileSystem files, FolderListing listing) throws IOException {
         if (!listing.has(FILE) || StartMark.find(listing.paths()).isPresent()) {
             return;
         }

@@ -1,4 +1,4 @@
-package io.minikafka.broker.log;
+package io.minikafka.broker.log.recovery;
 
 import io.minikafka.broker.log.segment.BatchWalker;
 import io.minikafka.broker.log.segment.LogConfig;
@@ -14,36 +14,36 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Threads: any may ask for it; the storage thread does it.
  */
-final class IndexRebuild {
+public final class IndexRebuild {
     private static final Logger LOG = LoggerFactory.getLogger(IndexRebuild.class);
 
-    private final TopicPartition partition;
-    private final LogContext context;
-    private final LogWriter writer;
+    private final CheckedLog log;
 
-    IndexRebuild(TopicPartition partition, LogContext context, LogWriter writer) {
-        this.partition = partition;
-        this.context = context;
-        this.writer = writer;
+    public IndexRebuild(CheckedLog log) {
+        this.log = log;
     }
 
     /** Does not wait. Without a free place in the queue, the indexes stay unused until the next start. */
-    void schedule(Segment segment) {
-        context.onStorageThread(partition, () -> run(segment));
+    public void schedule(Segment segment) {
+        log.onStorageThread(() -> run(segment));
     }
 
     private void run(Segment segment) {
         try {
-            if (writer.retainClosed(segment)) {
+            if (log.retainClosed(segment)) {
                 try {
-                    run(partition, segment, writer.config());
+                    run(log.partition(), segment, log.config());
                 } finally {
                     segment.release();
                 }
             }
         } catch (IOException e) {
-            if (!writer.isClosed()) {
-                LOG.error("{}: the indexes of {} could not be rebuilt and stay unused", partition, segment.path(), e);
+            if (!log.isClosed()) {
+                LOG.error(
+                        "{}: the indexes of {} could not be rebuilt and stay unused",
+                        log.partition(),
+                        segment.path(),
+                        e);
             }
         }
     }
