@@ -5,6 +5,7 @@ import io.minikafka.common.acl.AclOperation;
 import io.minikafka.common.acl.ResourceType;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
+import io.minikafka.common.error.ErrorDetail;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
@@ -195,7 +196,8 @@ public final class Access {
         authorizer.refused(principal, host, operation, type, name);
         String shown = name.length() <= MAX_TOPIC_CHARS ? name : name.substring(0, MAX_TOPIC_CHARS) + "…";
         return BrokerException.ofElement(
-                code(type), principal + " has no permission to " + action(operation, text(type) + " " + shown));
+                        code(type), principal + " has no permission to " + action(operation, text(type) + " " + shown))
+                .with(ErrorDetail.PRINCIPAL, principal);
     }
 
     private static String action(AclOperation operation, String resource) {
