@@ -129,6 +129,7 @@ install_tools_of() {
         install)
             from_conda helm kubernetes-helm=4.2
             from_conda actionlint actionlint=1.7
+            have readelf || install binutils
             ;;
         keycloak) keycloak ;;
         native)

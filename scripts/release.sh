@@ -3,11 +3,12 @@
 set -euo pipefail
 umask 022
 
-usage='Usage: scripts/release.sh [--native] VERSION [DIRECTORY]
+usage='Usage: scripts/release.sh [--native[=FILE]] VERSION [DIRECTORY]
 
 Builds the last commit as VERSION, such as 1.2.0 or 1.2.0-rc.1. It runs no test suite, and publishes nothing.
 DIRECTORY must be new or empty. The default is mini-kafka-distribution/target/release-VERSION.
---native adds the native executable and its image. That needs buildah, and what scripts/build-native.sh --help names.'
+--native adds the native executable and its image. That needs buildah, and what scripts/build-native.sh --help names.
+--native=FILE takes an executable that build-native.sh has built from the same commit and version, such as a tested one.'
 
 refuse() {
     echo "release.sh: $1" >&2
@@ -25,10 +26,20 @@ check_request() {
     done
     if [ -n "$native" ]; then
         command -v buildah >/dev/null || refuse "buildah is not on the PATH; --native needs it for the image"
-        "$checkout/scripts/build-native.sh" --check
+        [ -n "$executable" ] || "$checkout/scripts/build-native.sh" --check
     fi
     [ -e "$checkout/.git" ] || refuse "$checkout is not a Git clone; a release is built from a commit"
     git -C "$checkout" diff --quiet HEAD || refuse "$checkout has changes that the release would lack; commit or stash them"
+}
+
+check_executable() {
+    local actual expected="mini-kafka $version (commit $commit)"
+    [[ -f $executable && -x $executable ]] || refuse "$executable is not an executable file"
+    [ -f "$executable-notices/release" ] || refuse "$executable-notices is missing; scripts/build-native.sh writes it beside the executable"
+    actual=$("$executable" --version) || refuse "$executable does not run on this machine"
+    [ "$actual" = "$expected" ] || refuse "$executable is '$actual'; this release needs '$expected'"
+    "$checkout/mini-kafka-native/check-glibc.sh" "$executable"
+    echo "It contains Java $(sed -n 's/^JAVA_VERSION="\(.*\)"/\1/p' "$executable-notices/release")."
 }
 
 # The copy has no files of earlier builds, and its manual shows the coordinates of the release.
@@ -47,10 +58,14 @@ build() {
     helm package mini-kafka-distribution/helm/mini-kafka --version "$version" --app-version "$version" --destination "$files"
 }
 
-build_native() {
-    MAVEN_ARGUMENTS=${identity[*]} scripts/build-native.sh "$work/mini-kafka"
-    "$work/mini-kafka" demo
-    mini-kafka-native/package.sh "$work/mini-kafka" "$files/mini-kafka-$version.tar.gz" "$files"
+add_native() {
+    if [ -z "$executable" ]; then
+        executable=$work/mini-kafka
+        MAVEN_ARGUMENTS=${identity[*]} scripts/build-native.sh "$executable"
+        check_executable
+    fi
+    "$executable" demo
+    mini-kafka-native/package.sh "$executable" "$files/mini-kafka-$version.tar.gz" "$files"
 }
 
 # The public modules are the bill of materials and those that it lists.
@@ -61,10 +76,14 @@ collect_public_modules() {
     done
 }
 
-native=
+native='' executable=''
 arguments=()
 for argument; do
-    if [ "$argument" = --native ]; then native=yes; else arguments+=("$argument"); fi
+    case $argument in
+        --native) native=yes ;;
+        --native=?*) native=yes executable=$(realpath -m -- "${argument#*=}") ;;
+        *) arguments+=("$argument") ;;
+    esac
 done
 set -- "${arguments[@]}"
 case $#:${1:-}:${2:-}: in
@@ -77,7 +96,9 @@ checkout=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
 version=$1
 directory=$(realpath -m -- "${2:-$checkout/mini-kafka-distribution/target/release-$version}")
 check_request
-identity=("-Drevision=$version" "-Dcommit=$(git -C "$checkout" rev-parse --short=12 HEAD)")
+commit=$(git -C "$checkout" rev-parse --short=12 HEAD)
+identity=("-Drevision=$version" "-Dcommit=$commit")
+[ -z "$executable" ] || check_executable
 mkdir -p "$directory"
 
 work=$(realpath "$(mktemp -d)")
@@ -87,7 +108,7 @@ mkdir "$work/sources" "$files"
 cd "$work/sources"
 copy_sources
 build
-[ -z "$native" ] || build_native
+[ -z "$native" ] || add_native
 collect_public_modules
 
 cd "$files"

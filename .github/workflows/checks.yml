@@ -9,10 +9,10 @@ on:
   workflow_dispatch:
   workflow_call:
     inputs:
-      native:
-        description: Whether to build and test the native executable, too
-        type: boolean
-        default: false
+      release-tag:
+        description: A tag such as v1.2.0. The native executable is then built as that version, tested, and kept as an artifact.
+        type: string
+        default: ''
 
 permissions:
   contents: read
@@ -53,14 +53,25 @@ jobs:
         if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
         run: .ci/run --all
       - uses: graalvm/setup-graalvm@v1 # sets GRAALVM_HOME
-        if: inputs.native
+        if: inputs.release-tag
         with:
-          distribution: graalvm-community
+          distribution: mandrel # GraalVM Community's builds of 25.0 no longer get Java's security updates
           java-version: 25
           set-java-home: false
       - name: Check the native executable
-        if: inputs.native
-        run: PATH=$JAVA_HOME/bin:$PATH .ci/run native
+        if: inputs.release-tag
+        env:
+          TAG: ${{ inputs.release-tag }}
+        run: |
+          "$GRAALVM_HOME/bin/native-image" --version
+          PATH=$JAVA_HOME/bin:$PATH MAVEN_ARGUMENTS=-Drevision=${TAG#v} .ci/run native
+          tar -cf executable.tar -C .build/native mini-kafka mini-kafka-notices # an artifact loses the modes of its files
+      - uses: actions/upload-artifact@v5
+        if: inputs.release-tag
+        with:
+          name: tested-executable
+          path: executable.tar
+          if-no-files-found: error
       - uses: actions/upload-artifact@v5
         if: failure()
         with:

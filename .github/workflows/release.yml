@@ -12,7 +12,7 @@ jobs:
   checks:
     uses: ./.github/workflows/checks.yml
     with:
-      native: true
+      release-tag: ${{ github.ref_name }}
 
   build:
     needs: checks
@@ -26,12 +26,14 @@ jobs:
         with:
           distribution: temurin
           java-version: 17
-      - uses: graalvm/setup-graalvm@v1 # sets GRAALVM_HOME
+      - uses: actions/download-artifact@v5
         with:
-          distribution: graalvm-community
-          java-version: 25
-          set-java-home: false
-      - run: PATH=$JAVA_HOME/bin:$PATH scripts/release.sh --native "${GITHUB_REF_NAME#v}" "$RUNNER_TEMP/release"
+          name: tested-executable
+          path: ${{ runner.temp }}
+      - name: Build the release with the tested executable
+        run: |
+          tar -xf "$RUNNER_TEMP/executable.tar" -C "$RUNNER_TEMP"
+          scripts/release.sh "--native=$RUNNER_TEMP/mini-kafka" "${GITHUB_REF_NAME#v}" "$RUNNER_TEMP/release"
       - uses: actions/upload-artifact@v5
         with:
           name: mini-kafka-${{ github.ref_name }}
