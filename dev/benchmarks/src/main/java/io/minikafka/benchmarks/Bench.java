@@ -37,15 +37,20 @@ import picocli.CommandLine.Parameters;
         sortOptions = false,
         description = {
             "Measures Mini Kafka beside Apache Kafka, Redis, NATS and RabbitMQ on this machine.",
-            "Without a name it runs a set that takes about two hours, and replaces docs/reference/benchmarks.md. No other program should use the machine.",
+            "Without a name it runs a set that takes about 40 minutes, and replaces docs/reference/benchmarks.md. No other program should use the machine.",
             "A single benchmark of the set changes that page only at its commit and on its machine, or if the page lacks it."
         })
 public final class Bench implements Callable<Integer> {
     private static final int FAILED = 1;
     private static final int USAGE = 2;
 
-    /** No benchmark of the set needs so many times {@code --seconds} for a round, with its share of the preparation. */
-    private static final int LONGEST_ROUND = 60;
+    private static final int WARM_RUNS = 5;
+
+    /** Most of such a run is the start of its processes. */
+    private static final int RUNS_OF_NEW_PROCESSES = 3;
+
+    /** No benchmark of the set needs so many times {@code --seconds} for a round, apart from starting its processes. */
+    private static final int LONGEST_ROUND = 10;
 
     private final Path docs = Home.folder().resolve("docs");
 
@@ -58,16 +63,29 @@ public final class Bench implements Callable<Integer> {
     @Option(
             names = "--runs",
             paramLabel = "N",
-            defaultValue = "5",
-            description = "Number of measured runs for each system, after the warm-up. Default: ${DEFAULT-VALUE}.")
-    private int runs;
+            description = "Number of measured runs for each system. Default: " + WARM_RUNS
+                    + " after a warm-up, otherwise " + RUNS_OF_NEW_PROCESSES + ".")
+    private Optional<Integer> runs = Optional.empty();
 
     @Option(
             names = "--seconds",
             paramLabel = "N",
-            defaultValue = "3",
+            defaultValue = "6",
             description = "Duration of each run. Default: ${DEFAULT-VALUE}.")
     private int seconds;
+
+    @Option(
+            names = "--warm-up",
+            paramLabel = "SECONDS",
+            defaultValue = "72",
+            description =
+                    "Longest warm-up of each system. It ends earlier when Java's compilers are nearly idle. Default: ${DEFAULT-VALUE}.")
+    private int warmUpSeconds;
+
+    @Option(
+            names = "--resume",
+            description = "Continues an interrupted run of the set: measures only what the page lacks.")
+    private boolean resume;
 
     @Option(
             names = "--folder",
@@ -108,16 +126,9 @@ public final class Bench implements Callable<Integer> {
                     "%s %-22s %s%n", set.contains(benchmark.name()) ? "*" : " ", benchmark.name(), benchmark.what()));
             return 0;
         }
-        List<String> known = all.stream().map(Benchmark::name).toList();
-        if (!known.containsAll(names) || runs < 1 || seconds < 1) {
-            System.err.println(
-                    known.containsAll(names)
-                            ? "--runs and --seconds must be at least 1"
-                            : "there is no benchmark "
-                                    + names.stream()
-                                            .filter(name -> !known.contains(name))
-                                            .collect(Collectors.joining(", "))
-                                    + "; there are " + String.join(", ", known));
+        Optional<String> misuse = misuse(all.stream().map(Benchmark::name).toList());
+        if (misuse.isPresent()) {
+            System.err.println(misuse.get());
             return USAGE;
         }
         Path stored = docs.resolve("benchmarks.json");
@@ -131,10 +142,42 @@ public final class Bench implements Callable<Integer> {
             System.out.print(Verdicts.of(results));
             return 0;
         }
+        if (resume) {
+            return resume(Results.load(stored));
+        }
         return names.isEmpty()
                 ? measure(Benchmarks.set(), Results.empty(stored))
                 : measure(
                         all.stream().filter(each -> names.contains(each.name())).toList(), Results.load(stored));
+    }
+
+    private Optional<String> misuse(List<String> known) {
+        if (!known.containsAll(names)) {
+            return Optional.of("there is no benchmark "
+                    + names.stream().filter(name -> !known.contains(name)).collect(Collectors.joining(", "))
+                    + "; there are " + String.join(", ", known));
+        }
+        if (runs.orElse(1) < 1 || seconds < 1) {
+            return Optional.of("--runs and --seconds must be at least 1");
+        }
+        if (warmUpSeconds < 0) {
+            return Optional.of("--warm-up is " + warmUpSeconds + "; allowed: 0 or more seconds");
+        }
+        return resume && !names.isEmpty()
+                ? Optional.of("--resume chooses the benchmarks itself; leave out " + String.join(", ", names))
+                : Optional.empty();
+    }
+
+    private int resume(Results results) throws IOException, InterruptedException {
+        if (results.first().filter(run -> run.warmUp().equals(WarmUp.RULE)).isEmpty()) {
+            System.err.println("docs/benchmarks.json has no run that this version can continue; leave out --resume");
+            return FAILED;
+        }
+        return measure(
+                Benchmarks.set().stream()
+                        .filter(each -> !results.entries().containsKey(each.name()))
+                        .toList(),
+                results);
     }
 
     private int measure(List<Benchmark> benchmarks, Results results) throws IOException, InterruptedException {
@@ -149,7 +192,6 @@ public final class Bench implements Callable<Integer> {
         }
         Map<String, String> machine = describeMachine(data);
         String today = LocalDate.now(ZoneOffset.UTC).toString();
-        Runner runner = new Runner(data, runs, seconds);
         List<String> failed = new ArrayList<>();
         for (Benchmark benchmark : benchmarks) {
             System.out.println(benchmark.name() + ": " + benchmark.what());
@@ -162,7 +204,9 @@ public final class Bench implements Callable<Integer> {
             if (peers.isEmpty() && !noPeers && !benchmark.peers().isEmpty()) {
                 continue;
             }
-            Duration limit = timeLimit();
+            int rounds = runs.orElse(benchmark.warmsUp() ? WARM_RUNS : RUNS_OF_NEW_PROCESSES);
+            Runner runner = new Runner(data, rounds, seconds, Duration.ofSeconds(warmUpSeconds));
+            Duration limit = timeLimit(rounds);
             if (other.isPresent() && !benchmark.baselineGoals().isEmpty()) {
                 peers.add(MiniKafka.baseline(other.get()));
                 limit = limit.multipliedBy(3); // the other build may be slower
@@ -170,7 +214,10 @@ public final class Bench implements Callable<Integer> {
             long startNanos = System.nanoTime();
             try {
                 List<Measurement> measured = Watchdog.call(limit, () -> runner.run(benchmark, peers));
-                store(results, benchmark.name(), new Results.Entry(today, runs, seconds, machine, measured));
+                store(
+                        results,
+                        benchmark.name(),
+                        new Results.Entry(today, rounds, seconds, WarmUp.RULE, machine, measured));
             } catch (ExecutionException | TimeoutException | RuntimeException e) {
                 System.out.println("  " + benchmark.name() + " failed: " + e.getMessage());
                 e.printStackTrace();
@@ -191,6 +238,9 @@ public final class Bench implements Callable<Integer> {
                 system.version().ifPresent(version -> machine.put(system.name(), version));
             }
         }
+        if (machine.containsKey(Measurement.EXECUTABLE)) {
+            machine.put("native builder", MiniKafka.executable().builder());
+        }
         return machine;
     }
 
@@ -206,9 +256,10 @@ public final class Bench implements Callable<Integer> {
     }
 
     /** Some benchmarks outside the set take very long. */
-    private Duration timeLimit() {
+    private Duration timeLimit(int rounds) {
         return names.isEmpty()
-                ? Duration.ofMinutes(2).plusSeconds((runs + 4L) * seconds * LONGEST_ROUND)
+                ? Duration.ofMinutes(2L + rounds)
+                        .plusSeconds(2L * warmUpSeconds + (long) rounds * seconds * LONGEST_ROUND)
                 : Duration.ofDays(1);
     }
 
@@ -220,7 +271,7 @@ public final class Bench implements Callable<Integer> {
         if (Benchmarks.set().stream().noneMatch(each -> each.name().equals(benchmark))) {
             return;
         }
-        Optional<String> refusal = names.isEmpty() ? Optional.empty() : results.refusal(benchmark, entry);
+        Optional<String> refusal = names.isEmpty() && !resume ? Optional.empty() : results.refusal(benchmark, entry);
         if (refusal.isPresent()) {
             System.out.println("  docs/reference/benchmarks.md stays as it is: " + refusal.get());
             return;

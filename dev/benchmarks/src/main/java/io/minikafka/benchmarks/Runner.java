@@ -20,37 +20,37 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
-/** Runs one benchmark in rounds: Mini Kafka, its peers, Mini Kafka and so on. The rounds of a warm-up do not count. */
+/** Runs one benchmark: first the warm-up of each system, and then rounds in which the systems take turns. */
 final class Runner {
     private final Path folder;
     private final int runs;
     private final int seconds;
+    private final Duration longestWarmUp;
 
-    Runner(Path folder, int runs, int seconds) {
+    Runner(Path folder, int runs, int seconds, Duration longestWarmUp) {
         this.folder = folder;
         this.runs = runs;
         this.seconds = seconds;
+        this.longestWarmUp = longestWarmUp;
     }
 
     /** If it fails, the logs and the data stay in the folder. */
     List<Measurement> run(Benchmark benchmark, List<BrokerSystem> peers) throws Exception {
         Path place = folder.resolve(benchmark.name());
         Folders.delete(place);
-        BrokerSystem ours = new MiniKafka();
-        List<Stand> stands = new ArrayList<>(List.of(stand(benchmark, ours, place)));
+        List<Stand> stands = new ArrayList<>(List.of(stand(benchmark, new MiniKafka(), place)));
         peers.forEach(peer -> stands.add(stand(benchmark, peer, place)));
-        List<Round> rounds = new ArrayList<>();
-        Map<String, List<String>> unsettled = Map.of();
+        Map<String, List<Run>> measured;
         try {
             for (Stand stand : stands) {
                 benchmark.prepare(stand);
             }
             if (benchmark.warmsUp()) {
-                unsettled = warmUp(benchmark, stands);
+                for (Stand stand : stands) {
+                    warmUp(benchmark, stand);
+                }
             }
-            for (int i = 1; i <= runs; i++) {
-                rounds.add(round("run " + i, benchmark, stands));
-            }
+            measured = alternate(benchmark, stands);
         } finally {
             stands.forEach(Stand::close);
         }
@@ -62,19 +62,12 @@ final class Runner {
                 : Map.of();
         for (Metric declared : benchmark.metrics()) {
             Metric metric = declared.with(goals.getOrDefault(declared.name(), declared.goal()));
-            Map<String, List<Double>> theirs = new HashMap<>();
-            peers.forEach(peer -> theirs.put(peer.name(), values(rounds, peer, metric)));
-            theirs.values().removeIf(List::isEmpty);
-            Measurement measurement = new Measurement(
-                    metric, values(rounds, ours, metric), theirs, unsettled.getOrDefault(metric.name(), List.of()));
+            Measurement measurement = measurement(benchmark, metric, measured);
             System.out.println("  " + Verdicts.line(measurement));
             measurements.add(measurement);
         }
         return measurements;
     }
-
-    /** One run of each system: its figures by its name. */
-    private record Round(Map<String, Map<String, Double>> figures, long nanos) {}
 
     private Stand stand(Benchmark benchmark, BrokerSystem system, Path place) {
         BrokerSystem owner = system instanceof MiniKafka ? new MiniKafka() : system; // other builds serve our clients
@@ -82,40 +75,60 @@ final class Runner {
         return new Stand(system, clients, place.resolve(system.id()), seconds);
     }
 
-    /** One system after the other, since they need different numbers of runs. Returns the systems that have not settled, by metric. */
-    private Map<String, List<String>> warmUp(Benchmark benchmark, List<Stand> stands) throws Exception {
-        Map<String, List<String>> unsettled = new HashMap<>();
-        for (Stand stand : stands) {
-            String system = stand.system().name();
-            WarmUp warmUp = new WarmUp(benchmark.metrics(), Duration.ofSeconds(seconds));
-            while (!warmUp.isOver()) {
-                Round round = round("warm-up", benchmark, List.of(stand));
-                warmUp.add(round.figures.get(system), Duration.ofNanos(round.nanos));
+    private void warmUp(Benchmark benchmark, Stand stand) throws Exception {
+        List<Run> done = new ArrayList<>();
+        while (!WarmUp.isOver(done, longestWarmUp)) {
+            done.add(runAndPrint("warm-up", benchmark, stand));
+        }
+    }
+
+    /** Returns the runs by the name of the system. */
+    private Map<String, List<Run>> alternate(Benchmark benchmark, List<Stand> stands) throws Exception {
+        Map<String, List<Run>> measured = new LinkedHashMap<>();
+        for (int i = 1; i <= runs; i++) {
+            for (Stand stand : stands) {
+                HotMemory.prepare(benchmark.filledBytes() * seconds / 10);
+                measured.computeIfAbsent(stand.system().name(), name -> new ArrayList<>())
+                        .add(runAndPrint("run " + i, benchmark, stand));
             }
-            warmUp.unsettled()
-                    .forEach(metric -> unsettled
-                            .computeIfAbsent(metric, name -> new ArrayList<>())
-                            .add(system));
         }
-        return unsettled;
+        return measured;
     }
 
-    private Round round(String title, Benchmark benchmark, List<Stand> stands) throws Exception {
-        Map<String, Map<String, Double>> figures = new LinkedHashMap<>();
-        long nanos = 0;
-        for (Stand stand : stands) {
-            HotMemory.prepare(benchmark.filledBytes() * seconds / 10);
-            long startNanos = System.nanoTime();
-            figures.put(stand.system().name(), benchmark.run(stand));
-            nanos += System.nanoTime() - startNanos;
-        }
-        System.out.printf("  %s (%.0f s): %s%n", title, nanos / 1e9, figures);
-        return new Round(figures, nanos);
+    private static Run runAndPrint(String title, Benchmark benchmark, Stand stand) throws Exception {
+        Run run = Run.of(benchmark, stand);
+        String compilers = benchmark.warmsUp()
+                ? String.format(
+                        ", compilers %.0f %%, in the broker %.0f %%",
+                        100 * run.compilerShare(), 100 * run.brokerCompilerShare())
+                : "";
+        System.out.printf(
+                "  %s of %s (%d s%s): %s%n",
+                title, stand.system().name(), run.took().toSeconds(), compilers, run.figures());
+        return run;
     }
 
-    private static List<Double> values(List<Round> rounds, BrokerSystem system, Metric metric) {
-        return rounds.stream()
-                .map(round -> round.figures.get(system.name()).get(metric.name()))
+    private static Measurement measurement(Benchmark benchmark, Metric metric, Map<String, List<Run>> measured) {
+        Map<String, List<Double>> peers = new HashMap<>();
+        List<String> unsettled = new ArrayList<>();
+        measured.forEach((system, ofSystem) -> {
+            List<Double> values = values(ofSystem, metric);
+            if (values.isEmpty()) {
+                return;
+            }
+            if (!system.equals(Measurement.OURS)) {
+                peers.put(system, values);
+            }
+            if (benchmark.warmsUp() && !WarmUp.hasSettled(metric, ofSystem)) {
+                unsettled.add(system);
+            }
+        });
+        return new Measurement(metric, values(measured.get(Measurement.OURS), metric), peers, unsettled);
+    }
+
+    private static List<Double> values(List<Run> runs, Metric metric) {
+        return runs.stream()
+                .map(run -> run.figures().get(metric.name()))
                 .filter(Objects::nonNull)
                 .toList();
     }

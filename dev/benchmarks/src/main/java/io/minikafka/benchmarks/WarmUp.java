@@ -3,62 +3,46 @@ package io.minikafka.benchmarks;
 import io.minikafka.benchmarks.result.Metric;
 import io.minikafka.benchmarks.result.Spread;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 
-/** Decides when one system is warm: its last three runs agree within 10 %, in the benchmark's first metric, in each rate and in the broker's CPU time. */
+/**
+ * Decides when one system is warm, by the JIT compilers' share of its CPU time. The figures themselves cannot tell: on a shared machine they
+ * differ from run to run long after the compilers have finished.
+ */
 final class WarmUp {
-    private static final int AGREEING_RUNS = 3;
-    private static final double TOLERANCE = 1.1;
+    private static final int WARM_PERCENT = 5;
 
-    /** In usual durations of a run. Three short runs can agree while the compiler is still busy. */
-    private static final int SHORTEST = 6;
+    /** Higher than {@link #WARM_PERCENT}, because the new clients of each run make Java compile a little again. */
+    private static final int SETTLED_PERCENT = 10;
 
-    /** In usual durations of a run. A system that has not settled by then is measured as it is. */
-    private static final int LONGEST = 40;
+    /** For the page. It is stored with the figures, which may outlive it. */
+    static final String RULE =
+            "A warm broker and its clients first repeat the load until Java's compilers take at most "
+                    + WARM_PERCENT + " % of their CPU time, or until the time for the warm-up is over."
+                    + " A figure has settled if the median of that share in the measured runs is at most "
+                    + SETTLED_PERCENT
+                    + " %. For the broker's CPU time, this must also hold for the broker alone.";
 
-    private final List<Metric> metrics;
-    private final Duration usualRun;
-    private final List<Map<String, Double>> runs = new ArrayList<>();
-    private Duration spent = Duration.ZERO;
+    private WarmUp() {}
 
-    WarmUp(List<Metric> metrics, Duration usualRun) {
-        this.metrics = metrics;
-        this.usualRun = usualRun;
+    /** Whether the system is warm after these runs, or another would exceed the limit. The first run only starts its processes. */
+    static boolean isOver(List<Run> runs, Duration limit) {
+        if (runs.isEmpty()) {
+            return limit.isZero();
+        }
+        Run last = runs.get(runs.size() - 1);
+        Duration withAnother = runs.stream().map(Run::took).reduce(last.took(), Duration::plus);
+        return (runs.size() > 1 && last.compilerShare() <= WARM_PERCENT / 100.0) || withAnother.compareTo(limit) > 0;
     }
 
-    void add(Map<String, Double> figures, Duration took) {
-        runs.add(figures);
-        spent = spent.plus(took);
+    static boolean hasSettled(Metric metric, List<Run> measured) {
+        return isQuiet(measured.stream().map(Run::compilerShare).toList())
+                && (!metric.name().startsWith("broker CPU")
+                        || isQuiet(
+                                measured.stream().map(Run::brokerCompilerShare).toList()));
     }
 
-    boolean isOver() {
-        return runs.size() >= AGREEING_RUNS
-                && (hasLasted(LONGEST) || (hasLasted(SHORTEST) && unsettled().isEmpty()));
-    }
-
-    /** The names of the metrics whose last runs disagree. High percentiles are not among them, since they never agree. */
-    List<String> unsettled() {
-        return metrics.stream()
-                .filter(metric -> metric.equals(metrics.get(0))
-                        || metric.unit().equals("records/s")
-                        || metric.name().startsWith("broker CPU"))
-                .map(Metric::name)
-                .filter(name -> lastRuns(name).max() > lastRuns(name).min() * TOLERANCE)
-                .toList();
-    }
-
-    private Spread lastRuns(String metric) {
-        return Spread.of(runs.stream()
-                .skip(Math.max(0, runs.size() - AGREEING_RUNS))
-                .map(figures -> figures.get(metric))
-                .filter(Objects::nonNull)
-                .toList());
-    }
-
-    private boolean hasLasted(int usualRuns) {
-        return spent.compareTo(usualRun.multipliedBy(usualRuns)) >= 0;
+    private static boolean isQuiet(List<Double> shares) {
+        return Spread.of(shares).median() <= SETTLED_PERCENT / 100.0;
     }
 }

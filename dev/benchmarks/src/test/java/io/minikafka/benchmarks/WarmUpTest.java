@@ -5,56 +5,59 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.minikafka.benchmarks.result.Goal;
 import io.minikafka.benchmarks.result.Metric;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 final class WarmUpTest {
-    private static final Duration RUN = Duration.ofSeconds(3);
-
-    private final WarmUp warmUp = new WarmUp(
-            List.of(
-                    Metric.higher("any", "records/s", "records/s", Goal.NONE),
-                    Metric.lower("any", "broker CPU", "s/M", Goal.NONE),
-                    Metric.lower("any", "p99.9", "µs", Goal.NONE)),
-            RUN);
+    private static final Duration RUN = Duration.ofSeconds(6);
+    private static final Duration LIMIT = Duration.ofSeconds(40);
+    private static final Metric RATE = Metric.higher("any", "records/s", "records/s", Goal.NONE);
+    private static final Metric CPU = Metric.lower("any", "broker CPU", "s/M", Goal.NONE);
 
     @Test
-    void itEndsWhenThreeSuccessiveRunsAgree() {
-        assertThat(runsUntilOver(RUN, 300, 400, 500, 600, 700, 1000, 1101, 1050, 1100, 1100))
-                .isEqualTo(9);
-        assertThat(warmUp.unsettled()).isEmpty();
+    void itEndsWhenTheCompilersAreNearlyIdleHoweverTheFiguresDiffer() {
+        assertThat(runsUntilOver(LIMIT, 0.6, 0.3, 0.051, 0.05, 0.01)).isEqualTo(4);
     }
 
     @Test
-    void theFirstShortRunsDoNotEndIt() {
-        assertThat(runsUntilOver(RUN, 337, 328, 330, 654, 1400, 1410, 1420, 1430))
-                .isEqualTo(7);
+    void theFirstRunDoesNotEndIt() {
+        assertThat(runsUntilOver(LIMIT, 0, 0, 0)).isEqualTo(2);
     }
 
     @Test
-    void longRunsStillHaveToBeThree() {
-        assertThat(runsUntilOver(Duration.ofMinutes(5), 41, 100, 133, 135)).isEqualTo(3);
-        assertThat(warmUp.unsettled()).containsExactly("records/s");
+    void noRunBeginsThatWouldExceedTheLimit() {
+        assertThat(runsUntilOver(LIMIT, 0.5, 0.5, 0.5, 0.5, 0.5, 0.5, 0.5)).isEqualTo(6);
+        assertThat(runsUntilOver(Duration.ZERO, 0.5)).isZero();
     }
 
     @Test
-    void aSteadyRateDoesNotEndItWhileTheCpuTimeChanges() {
-        for (int run = 1; run <= 40; run++) {
-            assertThat(warmUp.isOver()).isFalse();
-            warmUp.add(Map.of("records/s", 100.0, "broker CPU", 1.0 + run % 2), RUN);
+    void aFigureHasSettledIfTheCompilersWereQuietInMostMeasuredRuns() {
+        assertThat(WarmUp.hasSettled(RATE, List.of(run(0.4, 0), run(0.1, 0), run(0.02, 0))))
+                .isTrue();
+        assertThat(WarmUp.hasSettled(RATE, List.of(run(0.4, 0), run(0.11, 0), run(0.02, 0))))
+                .isFalse();
+    }
+
+    @Test
+    void busyClientsDoNotHideTheCompilersInTheBrokersCpuTime() {
+        List<Run> runs = List.of(run(0.03, 0.3));
+
+        assertThat(WarmUp.hasSettled(RATE, runs)).isTrue();
+        assertThat(WarmUp.hasSettled(CPU, runs)).isFalse();
+        assertThat(WarmUp.hasSettled(CPU, List.of(run(0.03, 0.1)))).isTrue();
+    }
+
+    private static Run run(double share, double brokerShare) {
+        return new Run(Map.of(), RUN, share, brokerShare);
+    }
+
+    private static int runsUntilOver(Duration limit, double... shares) {
+        List<Run> runs = new ArrayList<>();
+        while (!WarmUp.isOver(runs, limit)) {
+            runs.add(new Run(Map.of("records/s", 1000.0 * runs.size()), RUN, shares[runs.size()], 0));
         }
-
-        assertThat(warmUp.isOver()).isTrue();
-        assertThat(warmUp.unsettled()).containsExactly("broker CPU");
-    }
-
-    private int runsUntilOver(Duration each, double... rates) {
-        int runs = 0;
-        while (!warmUp.isOver()) {
-            warmUp.add(Map.of("records/s", rates[runs], "p99.9", 1000.0 * runs), each);
-            runs++;
-        }
-        return runs;
+        return runs.size();
     }
 }

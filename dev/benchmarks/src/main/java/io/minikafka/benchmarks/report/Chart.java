@@ -58,11 +58,7 @@ final class Chart {
                     BARS_LEFT + runs.min() * scale,
                     top + 7,
                     BARS_LEFT + runs.max() * scale));
-            text(
-                    BARS_LEFT + (int) (runs.max() * scale) + 6,
-                    top,
-                    "",
-                    system + ": " + Numbers.of(runs.median()) + row.mark(system));
+            text(BARS_LEFT + (int) (runs.max() * scale) + 6, top, "", system + ": " + row.median(system));
             top += LINE;
         }
         top += MARGIN + (systems.size() < 2 ? LINE : 0);

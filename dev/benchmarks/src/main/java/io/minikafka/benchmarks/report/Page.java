@@ -38,12 +38,17 @@ final class Page {
         return "| " + String.join(" | ", cells) + " |\n";
     }
 
+    /** Each line of the result ends with a line break. */
+    static String wrap(String paragraph) {
+        return WRAPPED_LINE.matcher(paragraph).replaceAll("$1\n");
+    }
+
     void line(String line) {
         text.append(line).append('\n');
     }
 
     void paragraph(String paragraph) {
-        line(WRAPPED_LINE.matcher(paragraph).replaceAll("$1\n"));
+        line(wrap(paragraph));
     }
 
     void write(Path file) throws IOException {

@@ -5,28 +5,40 @@ import static io.minikafka.benchmarks.result.Measurement.OURS;
 
 import io.minikafka.benchmarks.result.Results;
 import io.minikafka.benchmarks.system.Kafka;
+import io.minikafka.benchmarks.system.Redis;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Writes some results into README.md, between two comments. */
+/** Writes the medians of some results into README.md, between two comments. */
 final class ReadmeFigures {
     private static final String BEGIN = "<!-- figures of docs/reference/benchmarks.md: begin -->\n";
     private static final String END = "<!-- figures of docs/reference/benchmarks.md: end -->";
 
-    private record Figure(Headline headline, String system, String said) {}
+    private static final String KAFKA = new Kafka().name();
+
+    private record Figure(Headline headline, String system, String peer, String said) {
+        Figure(Headline headline, String said) {
+            this(headline, OURS, KAFKA, said);
+        }
+    }
 
     private static final List<Figure> FIGURES = List.of(
-            new Figure(Headline.WRITTEN, OURS, "Records of 100 bytes written per second by Kafka's producer"),
-            new Figure(Headline.SYNCED, OURS, "The same, each synced to disk before it is acknowledged"),
-            new Figure(Headline.REPLICATED, OURS, "The same, to three brokers with three replicas instead of syncs"),
-            new Figure(Headline.QUEUE, OURS, "Queue records processed per second by Kafka's share consumer"),
-            new Figure(Headline.LATENCY, OURS, "Median end-to-end latency, with each system's own clients"),
-            new Figure(Headline.START, OURS, "Time from startup to the first acknowledged record"),
-            new Figure(Headline.START, EXECUTABLE, "The same, with the native executable"),
-            new Figure(Headline.MEMORY, OURS, "Memory of an idle broker"));
+            new Figure(Headline.PRODUCED, "Writing, each with its own clients"),
+            new Figure(Headline.CONSUMED, "Reading, each with its own clients"),
+            new Figure(Headline.LATENCY, "Median latency, each with its own clients"),
+            new Figure(Headline.WRITTEN, "Writing keyed records with Kafka's clients"),
+            new Figure(Headline.SYNCED, "The same, synced before the acknowledgement"),
+            new Figure(Headline.REPLICATED, "The same, replicated on three brokers instead"),
+            new Figure(Headline.QUEUE, "Draining a queue with Kafka's clients"),
+            new Figure(Headline.DRAINED, "Draining a queue with Kafka's clients"),
+            new Figure(Headline.REPLAY, "p99 latency during a replay from disk"),
+            new Figure(Headline.START, "Startup to the first acknowledged record"),
+            new Figure(Headline.START, EXECUTABLE, KAFKA, "The same, with the native executable"),
+            new Figure(Headline.MEMORY, "Idle memory"),
+            new Figure(Headline.RECEIPT, OURS, new Redis().name(), "Median latency 10 s after startup"));
 
     private ReadmeFigures() {}
 
@@ -41,19 +53,20 @@ final class ReadmeFigures {
         Files.writeString(readme, text.substring(0, begin + BEGIN.length()) + table(results) + text.substring(end));
     }
 
-    private static String table(Results results) {
-        String kafka = new Kafka().name();
+    static String table(Results results) {
         List<List<String>> rows = new ArrayList<>();
         for (Figure figure : FIGURES) {
             figure.headline
                     .in(results)
-                    .filter(row -> row.measurement().systems().contains(figure.system))
-                    .ifPresent(row -> rows.add(List.of(label(figure, row), row.cell(figure.system), row.cell(kafka))));
+                    .filter(row -> row.measurement().systems().containsAll(List.of(figure.system, figure.peer)))
+                    .ifPresent(row -> rows.add(cells(figure, row)));
         }
-        return Page.table(List.of("Load", OURS, kafka), rows);
+        String table = Page.table(List.of("Load", OURS, KAFKA), rows);
+        return table.contains("†") ? table + "\n† marks a figure that had not settled after the warm-up.\n" : table;
     }
 
-    private static String label(Figure figure, Row row) {
-        return row.unit().equals("records/s") ? figure.said : figure.said + ", " + row.unit();
+    private static List<String> cells(Figure figure, Row row) {
+        String peer = figure.peer.equals(KAFKA) ? "" : figure.peer + ": ";
+        return List.of(figure.said + ", " + row.unit(), row.median(figure.system), peer + row.median(figure.peer));
     }
 }

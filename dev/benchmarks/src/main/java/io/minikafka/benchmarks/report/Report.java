@@ -12,10 +12,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** Writes {@code docs/reference/benchmarks.md}. It contains measured values only; {@link Verdicts} has the goals. */
 public final class Report {
+    private static final Pattern TITLE = Pattern.compile("(?m)^(\\S+)\\.title = ");
+
     private final Map<String, Results.Entry> entries;
     private final Results.Entry run;
     private final Properties sections;
@@ -47,15 +50,28 @@ public final class Report {
                 .filter(name -> !entries.containsKey(name))
                 .collect(Collectors.joining(", "));
         if (!names.isEmpty()) {
-            page.paragraph("These benchmarks were not measured: " + names + ".");
+            page.paragraph("These benchmarks have no figures yet: " + names + ".");
         }
     }
 
-    private void part(String heading, boolean isWarm) {
+    /** The benchmarks that have a section, in the order of the page. */
+    static List<String> sectionNames() throws IOException {
+        return TITLE.matcher(Page.resource("sections.properties"))
+                .results()
+                .map(match -> match.group(1))
+                .toList();
+    }
+
+    private void part(String heading, boolean isWarm) throws IOException {
         page.line("## " + heading + "\n");
-        Benchmarks.set().stream()
-                .filter(benchmark -> benchmark.warmsUp() == isWarm && entries.containsKey(benchmark.name()))
-                .forEach(benchmark -> section(benchmark.name()));
+        List<String> ofPart = Benchmarks.all().stream()
+                .filter(benchmark -> benchmark.warmsUp() == isWarm)
+                .map(Benchmark::name)
+                .toList();
+        sectionNames().stream()
+                .filter(ofPart::contains)
+                .filter(entries::containsKey)
+                .forEach(this::section);
     }
 
     /** Neighbours with the same title share a heading. */
@@ -67,24 +83,21 @@ public final class Report {
             page.line("### " + title + "\n");
         }
         page.paragraph(sections.getProperty(name + ".method"));
-        if (!entry.hasConditionsOf(run)) {
-            page.paragraph("These figures were measured " + dateAndRuns(entry) + differences(entry) + ".");
-        }
         String omitted = sections.getProperty(name + ".omitted", "");
         List<Row> rows = entry.measurements().stream()
                 .filter(measurement -> !measurement.metric().name().matches(omitted))
                 .map(Row::new)
                 .toList();
-        page.line(table(name, rows));
+        page.line(table("`" + name + "`, " + entry.runs() + " runs", rows));
     }
 
-    private static String table(String name, List<Row> rows) {
+    private static String table(String caption, List<Row> rows) {
         List<String> systems = rows.stream()
                 .flatMap(row -> row.measurement().systems().stream())
                 .distinct()
                 .toList();
         boolean hasFactors = rows.stream().anyMatch(row -> !row.factor().isEmpty());
-        List<String> titles = new ArrayList<>(List.of("`" + name + "`"));
+        List<String> titles = new ArrayList<>(List.of(caption));
         titles.addAll(systems);
         if (hasFactors) {
             titles.add("factor");
@@ -117,13 +130,24 @@ public final class Report {
                 .map(system -> "- **" + system.name() + "**: " + system.described() + ".\n")
                 .collect(Collectors.joining());
         page.line(Page.resource("method.md")
-                .replace("{run}", dateAndRuns(run))
+                .replace("{run}", dateAndDuration(run))
+                .replace("{exceptions}", exceptions())
+                .replace("{warm-up}", Page.wrap(run.warmUp()))
                 .replace("{machine}", Page.table(List.of("component", "used"), facts))
                 .replace("{systems}", systems));
     }
 
-    private static String dateAndRuns(Results.Entry entry) {
-        return "on " + entry.measuredAt() + ", in " + entry.runs() + " runs of " + entry.seconds() + " s";
+    /** A line for each benchmark that was added after the run. */
+    private String exceptions() {
+        return entries.entrySet().stream()
+                .filter(named -> !named.getValue().hasConditionsOf(run))
+                .map(named -> "`" + named.getKey() + "` was measured " + dateAndDuration(named.getValue())
+                        + differences(named.getValue()) + ".\n")
+                .collect(Collectors.joining());
+    }
+
+    private static String dateAndDuration(Results.Entry entry) {
+        return "on " + entry.measuredAt() + ", in runs of " + entry.seconds() + " s";
     }
 
     private String differences(Results.Entry entry) {

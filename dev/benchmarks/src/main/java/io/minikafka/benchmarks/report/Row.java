@@ -31,16 +31,21 @@ record Row(Measurement measurement) {
         return Numbers.of(runsOf(system)) + mark(system);
     }
 
-    String mark(String system) {
+    /** The same without the range. */
+    String median(String system) {
+        return Numbers.of(runsOf(system).median()) + mark(system);
+    }
+
+    private String mark(String system) {
         return measurement.unsettled().contains(system) ? " †" : "";
     }
 
-    /** Empty without another system. */
+    /** Empty without another system, and if one has not settled. */
     String factor() {
-        if (Double.isNaN(measurement.factor())) {
+        if (Double.isNaN(measurement.factor()) || !measurement.hasSettled()) {
             return "";
         }
-        return measurement.overlaps() ? "overlap" : Numbers.of(measurement.factor()) + " x";
+        return measurement.isUndecided() ? "undecided" : Numbers.of(measurement.factor()) + " x";
     }
 
     private boolean isInMillis() {

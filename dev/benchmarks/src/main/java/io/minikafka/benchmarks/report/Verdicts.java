@@ -22,6 +22,9 @@ public final class Verdicts {
         Row row = new Row(measurement);
         StringBuilder line = new StringBuilder(row.label() + ": " + row.cell(Measurement.OURS));
         measurement.peers().keySet().forEach(peer -> line.append(", " + peer + " " + row.cell(peer)));
+        if (!measurement.hasSettled()) {
+            return line + "; not settled, so nothing is compared";
+        }
         if (!row.factor().isEmpty()) {
             line.append("; factor: " + row.factor());
         }
@@ -29,8 +32,7 @@ public final class Verdicts {
             line.append("; native: " + Numbers.of(measurement.factorOfExecutable()) + " x as good as Java");
         }
         if (!measurement.metric().goal().none()) {
-            line.append("; goal for the medians: " + goal(measurement)
-                    + (measurement.reached() ? ", reached" : ", not reached"));
+            line.append("; goal: " + goal(measurement) + (measurement.reached() ? ", reached" : ", not reached"));
         }
         return line.toString();
     }

@@ -5,7 +5,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 /**
  * The goal for a metric. It can have a factor and a limit; 0 means that there is none.
  *
- * @param factor how many times Mini Kafka must be better than the best peer, as the ratio of the medians
+ * @param factor how many times Mini Kafka must be better than the best peer, as the median over the pairs of runs
  * @param limit the value that Mini Kafka's median must reach
  * @param peer the system to which the factor applies; null for the best one
  */

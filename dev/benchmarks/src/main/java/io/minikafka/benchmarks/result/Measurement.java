@@ -8,13 +8,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
  * The values of a metric in all measured runs, in their order.
  *
  * @param peers the values of the other systems by their names, as many as ours; empty if only Mini Kafka has this metric
- * @param unsettled the systems whose runs still disagreed at the end of the warm-up
+ * @param unsettled the systems that were not warm yet
  */
 public record Measurement(
         Metric metric,
@@ -42,18 +43,23 @@ public record Measurement(
         }
     }
 
-    /** How many times Mini Kafka is better than the best peer, as the ratio of the medians. NaN without a peer. */
+    /** How many times Mini Kafka is better than the best peer, as the median over the pairs of runs. NaN without a peer. */
     @JsonIgnore
     public double factor() {
         return best().map(this::factor).orElse(Double.NaN);
     }
 
-    /** Whether the runs of Mini Kafka and of the best peer have a value in common, so that they prove no factor. */
-    public boolean overlaps() {
-        Spread own = Spread.of(ours);
-        return best().map(Spread::of)
-                .filter(peer -> peer.min() <= own.max() && own.min() <= peer.max())
+    /** Whether neither Mini Kafka nor the best peer has won every pair of runs. */
+    @JsonIgnore
+    public boolean isUndecided() {
+        return best().map(this::factorsOfPairs)
+                .filter(factors -> factors.min() <= 1 && 1 <= factors.max())
                 .isPresent();
+    }
+
+    /** Whether all systems were warm. If not, a comparison says nothing. */
+    public boolean hasSettled() {
+        return unsettled.isEmpty();
     }
 
     /** How many times the executable is better than Mini Kafka on Java. NaN if it was not measured. */
@@ -81,7 +87,14 @@ public record Measurement(
     }
 
     private double factor(List<Double> peer) {
-        return metric.factor(Spread.of(ours).median(), Spread.of(peer).median());
+        return factorsOfPairs(peer).median();
+    }
+
+    /** Each of our runs is compared with the peer's run of the same round, so a slow minute of the machine affects both. */
+    private Spread factorsOfPairs(List<Double> peer) {
+        return Spread.of(IntStream.range(0, peer.size())
+                .mapToObj(run -> metric.factor(ours.get(run), peer.get(run)))
+                .toList());
     }
 
     /** The factor that is compared with the goal. NaN if the goal's peer was not measured. */

@@ -19,12 +19,21 @@ import java.util.Optional;
 public final class Results {
     private static final ObjectMapper JSON = new ObjectMapper();
 
-    /** The results of one benchmark, with the date, the number and duration of the runs, the machine and the versions. */
+    /**
+     * The results of one benchmark, with the date, the number and duration of the runs, the machine and the versions.
+     *
+     * @param warmUp the rule of the warm-up, in the words of the page
+     */
     public record Entry(
-            String measuredAt, int runs, int seconds, Map<String, String> machine, List<Measurement> measurements) {
-        /** Whether both were measured at the same commit, on the same machine, and with the same runs. */
+            String measuredAt,
+            int runs,
+            int seconds,
+            String warmUp,
+            Map<String, String> machine,
+            List<Measurement> measurements) {
+        /** Whether both were measured at the same commit, on the same machine, and with equally long runs. */
         public boolean hasConditionsOf(Entry other) {
-            return runs == other.runs && seconds == other.seconds && machine.equals(other.machine);
+            return seconds == other.seconds && machine.equals(other.machine);
         }
     }
 
@@ -63,13 +72,23 @@ public final class Results {
 
     /**
      * Says why the result of a single benchmark must not be stored. It may if it has the conditions of the run. It also may if
-     * the run did not measure that benchmark, and it has the same processors and as many runs; the page then names what differs.
+     * the run did not measure that benchmark, and it has the same processors; the page then names what differs. It never may with
+     * fewer runs, or after another kind of warm-up.
      */
     public Optional<String> refusal(String benchmark, Entry entry) {
         if (first().isEmpty()) {
             return Optional.of("there is no run of the whole set yet");
         }
         Entry run = first().get();
+        if (!entry.warmUp.equals(run.warmUp)) {
+            return Optional.of("it was measured with another warm-up, so only a run of the whole set replaces it");
+        }
+        int fewestRuns = entries.containsKey(benchmark)
+                ? entries.get(benchmark).runs
+                : entries.values().stream().mapToInt(Entry::runs).min().orElseThrow();
+        if (entry.runs < fewestRuns) {
+            return Optional.of("its figures have " + fewestRuns + " runs");
+        }
         if (entry.hasConditionsOf(run)) {
             return Optional.empty();
         }
@@ -79,7 +98,7 @@ public final class Results {
         if (!Objects.equals(entry.machine.get("CPU"), run.machine.get("CPU"))) {
             return Optional.of("it was measured on " + run.machine.get("CPU"));
         }
-        return entry.runs < run.runs ? Optional.of("its figures have " + run.runs + " runs") : Optional.empty();
+        return Optional.empty();
     }
 
     /** Replaces the earlier results of the benchmark, and writes the file. */

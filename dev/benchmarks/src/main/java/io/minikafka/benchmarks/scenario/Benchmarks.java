@@ -19,29 +19,19 @@ public final class Benchmarks {
     private static final int CONSUMED_1K = 2_000_000;
     private static final Goal HALF = Goal.factor(2);
 
-    /** The loads of the page, in its order. Together they take about two hours on two cores. */
+    /** The loads of the page. On two cores they must take at most 45 minutes, even if each warm-up reaches its limit. */
     private static final List<String> SET = List.of(
+            "produce-all",
+            "consume-100",
+            "latency-e2e",
             "kafka-keyed-200",
             "kafka-keyed-synced",
-            "kafka-keyed-cluster",
-            "kafka-lz4",
-            "kafka-900k",
-            "kafka-consume-100",
-            "kafka-consume-cluster",
-            "latency-e2e",
-            "queue",
-            "queue-rabbit",
-            "listener",
-            "security",
-            "bucket-produce",
-            "native-warm",
+            "queue-drain",
+            "slow-disk-replay",
             "start",
-            "native-cold",
             "memory",
             "test-kit",
-            "send-to-receipt",
-            "scale",
-            "scale-cluster");
+            "send-to-receipt");
 
     private Benchmarks() {}
 

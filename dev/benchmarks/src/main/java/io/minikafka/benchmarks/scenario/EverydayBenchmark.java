@@ -125,7 +125,7 @@ record EverydayBenchmark(String name, String what, Load load, Goal cpuGoal) impl
     public Map<String, Double> run(Stand stand) throws IOException, InterruptedException {
         double cpuBefore = stand.brokerCpuSeconds();
         Map<String, Double> answer = writesMuch()
-                ? runAndSync(stand, 2 * stand.seconds())
+                ? runAndSync(stand, Math.max(stand.seconds(), CHECKPOINT_SECONDS + 1))
                 : Work.call(stand, load.task, TOPIC, load.parameters);
         double cpu = (stand.brokerCpuSeconds() - cpuBefore) / answer.get("records") * 1e6;
         return hasFixedRate()

@@ -20,23 +20,31 @@ final class QueueBenchmark implements Benchmark {
     private static final int MOST_SINGLE_RECORDS = 500_000;
 
     private final String name;
-    private final boolean cluster;
+    private final Shape shape;
     private final Optional<BrokerSystem> rabbitMq;
     private final Map<Stand, QueueStand> stands = new HashMap<>();
 
-    private QueueBenchmark(String name, boolean cluster, Optional<BrokerSystem> rabbitMq) {
+    /** The brokers and the loads. */
+    private enum Shape {
+        ALL_LOADS,
+        DRAIN,
+        DRAIN_IN_CLUSTER
+    }
+
+    private QueueBenchmark(String name, Shape shape, Optional<BrokerSystem> rabbitMq) {
         this.name = name;
-        this.cluster = cluster;
+        this.shape = shape;
         this.rabbitMq = rabbitMq;
     }
 
     static List<Benchmark> all() {
         Optional<BrokerSystem> rabbitMq = Optional.of(new RabbitMq());
         return List.of(
-                new QueueBenchmark("queue", false, Optional.empty()),
-                new QueueBenchmark("queue-cluster", true, Optional.empty()),
-                new QueueBenchmark("queue-rabbit", false, rabbitMq),
-                new QueueBenchmark("queue-rabbit-cluster", true, rabbitMq));
+                new QueueBenchmark("queue", Shape.ALL_LOADS, Optional.empty()),
+                new QueueBenchmark("queue-drain", Shape.DRAIN, Optional.empty()),
+                new QueueBenchmark("queue-cluster", Shape.DRAIN_IN_CLUSTER, Optional.empty()),
+                new QueueBenchmark("queue-rabbit", Shape.ALL_LOADS, rabbitMq),
+                new QueueBenchmark("queue-rabbit-cluster", Shape.DRAIN_IN_CLUSTER, rabbitMq));
     }
 
     @Override
@@ -46,12 +54,12 @@ final class QueueBenchmark implements Benchmark {
 
     @Override
     public String what() {
-        return (cluster ? "three brokers, 3 replicas" : "one broker")
+        return (shape == Shape.DRAIN_IN_CLUSTER ? "three brokers, 3 replicas" : "one broker")
                 + (rabbitMq.isPresent()
                         ? ", log.flush.policy=commit, beside a quorum queue of RabbitMQ, each with its own Java client"
                         : ", KafkaShareConsumer for both")
                 + ": 8 workers empty a queue of 100-byte records in 6 partitions, 500 a poll, with commitSync after each poll"
-                + (cluster
+                + (shape != Shape.ALL_LOADS
                         ? ""
                         : "; then 32 workers with one record a poll, each of which gets its next record when the last is stored as accepted; then the time from send to receipt, one record at a time");
     }
@@ -71,7 +79,7 @@ final class QueueBenchmark implements Benchmark {
         List<Metric> metrics = new ArrayList<>(List.of(
                 Metric.higher(name, Work.RATE, "records/s", goal(2, 10)),
                 Metric.lower(name, Work.BROKER_CPU, "s/M", goal(2, 0))));
-        if (!cluster) {
+        if (shape == Shape.ALL_LOADS) {
             metrics.add(Metric.higher(name, SINGLE, "records/s", goal(2, 1)));
             metrics.add(Metric.lower(name, "p50", "µs", goal(2, 1)));
             metrics.add(Metric.lower(name, "p99", "µs", goal(2, 1)));
@@ -87,8 +95,13 @@ final class QueueBenchmark implements Benchmark {
     @Override
     public void prepare(Stand stand) throws IOException {
         boolean syncs = stand.ours() && rabbitMq.isPresent(); // as quorum queues do
-        stands.put(stand, new QueueStand(stand, cluster, syncs ? Map.of("log.flush.policy", "commit") : Map.of()));
-        if (rabbitMq.isPresent() && !cluster) {
+        stands.put(
+                stand,
+                new QueueStand(
+                        stand,
+                        shape == Shape.DRAIN_IN_CLUSTER,
+                        syncs ? Map.of("log.flush.policy", "commit") : Map.of()));
+        if (rabbitMq.isPresent() && shape == Shape.ALL_LOADS) {
             run(stand); // with the usual warm-up alone, Java still compiles during the first runs
             run(stand);
         }
@@ -98,7 +111,7 @@ final class QueueBenchmark implements Benchmark {
     public Map<String, Double> run(Stand stand) {
         QueueStand queues = stands.get(stand);
         Map<String, Double> figures = new HashMap<>(queues.drain(8, 500, MOST_RECORDS, 0, Map.of()));
-        if (!cluster) {
+        if (shape == Shape.ALL_LOADS) {
             figures.put(
                     SINGLE,
                     queues.drain(32, 1, MOST_SINGLE_RECORDS, 0, Map.of()).get(Work.RATE));

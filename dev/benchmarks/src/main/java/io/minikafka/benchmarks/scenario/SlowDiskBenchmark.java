@@ -43,6 +43,8 @@ record SlowDiskBenchmark(
         return List.of(
                 new SlowDiskBenchmark("slow-disk", "one broker", 1, Map.of(), ofClients, Map.of(REPLAY, 10, FLOOD, 12)),
                 new SlowDiskBenchmark(
+                        "slow-disk-replay", "only a replay", 1, Map.of(), List.of(NOTHING, REPLAY), Map.of(REPLAY, 10)),
+                new SlowDiskBenchmark(
                         "slow-disk-synced",
                         "live topics with flush.messages=1",
                         1,

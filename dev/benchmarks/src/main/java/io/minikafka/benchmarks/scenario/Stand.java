@@ -1,6 +1,7 @@
 package io.minikafka.benchmarks.scenario;
 
 import io.minikafka.benchmarks.system.BrokerSystem;
+import io.minikafka.benchmarks.system.CpuTimes;
 import io.minikafka.benchmarks.system.Home;
 import io.minikafka.benchmarks.system.Http;
 import io.minikafka.benchmarks.system.Server;
@@ -10,6 +11,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
@@ -27,6 +29,7 @@ public final class Stand implements AutoCloseable {
     private final Path folder;
     private final int seconds;
     private final Deque<AutoCloseable> open = new ArrayDeque<>();
+    private final List<Server> keptBrokers = new ArrayList<>();
     private List<Server> brokers = List.of();
     private WorkerProcess worker;
     private int topics;
@@ -109,6 +112,24 @@ public final class Stand implements AutoCloseable {
                 .sum();
     }
 
+    /** Of the brokers that keep running between the runs. */
+    public CpuTimes timesOfBrokers() {
+        return CpuTimes.of(brokerPids());
+    }
+
+    /** Of those brokers and the process of the clients. */
+    public CpuTimes timesOfAll() {
+        List<Long> pids = new ArrayList<>(brokerPids());
+        if (worker != null) {
+            pids.add(worker.pid());
+        }
+        return CpuTimes.of(pids);
+    }
+
+    private List<Long> brokerPids() {
+        return keptBrokers.stream().filter(Server::isAlive).map(Server::pid).toList();
+    }
+
     /** Returns the process of the clients. */
     public WorkerProcess worker() {
         if (worker == null) {
@@ -136,6 +157,7 @@ public final class Stand implements AutoCloseable {
     /** Kills the broker when this object is closed. The last broker of Kafka's cluster would wait a minute for the others. */
     public Server keep(Server broker) {
         open.push(broker::kill);
+        keptBrokers.add(broker);
         return broker;
     }
 

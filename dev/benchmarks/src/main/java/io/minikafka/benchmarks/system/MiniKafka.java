@@ -78,6 +78,13 @@ public final class MiniKafka implements BrokerSystem {
         }
     }
 
+    /** Names what has built the executable. Only the notices of a real GraalVM have its list of third parties. */
+    public String builder() {
+        return Files.exists(build.home().resolve("mini-kafka-notices/THIRD_PARTY_LICENSE.txt"))
+                ? "GraalVM's `native-image`"
+                : "assembled by `scripts/build-native.sh`, which GraalVM does not support";
+    }
+
     /** Runs a command that has to succeed. */
     public void run(Path log, String... words) throws IOException, InterruptedException {
         int status = build.command(List.of(words))
@@ -191,7 +198,7 @@ public final class MiniKafka implements BrokerSystem {
     @Override
     public String described() {
         if (isExecutable()) {
-            return "the [native executable](../native.md) with the same settings and the same maximum heap";
+            return "the [native executable](../native.md) from the builder in the table above, with the same settings and maximum heap";
         }
         return "`./mini-kafka broker` with its Java options and the default settings, also in a cluster. It acknowledges a record that is in the page cache, which survives `kill -9`";
     }

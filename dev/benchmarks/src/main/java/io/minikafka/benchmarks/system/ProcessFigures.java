@@ -23,8 +23,7 @@ public record ProcessFigures(double cpuSeconds, long residentBytes, long peakByt
     public static ProcessFigures of(long pid) {
         try {
             Path folder = Path.of("/proc", Long.toString(pid));
-            String[] fields = stat(folder);
-            double cpu = (Long.parseLong(fields[UTIME]) + Long.parseLong(fields[STIME])) / TICKS_PER_SECOND;
+            double cpu = cpuSecondsIn(Files.readString(folder.resolve("stat")));
             String status = Files.readString(folder.resolve("status"));
             return new ProcessFigures(cpu, number(status, "VmRSS:") * 1024, number(status, "VmHWM:") * 1024, (int)
                     number(status, "Threads:"));
@@ -35,12 +34,17 @@ public record ProcessFigures(double cpuSeconds, long residentBytes, long peakByt
 
     /** The user and system CPU time of all children of this process that have ended. */
     public static double cpuSecondsOfEndedChildren() throws IOException {
-        String[] fields = stat(Path.of("/proc/self"));
+        String[] fields = fields(Files.readString(Path.of("/proc/self/stat")));
         return (Long.parseLong(fields[CUTIME]) + Long.parseLong(fields[CSTIME])) / TICKS_PER_SECOND;
     }
 
-    private static String[] stat(Path folder) throws IOException {
-        String stat = Files.readString(folder.resolve("stat"));
+    /** Takes the content of the file {@code stat} of a process or a thread. */
+    static double cpuSecondsIn(String stat) {
+        String[] fields = fields(stat);
+        return (Long.parseLong(fields[UTIME]) + Long.parseLong(fields[STIME])) / TICKS_PER_SECOND;
+    }
+
+    private static String[] fields(String stat) {
         return stat.substring(stat.lastIndexOf(')') + 2).split(" ", -1);
     }
 

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -39,9 +40,21 @@ public record Program(String name) {
         }
     }
 
-    /** Debian puts some servers into /usr/sbin, which only root has on the PATH. */
     private Optional<Path> find() {
-        String folders = System.getenv().getOrDefault("PATH", "") + File.pathSeparator + "/usr/sbin";
+        return find(System.getenv());
+    }
+
+    /**
+     * A release in the cache comes first, since it is there to replace an older one of the system. Debian puts some servers into /usr/sbin,
+     * which only root has on the PATH.
+     */
+    Optional<Path> find(Map<String, String> environment) {
+        String cache = environment.getOrDefault("XDG_CACHE_HOME", environment.getOrDefault("HOME", "") + "/.cache");
+        String folders = String.join(
+                File.pathSeparator,
+                cache + "/mini-kafka/" + name + "/bin",
+                environment.getOrDefault("PATH", ""),
+                "/usr/sbin");
         return Arrays.stream(folders.split(File.pathSeparator, -1))
                 .map(folder -> Path.of(folder).resolve(name))
                 .filter(Files::isExecutable)

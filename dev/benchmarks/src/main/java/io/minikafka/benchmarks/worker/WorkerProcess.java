@@ -50,6 +50,10 @@ public final class WorkerProcess implements AutoCloseable {
         Runtime.getRuntime().addShutdownHook(hook);
     }
 
+    public long pid() {
+        return process.pid();
+    }
+
     public ProcessFigures figures() {
         return ProcessFigures.of(process.pid());
     }

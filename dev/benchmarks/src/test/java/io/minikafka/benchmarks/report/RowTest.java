@@ -20,10 +20,25 @@ final class RowTest {
     }
 
     @Test
-    void rangesThatOverlapHaveNoFactor() {
-        assertThat(beside("Kafka", 320.0, 900.0, 950.0).factor()).isEqualTo("overlap");
-        assertThat(beside("Kafka", 100.0, 110.0, 250.0).factor()).isEqualTo("overlap");
-        assertThat(beside("Kafka", 331.0, 900.0, 950.0).factor()).isEqualTo("3 x");
+    void aFactorNeedsTheSameWinnerInEveryPair() {
+        assertThat(beside("Kafka", 900.0, 320.0, 950.0).factor()).isEqualTo("undecided");
+        assertThat(beside("Kafka", 250.0, 110.0, 100.0).factor()).isEqualTo("undecided");
+        assertThat(beside("Kafka", 275.0, 363.0, 330.0).factor()).isEqualTo("1.1 x");
+        assertThat(beside("Kafka", 125.0, 165.0, 290.0).factor()).isEqualTo("0.5 x");
+    }
+
+    @Test
+    void aRowHasNoFactorAndNoVerdictIfEitherSystemHasNotSettled() {
+        for (String system : List.of(OURS, "Kafka")) {
+            Measurement measured = new Measurement(
+                    LATENCY.with(Goal.factor(2)),
+                    OUR_RUNS,
+                    Map.of("Kafka", List.of(900.0, 900.0, 900.0)),
+                    List.of(system));
+
+            assertThat(new Row(measured).factor()).isEmpty();
+            assertThat(Verdicts.line(measured)).contains("not settled").doesNotContain(" x", "reached");
+        }
     }
 
     @Test

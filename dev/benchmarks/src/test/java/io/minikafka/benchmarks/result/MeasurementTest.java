@@ -13,10 +13,10 @@ final class MeasurementTest {
     private static final Metric CPU = Metric.lower("produce", "CPU", "s/M", Goal.factor(2));
 
     @Test
-    void theFactorIsTheRatioOfTheMedians() {
+    void theFactorIsTheMedianOverThePairsOfRuns() {
         Measurement measured = new Measurement(THROUGHPUT, List.of(10.0, 30.0, 20.0), kafka(1.0, 20.0, 16.0));
 
-        assertThat(measured.factor()).isEqualTo(1.25);
+        assertThat(measured.factor()).isEqualTo(1.5);
         assertThat(new Measurement(THROUGHPUT, List.of(10.0, 30.0), kafka(10.0, 10.0)).factor())
                 .isEqualTo(2);
     }

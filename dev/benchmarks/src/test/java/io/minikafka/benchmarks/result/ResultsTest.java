@@ -60,8 +60,29 @@ final class ResultsTest {
         assertThat(results.refusal("new", at("c", "any", 3))).isEmpty();
     }
 
+    @Test
+    void benchmarksWithDifferentNumbersOfRunsBelongToOneRunButNoneLosesRuns() throws IOException {
+        Results results = Results.empty(folder.resolve("benchmarks.json"));
+        results.put("warm", at("a", "any", 5));
+        results.put("cold", at("a", "any", 3));
+
+        assertThat(results.refusal("cold", at("a", "any", 3))).isEmpty();
+        assertThat(results.refusal("warm", at("a", "any", 3))).contains("its figures have 5 runs");
+    }
+
+    @Test
+    void figuresOfAnotherWarmUpAreNotMixedIn() throws IOException {
+        Results results = Results.empty(folder.resolve("benchmarks.json"));
+        Results.Entry run = at("a", "any", 3);
+        results.put("produce", run);
+
+        assertThat(results.refusal(
+                        "new", new Results.Entry("2026-11-27", 3, 3, "another rule", run.machine(), List.of())))
+                .hasValueSatisfying(reason -> assertThat(reason).contains("another warm-up"));
+    }
+
     private static Results.Entry at(String commit, String cpu, int runs) {
-        return new Results.Entry("2026-11-27", runs, 3, Map.of("Mini Kafka", commit, "CPU", cpu), List.of());
+        return new Results.Entry("2026-11-27", runs, 3, "a rule", Map.of("Mini Kafka", commit, "CPU", cpu), List.of());
     }
 
     private static Results.Entry entry(double ours, double kafka) {
@@ -70,6 +91,7 @@ final class ResultsTest {
                 "2026-11-27",
                 5,
                 10,
+                "a rule",
                 Map.of("CPU", "2 x any"),
                 List.of(new Measurement(metric, List.of(ours), Map.of("Apache Kafka", List.of(kafka)))));
     }
