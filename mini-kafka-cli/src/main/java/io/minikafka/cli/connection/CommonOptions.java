@@ -219,6 +219,9 @@ public final class CommonOptions {
                 login.putAll(context().settings());
             } else if (saved.exists()) {
                 login.putAll(ConfigFile.read(saved.settings()).settings());
+                if (saved.tokens().isUsedBy(login)) {
+                    saved.tokens().keepFresh(this::warn);
+                }
             } else {
                 login.putAll(LocalBroker.settings(Reach.require(this)));
             }

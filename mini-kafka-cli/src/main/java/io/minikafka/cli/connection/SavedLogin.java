@@ -13,9 +13,10 @@ import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Map;
 import java.util.Properties;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
-/** User, password and certificate for one broker, which {@code mini-kafka login} has saved. Only their owner can read them. */
+/** User and password, or tokens, and the certificate for one broker, which {@code mini-kafka login} has saved. Only their owner can read them. */
 public record SavedLogin(Path settings, Path certificate) {
     private static final Pattern THIS_MACHINE =
             Pattern.compile("(?<![^, ])(localhost|\\[?::1]?)(?=:[0-9]+)", Pattern.CASE_INSENSITIVE);
@@ -31,12 +32,35 @@ public record SavedLogin(Path settings, Path certificate) {
         return new SavedLogin(folder.resolve(name + ".properties"), folder.resolve(name + ".pem"));
     }
 
+    public SavedTokens tokens() {
+        return new SavedTokens(
+                settings.getParent(), settings.getFileName().toString().replaceFirst("\\.properties$", ""));
+    }
+
     public boolean exists() {
         return Files.isReadable(settings);
     }
 
     public void save(Map<String, String> values) throws IOException {
         write(settings, values);
+        if (!tokens().isUsedBy(values)) {
+            tokens().forget();
+        }
+    }
+
+    /** Lends a file with this secret, which only its owner can read. */
+    public void withDraft(String secret, Consumer<Path> use) throws IOException {
+        createFolder(settings.getParent());
+        Path draft = Files.createTempFile(settings.getParent(), ".draft", "", mode("rw-------"));
+        try {
+            use.accept(Files.writeString(draft, secret));
+        } finally {
+            Files.deleteIfExists(draft);
+        }
+    }
+
+    static void createFolder(Path folder) throws IOException {
+        Files.createDirectories(folder, mode("rwx------"));
     }
 
     static void write(Path file, Map<String, String> values) throws IOException {
@@ -53,7 +77,7 @@ public record SavedLogin(Path settings, Path certificate) {
 
     /** Writes a file that only its owner can read. After a failure, the file has its previous content. */
     static void write(Path file, String text) throws IOException {
-        Files.createDirectories(file.getParent(), mode("rwx------"));
+        createFolder(file.getParent());
         Path draft = Files.createTempFile(file.getParent(), ".draft", "", mode("rw-------"));
         try {
             Files.writeString(draft, text, StandardOpenOption.WRITE, StandardOpenOption.SYNC);
@@ -78,5 +102,6 @@ public record SavedLogin(Path settings, Path certificate) {
     public void forget() throws IOException {
         Files.deleteIfExists(settings);
         Files.deleteIfExists(certificate);
+        tokens().forget();
     }
 }

@@ -6,15 +6,18 @@ import io.minikafka.cli.connection.LocalBroker;
 import io.minikafka.cli.connection.PemText;
 import io.minikafka.cli.connection.Reach;
 import io.minikafka.cli.connection.SavedLogin;
+import io.minikafka.cli.connection.SavedTokens;
 import io.minikafka.cli.connection.ServerCertificate;
 import io.minikafka.cli.failure.CliException;
 import io.minikafka.cli.failure.ExitCode;
 import io.minikafka.cli.failure.Failures;
+import io.minikafka.cli.failure.ShellWord;
 import io.minikafka.cli.terminal.Confirmation;
 import io.minikafka.cli.terminal.SafeText;
 import io.minikafka.cli.terminal.Streams;
 import io.minikafka.cli.users.PasswordInput;
 import io.minikafka.common.acl.UserNames;
+import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import io.minikafka.common.text.UserText;
 import io.minikafka.common.tls.Chains;
@@ -33,14 +36,17 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CompletionException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
 
 /** {@code login}: saves what further commands need to log in at a broker. */
 @Command(
         name = "login",
-        description = "Saves the user name and password for a broker, so that later commands authenticate "
-                + "automatically. If the broker has generated its own certificate, shows it first and asks "
-                + "whether to trust it.",
+        description =
+                "Saves a password for a broker, or tokens from an identity provider, so that later commands authenticate "
+                        + "automatically. If the broker has generated its own certificate, shows it first and asks "
+                        + "whether to trust it.",
         footer = "Example: mini-kafka login --user ann -b broker.example.com:9092")
 public final class Login implements Callable<Integer> {
     private final Streams streams;
@@ -82,12 +88,19 @@ public final class Login implements Callable<Integer> {
     @Option(names = "--forget", description = "Deletes the saved login for the broker.")
     private boolean forget;
 
+    @Mixin
+    private DeviceFlow deviceFlow;
+
+    @Spec
+    private CommandSpec command;
+
     public Login(Streams streams) {
         this.streams = streams;
     }
 
     @Override
-    public Integer call() throws IOException, GeneralSecurityException {
+    public Integer call() throws IOException, GeneralSecurityException, InterruptedException {
+        boolean hasIssuer = deviceFlow.isChosen(command.commandLine().getParseResult());
         user = UserNames.read(user);
         SavedLogin saved = SavedLogin.of(common.bootstrap());
         if (!forget && !common.context().settings().isEmpty()) {
@@ -112,37 +125,75 @@ public final class Login implements Callable<Integer> {
         if (refusal.isEmpty()) {
             throw new CliException(ExitCode.FAILED, "the broker at " + common.bootstrap() + " needs no login", "");
         }
-        Optional<String> firstPassword = firstPassword();
-        Map<String, String> settings = new HashMap<>(Map.of("user", user));
-        if (mechanism != null) {
-            settings.put("sasl.mechanism", mechanism);
-        }
+        Optional<String> firstPassword = hasIssuer ? Optional.empty() : firstPassword();
+        Map<String, String> settings = new HashMap<>();
         Optional<String> trusted = Optional.empty();
         if (caFile != null) {
-            trusted = Optional.of(authority());
+            trusted = Optional.of(authority("--ca-file", caFile));
         } else if (refusal.get() != ErrorCode.ILLEGAL_SASL_STATE) {
             trusted = shownCertificate(broker, settings);
         }
         if (caFile != null || refusal.get() != ErrorCode.ILLEGAL_SASL_STATE) {
             settings.put("security.protocol", "SASL_SSL");
         }
-        settings.put("password", firstPassword.isPresent() ? firstPassword.get() : password());
-        check(settings, trusted);
+        if (hasIssuer) {
+            addTokens(saved, settings, trusted);
+        } else {
+            addPassword(firstPassword.isPresent() ? firstPassword.get() : password(), settings, trusted);
+        }
         if (trusted.isPresent()) {
             saved.saveCertificate(trusted.get());
             settings.put("ssl.truststore.location", saved.certificate().toString());
         }
         saved.save(settings);
         streams.err()
-                .println("Commands for " + SafeText.of(common.bootstrap()) + " now log in as " + SafeText.of(user));
+                .println("Commands for " + SafeText.of(common.bootstrap()) + " now log in "
+                        + (hasIssuer ? "with your token" : "as " + SafeText.of(user)));
         return ExitCode.OK;
     }
 
-    private String authority() throws GeneralSecurityException {
+    private void addPassword(String password, Map<String, String> settings, Optional<String> trusted) {
+        settings.putAll(Map.of("user", user, "password", password));
+        String advice = "; a user of a listener's JAAS line or file needs --mechanism PLAIN";
+        if (mechanism != null) {
+            settings.put("sasl.mechanism", mechanism);
+            advice = "";
+        }
+        if (dataDir != null) {
+            advice += "; --data-dir gives the first password of admin, which a listener's JAAS line or a later"
+                    + " change overrides: leave out --data-dir to type the password";
+        }
+        check(settings, trusted, advice);
+    }
+
+    private void addTokens(SavedLogin saved, Map<String, String> settings, Optional<String> trusted)
+            throws IOException, GeneralSecurityException, InterruptedException {
+        String arguments = " --bootstrap-server " + ShellWord.of(common.bootstrap())
+                + (caFile == null
+                        ? ""
+                        : " --ca-file " + ShellWord.of(caFile.toAbsolutePath().toString()));
+        SavedTokens.Grant grant;
         try {
-            return PemText.ofTruststore(caFile, TrustStore.PEM, "");
+            grant = deviceFlow.run(streams, arguments);
+        } catch (BrokerException e) { // of the provider, so the hints about brokers do not apply
+            throw new CliException(ExitCode.FAILED, e.getMessage(), "", e);
+        }
+        saved.withDraft(grant.answer().string("access_token"), file -> {
+            settings.putAll(SavedTokens.settingsOf(file));
+            check(
+                    settings,
+                    trusted,
+                    "; the broker must accept OAUTHBEARER, and the tokens of this provider and client");
+        });
+        saved.tokens().save(grant);
+        settings.putAll(saved.tokens().settings());
+    }
+
+    static String authority(String option, Path file) throws GeneralSecurityException {
+        try {
+            return PemText.ofTruststore(file, TrustStore.PEM, "");
         } catch (IOException e) {
-            throw CliException.usage("--ca-file: " + e.getMessage(), "name the authority's certificate in PEM or DER");
+            throw CliException.usage(option + ": " + e.getMessage(), "name the authority's certificate in PEM or DER");
         }
     }
 
@@ -204,7 +255,7 @@ public final class Login implements Callable<Integer> {
         return Optional.of(UserText.read(file).strip());
     }
 
-    private void check(Map<String, String> settings, Optional<String> trusted) {
+    private void check(Map<String, String> settings, Optional<String> trusted, String aboutCredentials) {
         Map<String, String> all = new HashMap<>(settings);
         trusted.ifPresent(pem -> all.put("ssl.truststore.certificates", pem));
         all.put("bootstrap.servers", common.bootstrap());
@@ -214,12 +265,7 @@ public final class Login implements Callable<Integer> {
             admin.rpc("apiVersions", "{}").join();
         } catch (CompletionException e) {
             CliException refusal = Failures.of(e);
-            String advice =
-                    mechanism == null ? "; a user of a listener's JAAS line or file needs --mechanism PLAIN" : "";
-            if (dataDir != null) {
-                advice += "; --data-dir gives the first password of admin, which a listener's JAAS line or a later"
-                        + " change overrides: leave out --data-dir to type the password";
-            }
+            String advice = aboutCredentials;
             if (TlsRefusal.isByServer(refusal)) {
                 advice = "; login saves no client certificate, but mini-kafka context add --command-config FILE does";
             } else if (caFile != null && Failures.isAboutTls(refusal)) {

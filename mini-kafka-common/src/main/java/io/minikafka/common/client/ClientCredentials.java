@@ -15,6 +15,7 @@ import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -90,10 +91,12 @@ final class ClientCredentials implements Supplier<Secret> {
         Map<String, String> tls = new HashMap<>(options);
         tls.keySet().removeIf(name -> !ProviderTls.reads(name));
         this.endpoint = new TokenEndpoint(
+                TokenSource.URL.name(),
                 settings.get(TokenSource.URL),
                 new ProviderTls(tls),
                 hasTimeouts ? settings.get(CONNECT_TIMEOUT_MS) : DEFAULT_TIMEOUT_MS,
-                hasTimeouts ? settings.get(READ_TIMEOUT_MS) : DEFAULT_TIMEOUT_MS);
+                hasTimeouts ? settings.get(READ_TIMEOUT_MS) : DEFAULT_TIMEOUT_MS,
+                ClientCredentials::remedy);
         String id = either(settings.get(ID), options, "clientId");
         String secret = either(settings.get(SECRET).value(), options, "clientSecret");
         if (id.isEmpty() || secret.isEmpty()) {
@@ -145,24 +148,26 @@ final class ClientCredentials implements Supplier<Secret> {
 
     private void renew() {
         long nowMs = clock.getAsLong();
-        JsonObject answer = endpoint.post(authorization.value(), form);
-        if (!answer.isString("access_token") || answer.string("access_token").isBlank()) {
-            throw endpoint.refusal("answers without an access_token; check " + TokenSource.URL.name());
-        }
-        token = new Secret(answer.string("access_token").strip());
-        long lifetimeMs = TimeUnit.SECONDS.toMillis(lifetimeSeconds(answer));
+        JsonObject answer = endpoint.post(Map.of("Authorization", authorization.value()), form, Set.of());
+        token = new Secret(endpoint.required(answer, "access_token"));
+        long lifetimeMs = TimeUnit.SECONDS.toMillis(TokenEndpoint.seconds(answer, "expires_in"));
         renewAtMs = nowMs + (long) (lifetimeMs * RENEWED_AFTER);
         expiresAtMs = nowMs + lifetimeMs;
     }
 
-    /** 0 if it is not known. Some providers write the number as a string. */
-    private static long lifetimeSeconds(JsonObject answer) {
-        try {
-            return answer.isString("expires_in")
-                    ? Integer.parseInt(answer.string("expires_in"))
-                    : answer.int64("expires_in", 0, Integer.MAX_VALUE, 0);
-        } catch (NumberFormatException | BrokerException e) {
-            return 0;
+    private static String remedy(String error) {
+        String checkUrl = "check " + TokenSource.URL.name();
+        switch (error) {
+            case "invalid_client":
+            case "unauthorized_client":
+            case "unsupported_grant_type":
+                return "check the client's id and secret, and that the provider allows it the client credentials grant";
+            case "invalid_scope":
+                return "check " + SCOPE.name();
+            case TokenEndpoint.UNTRUSTED:
+                return "name its authority in the option ssl.truststore.location of sasl.jaas.config, or " + checkUrl;
+            default:
+                return checkUrl;
         }
     }
 }

@@ -15,9 +15,17 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.cert.CertificateException;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
-/** The token endpoint of an identity provider (RFC 6749, section 3.2). Immutable. Not for applications. */
+/**
+ * The token endpoint of an identity provider (RFC 6749, section 3.2), or another one with such answers. Its methods block, and follow no
+ * redirect. They throw NETWORK_EXCEPTION if a later attempt may succeed, or else SASL_AUTHENTICATION_FAILED. Immutable. Not for
+ * applications.
+ */
 public final class TokenEndpoint {
     /** The system property in which Kafka wants each URL of a provider. */
     public static final String ALLOWED_URLS = "org.apache.kafka.sasl.oauthbearer.allowed.urls";
@@ -25,19 +33,32 @@ public final class TokenEndpoint {
     private static final int MAX_ANSWER_BYTES = 1 << 20;
     private static final int MAX_SHOWN_CHARS = 300;
     private static final int TOO_MANY_REQUESTS = 429;
-    private static final String CHECK_URL = "check " + TokenSource.URL.name();
+    /** Stands for an OAuth error code if the provider's certificate is not accepted. */
+    public static final String UNTRUSTED = "untrusted certificate";
 
     private final URI url;
     private final ProviderTls tls;
     private final int connectTimeoutMs;
     private final int readTimeoutMs;
+    private final UnaryOperator<String> remedy;
 
-    /** @throws ConfigException if others could read the client's secret on its way */
-    TokenEndpoint(String url, ProviderTls tls, int connectTimeoutMs, int readTimeoutMs) {
-        this.url = parse(url);
+    /**
+     * @param name of the setting that has the URL
+     * @param remedy gives the advice for an OAuth error code, which may be empty or {@link #UNTRUSTED}
+     * @throws ConfigException if others could read a secret on its way
+     */
+    public TokenEndpoint(
+            String name,
+            String url,
+            ProviderTls tls,
+            int connectTimeoutMs,
+            int readTimeoutMs,
+            UnaryOperator<String> remedy) {
+        this.url = parse(name, url);
         this.tls = tls;
         this.connectTimeoutMs = connectTimeoutMs;
         this.readTimeoutMs = readTimeoutMs;
+        this.remedy = remedy;
     }
 
     /** Whether {@link #ALLOWED_URLS} lists the URL. */
@@ -47,11 +68,12 @@ public final class TokenEndpoint {
                 .anyMatch(url::equals);
     }
 
-    private static URI parse(String text) {
+    private static URI parse(String name, String text) {
         try {
             URI url = URI.create(text);
             if (url.getHost() != null
-                    && (url.getScheme().equals("https")
+                    && text.matches("(?s)https?:.*")
+                    && ("https".equals(url.getScheme())
                             || url.getHost().matches("localhost|127\\.0\\.0\\.1|\\[::1]")
                             || isListed(text))) {
                 return url;
@@ -59,34 +81,59 @@ public final class TokenEndpoint {
         } catch (IllegalArgumentException e) {
             // Its message may repeat the secrets of the URL.
         }
-        throw new ConfigException(
-                TokenSource.URL.name() + " is \"" + TokenSource.shown(text) + "\"; allowed: https://…,"
-                        + " and an http://… that is on this machine or that -D" + ALLOWED_URLS + " lists");
+        throw new ConfigException(name + " is \"" + TokenSource.shown(text) + "\"; allowed: https://…,"
+                + " and an http://… that is on this machine or that -D" + ALLOWED_URLS + " lists");
     }
 
-    /**
-     * Posts a form, and returns the provider's answer. It blocks, and follows no redirect.
-     *
-     * @throws BrokerException NETWORK_EXCEPTION if a later attempt may succeed, or else SASL_AUTHENTICATION_FAILED
-     */
-    JsonObject post(String authorization, String form) {
+    public JsonObject get() {
+        return exchange(Map.of(), Optional.empty(), Set.of());
+    }
+
+    /** Also returns an answer whose OAuth error code is among {@code expectedErrors}. */
+    public JsonObject post(Map<String, String> headers, String form, Set<String> expectedErrors) {
+        return exchange(headers, Optional.of(form), expectedErrors);
+    }
+
+    /** A field of an answer, or 0 if it is not known. Some providers write the number as a string. */
+    public static long seconds(JsonObject answer, String field) {
+        try {
+            return answer.isString(field)
+                    ? Integer.parseInt(answer.string(field))
+                    : answer.int64(field, 0, Integer.MAX_VALUE, 0);
+        } catch (NumberFormatException | BrokerException e) {
+            return 0;
+        }
+    }
+
+    /** A field that the answer must have. */
+    public String required(JsonObject answer, String field) {
+        if (!answer.isString(field) || answer.string(field).isBlank()) {
+            throw refusal("answers without " + field + "; " + remedy.apply(""));
+        }
+        return answer.string(field).strip();
+    }
+
+    private JsonObject exchange(Map<String, String> headers, Optional<String> form, Set<String> expectedErrors) {
         try {
             HttpURLConnection connection = open();
             try {
-                connection.setRequestProperty("Authorization", authorization);
-                try (OutputStream out = connection.getOutputStream()) {
-                    out.write(form.getBytes(StandardCharsets.UTF_8));
+                headers.forEach(connection::setRequestProperty);
+                if (form.isPresent()) {
+                    connection.setDoOutput(true);
+                    connection.setRequestProperty("Content-Type", "application/x-www-form-urlencoded");
+                    try (OutputStream out = connection.getOutputStream()) {
+                        out.write(form.get().getBytes(StandardCharsets.UTF_8));
+                    }
                 }
-                return answer(connection);
+                return answer(connection, expectedErrors);
             } finally {
                 connection.disconnect();
             }
         } catch (IOException e) {
             for (Throwable cause = e; cause != null; cause = cause.getCause()) {
                 if (cause instanceof CertificateException) {
-                    throw refusal(
-                            "has a certificate that is not accepted (" + e.getMessage() + "); name its authority in"
-                                    + " the option ssl.truststore.location of sasl.jaas.config, or " + CHECK_URL);
+                    throw refusal("has a certificate that is not accepted (" + e.getMessage() + "); "
+                            + remedy.apply(UNTRUSTED));
                 }
             }
             throw failure(ErrorCode.NETWORK_EXCEPTION, "does not answer: " + e);
@@ -98,9 +145,7 @@ public final class TokenEndpoint {
         connection.setConnectTimeout(connectTimeoutMs);
         connection.setReadTimeout(readTimeoutMs);
         connection.setInstanceFollowRedirects(false);
-        connection.setDoOutput(true);
         connection.setRequestProperty("Accept", "application/json");
-        connection.setRequestProperty("Content-Type", "application/x-www-form-urlencoded");
         try {
             tls.secure(connection);
         } catch (IOException | GeneralSecurityException | ConfigException e) {
@@ -109,16 +154,16 @@ public final class TokenEndpoint {
         return connection;
     }
 
-    private JsonObject answer(HttpURLConnection connection) throws IOException {
+    private JsonObject answer(HttpURLConnection connection, Set<String> expectedErrors) throws IOException {
         int status = connection.getResponseCode();
         JsonObject body;
         try (InputStream in = status >= 400 ? connection.getErrorStream() : connection.getInputStream()) {
             body = objectIn(in == null ? new byte[0] : in.readNBytes(MAX_ANSWER_BYTES));
         }
-        if (status / 100 == 2) {
+        String error = text(body, "error");
+        if (status / 100 == 2 || expectedErrors.contains(error)) {
             return body;
         }
-        String error = text(body, "error");
         String description = text(body, "error_description");
         String answer = "answers with the HTTP status " + status
                 + (error.isEmpty() ? "" : " and " + error)
@@ -126,7 +171,7 @@ public final class TokenEndpoint {
         if (status >= 500 || status == TOO_MANY_REQUESTS) {
             throw failure(ErrorCode.NETWORK_EXCEPTION, answer);
         }
-        throw refusal(answer + "; " + remedy(error));
+        throw refusal(answer + "; " + remedy.apply(error));
     }
 
     private static JsonObject objectIn(byte[] bytes) {
@@ -143,20 +188,7 @@ public final class TokenEndpoint {
         return text.substring(0, Math.min(text.length(), MAX_SHOWN_CHARS));
     }
 
-    private static String remedy(String error) {
-        switch (error) {
-            case "invalid_client":
-            case "unauthorized_client":
-            case "unsupported_grant_type":
-                return "check the client's id and secret, and that the provider allows it the client credentials grant";
-            case "invalid_scope":
-                return "check " + ClientCredentials.SCOPE.name();
-            default:
-                return CHECK_URL;
-        }
-    }
-
-    BrokerException refusal(String problem) {
+    private BrokerException refusal(String problem) {
         return failure(ErrorCode.SASL_AUTHENTICATION_FAILED, problem);
     }
 

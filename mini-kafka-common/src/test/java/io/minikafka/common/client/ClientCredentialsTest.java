@@ -136,7 +136,7 @@ final class ClientCredentialsTest {
             400 | {'error':'invalid_scope'} | false | check sasl.oauthbearer.scope
             404 | <html>                    | false | check sasl.oauthbearer.token.endpoint.url
             307 | {}                        | false | HTTP status 307
-            200 | <html>                    | false | without an access_token
+            200 | <html>                    | false | without access_token
             429 | {}                        | true  | HTTP status 429
             """)
     void aFailureHasTheProvidersAnswerAndTheRemedy(int code, String body, boolean isRetriable, String message) {

@@ -45,7 +45,8 @@ public final class CliProcess implements AutoCloseable {
         return start(folder, List.of(), address.andThen(adjust), args);
     }
 
-    private static CliProcess start(Path folder, List<String> options, Consumer<ProcessBuilder> adjust, String... args)
+    /** @param options for Java */
+    static CliProcess start(Path folder, List<String> options, Consumer<ProcessBuilder> adjust, String... args)
             throws IOException {
         List<String> command = new ArrayList<>();
         if (System.getProperty("os.name").equals("Linux")) {

@@ -1,0 +1,208 @@
+package io.minikafka.cli.connection;
+
+import io.minikafka.cli.failure.CliException;
+import io.minikafka.cli.failure.ExitCode;
+import io.minikafka.common.client.TokenEndpoint;
+import io.minikafka.common.error.BrokerException;
+import io.minikafka.common.rpc.JsonObject;
+import java.io.IOException;
+import java.io.Reader;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Properties;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+
+/**
+ * The tokens of a login at an identity provider. The clients read the access token from a file each time they authenticate, and each
+ * running command keeps that file fresh with the refresh token (RFC 6749, section 6).
+ *
+ * <p>Threads: any that may block. A provider may accept a refresh token only once, so one thread of one process renews at a time.
+ */
+public final class SavedTokens {
+    /** For a provider that does not state the lifetime of its token. */
+    private static final long ASSUMED_LIFETIME_SECONDS = 60;
+
+    private static final long CHECK_INTERVAL_MS = 500;
+    private static final long RETRY_MS = 5_000;
+
+    private final Path accessToken;
+    private final Path grant;
+    private final Path lock;
+
+    /** @param name of the files, without their extensions */
+    SavedTokens(Path folder, String name) {
+        this.accessToken = folder.resolve(name + ".token");
+        this.grant = folder.resolve(name + ".grant");
+        this.lock = folder.resolve(name + ".lock");
+    }
+
+    /**
+     * What a provider has granted.
+     *
+     * @param answer of the token endpoint, with an access token
+     * @param command repeats the login
+     */
+    public record Grant(Issuer issuer, String tokenEndpoint, JsonObject answer, String command) {}
+
+    /** The settings with which a client uses the access token. */
+    public Map<String, String> settings() {
+        return settingsOf(accessToken);
+    }
+
+    public static Map<String, String> settingsOf(Path tokenFile) {
+        return Map.of(
+                "sasl.mechanism",
+                "OAUTHBEARER",
+                "sasl.oauthbearer.token.endpoint.url",
+                tokenFile.toUri().toString());
+    }
+
+    boolean isUsedBy(Map<String, String> settings) {
+        return settings.entrySet().containsAll(settings().entrySet());
+    }
+
+    public void save(Grant given) throws IOException {
+        Map<String, String> values = new HashMap<>(Map.of(
+                "issuer", given.issuer().url(),
+                "client.id", given.issuer().clientId(),
+                "authority", given.issuer().authority(),
+                "token.endpoint", given.tokenEndpoint(),
+                "command", given.command()));
+        SavedLogin.createFolder(lock.getParent());
+        exclusively(() -> store(values, given.answer()));
+    }
+
+    void forget() throws IOException {
+        Files.deleteIfExists(accessToken);
+        Files.deleteIfExists(grant);
+        Files.deleteIfExists(lock);
+    }
+
+    /**
+     * Renews the access token now if that is due, and from then on until the process ends.
+     *
+     * @throws CliException if there is no valid token
+     */
+    void keepFresh(Consumer<String> warn) {
+        try {
+            renewIfDue();
+        } catch (BrokerException e) {
+            Map<String, String> values = read();
+            if (!e.retriable() || isPast(values, "expires.ms")) {
+                throw new CliException(ExitCode.FAILED, "the saved login cannot be renewed: " + e.getMessage(), "");
+            }
+        }
+        Thread thread = new Thread(() -> renewUntilRefused(warn), "mini-kafka-token-renewal");
+        thread.setDaemon(true);
+        thread.start();
+    }
+
+    /** It polls, because the clock of a timer stands still while a laptop sleeps. */
+    private void renewUntilRefused(Consumer<String> warn) {
+        try {
+            while (true) {
+                try {
+                    renewIfDue();
+                    Thread.sleep(CHECK_INTERVAL_MS);
+                } catch (BrokerException e) {
+                    if (!e.retriable()) {
+                        throw e;
+                    }
+                    Thread.sleep(RETRY_MS);
+                }
+            }
+        } catch (BrokerException | CliException e) {
+            warn.accept("the saved login cannot be renewed: " + e.getMessage());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private void renewIfDue() {
+        if (isPast(read(), "renew.ms")) {
+            exclusively(() -> {
+                Map<String, String> values = read();
+                if (isPast(values, "renew.ms")) {
+                    store(values, refresh(values));
+                }
+            });
+        }
+    }
+
+    private JsonObject refresh(Map<String, String> values) {
+        String again = "log in again with " + values.get("command");
+        if (!values.containsKey("refresh.token")) {
+            throw new CliException(
+                    ExitCode.FAILED,
+                    "the token has expired, and the identity provider gave no refresh token",
+                    again + "; some providers give one for the scope offline_access");
+        }
+        Issuer issuer = new Issuer(values.get("issuer"), values.get("client.id"), values.get("authority"));
+        TokenEndpoint endpoint =
+                issuer.endpoint("the saved token endpoint", values.get("token.endpoint"), error -> again);
+        String form = issuer.form(Map.of("grant_type", "refresh_token", "refresh_token", values.get("refresh.token")));
+        JsonObject answer = endpoint.post(Map.of(), form, Set.of());
+        endpoint.required(answer, "access_token");
+        return answer;
+    }
+
+    private void store(Map<String, String> values, JsonObject answer) throws IOException {
+        long seconds = TokenEndpoint.seconds(answer, "expires_in");
+        long lifetimeMs = TimeUnit.SECONDS.toMillis(seconds > 0 ? seconds : ASSUMED_LIFETIME_SECONDS);
+        long nowMs = System.currentTimeMillis();
+        if (answer.isString("refresh_token")) {
+            values.put("refresh.token", answer.string("refresh_token"));
+        }
+        values.put("expires.ms", Long.toString(nowMs + lifetimeMs));
+        values.put(
+                "renew.ms", Long.toString(nowMs + (values.containsKey("refresh.token") ? lifetimeMs / 2 : lifetimeMs)));
+        SavedLogin.write(accessToken, answer.string("access_token").strip());
+        SavedLogin.write(grant, values);
+    }
+
+    private static boolean isPast(Map<String, String> values, String time) {
+        return System.currentTimeMillis() >= Long.parseLong(values.get(time));
+    }
+
+    private Map<String, String> read() {
+        Properties properties = new Properties();
+        try (Reader in = Files.newBufferedReader(grant)) {
+            properties.load(in);
+        } catch (IOException | IllegalArgumentException e) {
+            throw unusable(e.toString());
+        }
+        Map<String, String> values = new HashMap<>();
+        properties.stringPropertyNames().forEach(name -> values.put(name, properties.getProperty(name)));
+        if (!values.keySet().containsAll(Set.of("issuer", "client.id", "authority", "token.endpoint", "command"))
+                || !values.getOrDefault("renew.ms", "").matches("[0-9]{1,18}")
+                || !values.getOrDefault("expires.ms", "").matches("[0-9]{1,18}")) {
+            throw unusable("it is damaged");
+        }
+        return values;
+    }
+
+    private interface Change {
+        void run() throws IOException;
+    }
+
+    private void exclusively(Change change) {
+        synchronized (SavedTokens.class) { // a file lock does not exclude the threads of its own process
+            try (FileChannel channel = FileChannel.open(lock, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
+                channel.lock(); // until the channel is closed
+                change.run();
+            } catch (IOException e) {
+                throw unusable(e.toString());
+            }
+        }
+    }
+
+    private CliException unusable(String why) {
+        return new CliException(ExitCode.FAILED, grant + " cannot be used: " + why, "mini-kafka login replaces it");
+    }
+}

@@ -1,0 +1,163 @@
+package io.minikafka.cli.tools;
+
+import io.minikafka.cli.connection.Issuer;
+import io.minikafka.cli.connection.SavedTokens;
+import io.minikafka.cli.failure.CliException;
+import io.minikafka.cli.failure.ExitCode;
+import io.minikafka.cli.failure.ShellWord;
+import io.minikafka.cli.terminal.SafeText;
+import io.minikafka.cli.terminal.Streams;
+import io.minikafka.common.client.TokenEndpoint;
+import io.minikafka.common.error.BrokerException;
+import io.minikafka.common.rpc.JsonObject;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParseResult;
+
+/** The options and steps of {@code login --issuer}: the device authorization grant of RFC 8628. */
+final class DeviceFlow {
+    private static final String GRANT = "urn:ietf:params:oauth:grant-type:device_code";
+    private static final String SLOW_DOWN = "slow_down";
+
+    /** The RFC's default for the time between two polls, and its increase after {@link #SLOW_DOWN}. */
+    private static final long INTERVAL_SECONDS = 5;
+
+    private static final long MAX_WAIT_SECONDS = 1_800;
+
+    @Option(
+            names = "--issuer",
+            paramLabel = "URL",
+            description =
+                    "Logs in at this OpenID Connect provider instead of with a password. You confirm a code in a browser on any machine.")
+    private String url;
+
+    @Option(
+            names = "--client-id",
+            paramLabel = "ID",
+            description = "The public client for which the provider allows the device flow.")
+    private String clientId;
+
+    @Option(
+            names = "--scope",
+            paramLabel = "SCOPES",
+            defaultValue = "openid",
+            description = "The scopes to request from the provider, separated by blanks. Default: ${DEFAULT-VALUE}.")
+    private String scope;
+
+    @Option(
+            names = "--issuer-ca-file",
+            paramLabel = "FILE",
+            description =
+                    "The certificate of the authority that signs the provider's certificate, if Java does not trust it.")
+    private Path caFile;
+
+    /** @throws CliException if the options do not fit together */
+    boolean isChosen(ParseResult given) {
+        for (String option : url == null
+                ? List.of("--client-id", "--scope", "--issuer-ca-file")
+                : List.of("--user", "--mechanism")) {
+            if (given.hasMatchedOption(option)) {
+                throw CliException.usage(
+                        option
+                                + (url == null
+                                        ? " needs --issuer"
+                                        : " is for a password, but --issuer is for an identity provider"),
+                        "");
+            }
+        }
+        if (url != null && clientId == null) {
+            throw CliException.usage("--issuer needs --client-id", "the operator of the identity provider knows it");
+        }
+        return url != null;
+    }
+
+    /**
+     * Waits until the user has confirmed the code.
+     *
+     * @param otherArguments of the command, each after a blank
+     */
+    SavedTokens.Grant run(Streams streams, String otherArguments)
+            throws GeneralSecurityException, InterruptedException {
+        Issuer issuer = new Issuer(
+                url.replaceFirst("/$", ""),
+                clientId,
+                caFile == null ? "" : Login.authority("--issuer-ca-file", caFile));
+        TokenEndpoint discovery =
+                issuer.endpoint("--issuer", issuer.url() + "/.well-known/openid-configuration", DeviceFlow::remedy);
+        JsonObject document = discovery.get();
+        String named = discovery.required(document, "issuer");
+        if (!named.replaceFirst("/$", "").equals(issuer.url())) {
+            throw CliException.usage(
+                    "--issuer is " + url + ", but the provider there calls itself " + named,
+                    "use that URL if you trust it");
+        }
+        String tokenUrl = discovery.required(document, "token_endpoint");
+        TokenEndpoint tokens = issuer.endpoint("the provider's token_endpoint", tokenUrl, DeviceFlow::remedy);
+        TokenEndpoint devices = issuer.endpoint(
+                "the provider's device_authorization_endpoint",
+                discovery.required(document, "device_authorization_endpoint"),
+                DeviceFlow::remedy);
+
+        JsonObject code = devices.post(Map.of(), issuer.form(Map.of("scope", scope)), Set.of());
+        String form = issuer.form(Map.of("grant_type", GRANT, "device_code", devices.required(code, "device_code")));
+        String page = devices.required(
+                code, code.has("verification_uri_complete") ? "verification_uri_complete" : "verification_uri");
+        streams.err()
+                .println(SafeText.of(
+                        "Open " + page + " in a browser, and confirm the code " + devices.required(code, "user_code")));
+        streams.err().flush();
+        return new SavedTokens.Grant(issuer, tokenUrl, poll(tokens, form, code), command() + otherArguments);
+    }
+
+    private static JsonObject poll(TokenEndpoint tokens, String form, JsonObject code) throws InterruptedException {
+        long interval = TokenEndpoint.seconds(code, "interval");
+        interval = interval > 0 ? interval : INTERVAL_SECONDS;
+        long lifetime = TokenEndpoint.seconds(code, "expires_in");
+        long limit = lifetime > 0 ? Math.min(lifetime, MAX_WAIT_SECONDS) : MAX_WAIT_SECONDS;
+        long deadlineNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(limit);
+        String problem;
+        do {
+            TimeUnit.SECONDS.sleep(Math.min(interval, limit));
+            problem = "the code was not confirmed within " + limit + " s";
+            try {
+                JsonObject answer = tokens.post(Map.of(), form, Set.of("authorization_pending", SLOW_DOWN));
+                if (!answer.isString("error")) {
+                    tokens.required(answer, "access_token");
+                    return answer;
+                }
+                interval += answer.string("error").equals(SLOW_DOWN) ? INTERVAL_SECONDS : 0;
+            } catch (BrokerException e) {
+                if (!e.retriable()) {
+                    throw e;
+                }
+                problem = e.getMessage();
+            }
+        } while (System.nanoTime() - deadlineNanos < 0);
+        throw new CliException(ExitCode.FAILED, problem, "nothing was saved; repeat the command for a new code");
+    }
+
+    private String command() {
+        return "mini-kafka login --issuer " + ShellWord.of(url) + " --client-id " + ShellWord.of(clientId)
+                + (scope.equals("openid") ? "" : " --scope " + ShellWord.of(scope))
+                + (caFile == null
+                        ? ""
+                        : " --issuer-ca-file "
+                                + ShellWord.of(caFile.toAbsolutePath().toString()));
+    }
+
+    private static String remedy(String error) {
+        return switch (error) {
+            case "invalid_client", "unauthorized_client", "unsupported_grant_type", "invalid_request" ->
+                "check --client-id, and that the provider allows this client the device flow without a secret and without PKCE";
+            case "invalid_scope" -> "check --scope";
+            case "access_denied", "expired_token", "invalid_grant" -> "repeat the command for a new code";
+            case TokenEndpoint.UNTRUSTED -> "name its authority with --issuer-ca-file FILE";
+            default -> "check --issuer, and that the provider has the device flow";
+        };
+    }
+}
