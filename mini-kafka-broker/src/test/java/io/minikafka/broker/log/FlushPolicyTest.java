@@ -23,6 +23,8 @@ import java.util.concurrent.CompletionException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** When each flush policy syncs a log, and when requests that wait for the sync are answered. */
 final class FlushPolicyTest {
@@ -193,6 +195,29 @@ final class FlushPolicyTest {
         assertThat(log.durability().whenDurable(1)).isCompleted();
         assertThat(told[0]).as("waiting fetches hear of it").isEqualTo(1);
         assertThat(test.flushThreads.run()).as("and nothing is tried again").isZero();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void allWhoWaitHearThatTheLogIsTakenOutOfService(boolean mayReopen) {
+        open(COMMIT);
+        CompletableFuture<Void> a = append("a");
+        int[] told = new int[1];
+        log.durability().onSync(() -> told[0]++);
+
+        try (CapturedLog said = new CapturedLog()) {
+            if (mayReopen) {
+                log.durability().failedToOpen("a segment cannot be read");
+            } else {
+                log.durability().takeOutOfService("a segment cannot be read");
+            }
+            test.flushThreads.run();
+            assertThat(said.warnings()).hasSize(1);
+        }
+
+        assertThat(failure(a).code()).isEqualTo(ErrorCode.KAFKA_STORAGE_ERROR);
+        assertThat(failure(a)).hasMessageContaining("a segment cannot be read");
+        assertThat(told[0]).as("waiting fetches hear of it").isEqualTo(1);
     }
 
     @Test

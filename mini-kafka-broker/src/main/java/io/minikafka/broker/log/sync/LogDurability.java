@@ -178,7 +178,11 @@ public final class LogDurability {
         return segments.reportFailure(failure);
     }
 
-    /** Takes the log out of service. {@code reason} says what happened, and what to do before a restart. */
+    /**
+     * Takes the log out of service, and fails the futures that wait for a sync. Not under its append lock.
+     *
+     * @param reason what happened, and what to do before a restart
+     */
     public void takeOutOfService(String reason) {
         segments.takeOutOfService(reason, false);
     }

@@ -183,7 +183,7 @@ final class SegmentSync {
             if (closed) {
                 throw e; // the folder has another name by now if the topic was deleted
             }
-            throw takeOutOfService(e).asFailure();
+            throw markOutOfService(e).asFailure();
         } finally {
             syncLock.unlock();
             if (changed) {
@@ -291,7 +291,7 @@ final class SegmentSync {
         }
         syncLock.lock();
         try {
-            return outOfService != null ? failure : takeOutOfService(failure).asFailure();
+            return outOfService != null ? failure : markOutOfService(failure).asFailure();
         } finally {
             syncLock.unlock();
             listener.run();
@@ -303,8 +303,8 @@ final class SegmentSync {
         closed = true;
     }
 
-    private OutOfService takeOutOfService(IOException e) {
-        OutOfService state = takeOutOfService(reason(e), !(e instanceof SyncFailedException));
+    private OutOfService markOutOfService(IOException e) {
+        OutOfService state = markOutOfService(reason(e), !(e instanceof SyncFailedException));
         if (e instanceof SyncFailedException) {
             stats.flushFailed();
         }
@@ -312,15 +312,22 @@ final class SegmentSync {
     }
 
     /** @param reason what happened, and what to do before a restart */
-    OutOfService takeOutOfService(String reason, boolean mayReopen) {
+    void takeOutOfService(String reason, boolean mayReopen) {
         syncLock.lock();
         try {
-            outOfService = new OutOfService(partition, clock.instant(), reason, durableOffset(), mayReopen);
-            LOG.error("{}", outOfService.message());
-            return outOfService;
+            markOutOfService(reason, mayReopen);
         } finally {
             syncLock.unlock();
         }
+        listener.run();
+    }
+
+    /** The caller runs the listener, after it has released the lock. */
+    private OutOfService markOutOfService(String reason, boolean mayReopen) {
+        assert syncLock.isHeldByCurrentThread();
+        outOfService = new OutOfService(partition, clock.instant(), reason, durableOffset(), mayReopen);
+        LOG.error("{}", outOfService.message());
+        return outOfService;
     }
 
     private String reason(IOException e) {
