@@ -12,6 +12,7 @@ import io.minikafka.broker.topic.TopicRegistry;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
@@ -68,8 +69,9 @@ final class BrokerReadiness implements Readiness {
         if (!groups.isReady()) {
             problems.add("the groups are not loaded");
         }
-        add(problems, Partition::isOutOfService, "out of service");
-        add(problems, partition -> partition.isRefusingAppends() && !waitsForWorkers(partition), "refusing appends");
+        outOfService(topics).ifPresent(problems::add);
+        problem(topics, partition -> partition.isRefusingAppends() && !waitsForWorkers(partition), "refusing appends")
+                .ifPresent(problems::add);
         return problems;
     }
 
@@ -118,15 +120,20 @@ final class BrokerReadiness implements Readiness {
         return names;
     }
 
-    private void add(List<String> problems, Predicate<Partition> concerned, String what) {
+    /** The partitions that the broker neither reads nor writes, in words. */
+    static Optional<String> outOfService(TopicRegistry topics) {
+        return problem(topics, Partition::isOutOfService, "out of service");
+    }
+
+    private static Optional<String> problem(TopicRegistry topics, Predicate<Partition> concerned, String what) {
         List<String> names = topics.partitions().stream()
                 .filter(concerned)
                 .map(partition -> partition.id().toString())
                 .sorted()
                 .toList();
-        if (!names.isEmpty()) {
-            problems.add("partitions " + what + ", see the broker's log: " + named(names));
-        }
+        return names.isEmpty()
+                ? Optional.empty()
+                : Optional.of("partitions " + what + ", see the broker's log: " + named(names));
     }
 
     private static String named(List<String> names) {

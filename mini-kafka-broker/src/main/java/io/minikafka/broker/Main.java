@@ -153,7 +153,7 @@ public final class Main {
         System.out.println("mini-kafka ready: broker " + config.brokerId() + " at "
                 + shown(broker.address(), config) + ":" + broker.address().getPort() + ", cluster " + broker.clusterId()
                 + ", data in " + config.dataDir() + ", " + ProcessAge.millis(STARTED_NANOS) + " ms"
-                + SecurityStart.hint(config) + consoleHint(broker.address(), config));
+                + outOfServiceHint(broker) + SecurityStart.hint(config) + consoleHint(broker.address(), config));
         System.out.flush();
         if (CommandLineOptions.isInImage()) {
             LoggerFactory.getLogger(Main.class)
@@ -175,6 +175,13 @@ public final class Main {
             Thread.currentThread().interrupt();
         }
         Runtime.getRuntime().halt(status);
+    }
+
+    /** Scripts wait for the line, and the other partitions are served. So it is printed all the same, and says what is missing. */
+    private static String outOfServiceHint(Broker broker) {
+        return BrokerReadiness.outOfService(broker.state().registry())
+                .map("; "::concat)
+                .orElse("");
     }
 
     /** Only for a person: scripts read this line, too. */

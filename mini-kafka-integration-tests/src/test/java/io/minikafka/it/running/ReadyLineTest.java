@@ -3,10 +3,14 @@ package io.minikafka.it.running;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.minikafka.broker.Broker;
 import io.minikafka.doubles.BrokerProcess;
 import io.minikafka.doubles.Executable;
+import io.minikafka.doubles.RawClient;
+import io.minikafka.it.TestBroker;
 import java.io.BufferedReader;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -65,6 +69,26 @@ final class ReadyLineTest {
     void inAPipeItEndsWithTheTime() throws IOException {
         try (BrokerProcess broker = BrokerProcess.start(folder.resolve("data"))) {
             assertThat(broker.out().strip()).endsWith(" ms");
+        }
+    }
+
+    @Test
+    void itNamesAPartitionWhoseSegmentCannotBeOpened() throws IOException {
+        Path data = folder.resolve("data");
+        try (Broker first = TestBroker.start(data);
+                RawClient client = new RawClient(first.address())) {
+            client.call("createTopics", "{topics:[{name:'orders',partitions:2}]}")
+                    .result();
+        }
+        Path segment = data.resolve("orders-1/00000000000000000000.log");
+        Files.delete(segment);
+        Files.createDirectory(segment); // permissions would not stop root
+
+        try (BrokerProcess broker = BrokerProcess.start(data);
+                RawClient client = broker.connect()) {
+            assertThat(broker.out().strip()).endsWith(" ms; partitions out of service, see the broker's log: orders-1");
+            assertThat(client.call("metadata", "{topics:['orders']}").result().findValues("offlineReplicas"))
+                    .hasToString("[[], [1]]");
         }
     }
 }
