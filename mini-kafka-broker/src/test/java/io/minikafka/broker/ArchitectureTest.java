@@ -150,6 +150,7 @@ final class ArchitectureTest {
             "hasReportedOffline",
             "hasSchemas",
             "isCluster",
+            "isOutOfService",
             "mayHaveStreamsGroups",
             "prepareSubscription",
             "replicaIn",

@@ -233,11 +233,9 @@ public final class MetadataHandler implements HandlerSet {
     private Metadata.Partition replicated(
             TopicImage topic, int partition, Set<Integer> running, IntUnaryOperator reachable) {
         PartitionImage image = topic.replicas().get(partition);
-        // A report about a member of the ISR is outdated, because the controller takes an offline replica out of it.
+        TopicPartition id = new TopicPartition(topic.name(), partition);
         List<Integer> offline = image.replicas().stream()
-                .filter(id -> !running.contains(id)
-                        || (!image.isr().contains(id)
-                                && metadata.hasReportedOffline(id, new TopicPartition(topic.name(), partition))))
+                .filter(broker -> !running.contains(broker) || hasFailed(broker, id, image))
                 .toList();
         return new Metadata.Partition(
                 partition,
@@ -247,6 +245,15 @@ public final class MetadataHandler implements HandlerSet {
                 image.isr(),
                 offline,
                 new Metadata.SpecialReplicas(image.elr(), image.lastIsr(), image.adding(), image.removing()));
+    }
+
+    /**
+     * This broker knows of its own replica at once, also without a controller. A report about a member of the ISR is outdated, because
+     * the controller takes an offline replica out of it.
+     */
+    private boolean hasFailed(int broker, TopicPartition id, PartitionImage image) {
+        return (broker == identity.brokerId() && registry.isOutOfService(id))
+                || (!image.isr().contains(broker) && metadata.hasReportedOffline(broker, id));
     }
 
     /** As many as there are now, if the topic follows the size of the cluster. */

@@ -297,6 +297,11 @@ public final class TopicRegistry {
         return logs.ignoresCase();
     }
 
+    /** Whether this broker has a replica of the partition that {@link Partition#isOutOfService}. */
+    public boolean isOutOfService(TopicPartition id) {
+        return replica(id).filter(Partition::isOutOfService).isPresent();
+    }
+
     /** A partition that this broker has, whether it leads it or not. */
     public Optional<Partition> replica(TopicPartition id) {
         ServedTopic topic = topics.get(id.topic());

@@ -8,6 +8,8 @@ import io.minikafka.broker.coordinator.CoordinatorRuntime;
 import io.minikafka.broker.disk.FaultyDisk;
 import io.minikafka.broker.metadata.PartitionImage;
 import io.minikafka.doubles.RawClient;
+import io.minikafka.it.kafka.RawKafka;
+import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,6 +27,8 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.ElectionType;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.requests.MetadataRequest;
+import org.apache.kafka.common.requests.MetadataResponse;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -116,18 +120,33 @@ final class ClusterDisksTest {
         awaitOfflineReplicas(List.of(List.of(), List.of(), List.of()));
     }
 
+    @Test
+    void aBrokerListsItsOwnReplicaAsOfflineBeforeTheControllerHasActed() throws Exception {
+        create(Map.of());
+        cluster.awaitMetadata();
+        cluster.quorum().failAppends(entry -> true);
+
+        cluster.broker(1)
+                .state()
+                .registry()
+                .replica(new io.minikafka.common.TopicPartition("orders", 1))
+                .orElseThrow()
+                .log()
+                .durability()
+                .takeOutOfService("its disk has failed");
+
+        try {
+            assertOfflineReplicas(cluster.broker(1).address(), List.of(List.of(), List.of(1), List.of()));
+        } finally {
+            cluster.quorum().failAppends(entry -> false);
+        }
+    }
+
     /** In the metadata of both protocols. Kafka's admin client does not show these replicas, but its producer does. */
     private void awaitOfflineReplicas(List<List<Integer>> expected) {
         for (int id = 1; id <= 3; id++) {
             InetSocketAddress broker = cluster.broker(id).address();
-            await().atMost(LIMIT).untilAsserted(() -> {
-                try (RawClient client = new RawClient(broker)) {
-                    assertThat(client.call("metadata", "{topics:['orders']}")
-                                    .result()
-                                    .findValues("offlineReplicas"))
-                            .hasToString(expected.toString());
-                }
-            });
+            await().atMost(LIMIT).untilAsserted(() -> assertOfflineReplicas(broker, expected));
         }
         try (KafkaProducer<String, String> producer = new KafkaProducer<>(
                 Map.of("bootstrap.servers", cluster.bootstrap()), new StringSerializer(), new StringSerializer())) {
@@ -136,6 +155,20 @@ final class ClusterDisksTest {
                     .allSatisfy(partition -> assertThat(partition.offlineReplicas())
                             .extracting(Node::id)
                             .isEqualTo(expected.get(partition.partition())));
+        }
+    }
+
+    private static void assertOfflineReplicas(InetSocketAddress broker, List<List<Integer>> expected)
+            throws IOException {
+        try (RawClient client = new RawClient(broker);
+                RawKafka kafka = new RawKafka(broker)) {
+            assertThat(client.call("metadata", "{topics:['orders']}").result().findValues("offlineReplicas"))
+                    .hasToString(expected.toString());
+            MetadataResponse answer =
+                    (MetadataResponse) kafka.call(new MetadataRequest.Builder(List.of("orders"), false).build());
+            assertThat(answer.data().topics().find("orders").partitions())
+                    .map(partition -> partition.offlineReplicas())
+                    .isEqualTo(expected);
         }
     }
 
