@@ -104,6 +104,11 @@ public interface FileSystem {
      */
     void syncFolder(Path folder) throws IOException;
 
+    /** Whether reads of this file with {@link Option#UNCACHED} are known to reach the disk, even if a cache has the bytes. */
+    default boolean bypassesCache(Path file) {
+        return false;
+    }
+
     /** Waits until the page cache has so many bytes of an open file. The file may be shorter. */
     default void cache(FileChannel file, long position, int bytes) throws IOException {
         ByteBuffer discarded = ByteBuffer.allocate(Math.min(bytes, 64 << 10));

@@ -56,6 +56,11 @@ public final class LocalFileSystem implements FileSystem {
         return asked.contains(Option.UNCACHED) ? UncachedChannel.open(file) : FileChannel.open(file, asked, FILE);
     }
 
+    @Override
+    public boolean bypassesCache(Path file) {
+        return UncachedChannel.bypassesCache(file);
+    }
+
     /** Linux transfers a file to {@code /dev/null} without copying it. Other systems might not even read it. */
     @Override
     public void cache(FileChannel file, long position, int bytes) throws IOException {

@@ -52,6 +52,11 @@ final class ReservingFileSystem implements FileSystem {
     }
 
     @Override
+    public boolean bypassesCache(Path file) {
+        return below.bypassesCache(file);
+    }
+
+    @Override
     public void cache(FileChannel file, long position, int bytes) throws IOException {
         below.cache(file, position, bytes);
     }

@@ -8,6 +8,7 @@ import java.nio.channels.FileLock;
 import java.nio.channels.NonWritableChannelException;
 import java.nio.channels.ReadableByteChannel;
 import java.nio.channels.WritableByteChannel;
+import java.nio.file.Files;
 import java.nio.file.OpenOption;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -55,6 +56,21 @@ final class UncachedChannel extends FileChannel {
         } catch (IOException | ReflectiveOperationException | UnsupportedOperationException e) {
             LOG.debug("{} is read through the page cache: {}", file, e.toString());
             return FileChannel.open(file, StandardOpenOption.READ);
+        }
+    }
+
+    /**
+     * See {@link FileSystem#bypassesCache}. Two systems accept direct I/O and still answer from their caches: macOS, where Java only asks
+     * not to cache more, and ZFS.
+     */
+    static boolean bypassesCache(Path file) {
+        try (FileChannel channel = open(file)) {
+            return channel instanceof UncachedChannel
+                    && System.getProperty("os.name").equals("Linux")
+                    && !Files.getFileStore(file).type().equals("zfs");
+        } catch (IOException e) {
+            LOG.debug("{} may be read through the page cache: {}", file, e.toString());
+            return false;
         }
     }
 

@@ -28,6 +28,11 @@ final class WatchedFileSystem implements FileSystem {
     }
 
     @Override
+    public boolean bypassesCache(Path file) {
+        return below.bypassesCache(file);
+    }
+
+    @Override
     public void cache(FileChannel file, long position, int bytes) throws IOException {
         below.cache(file, position, bytes); // the channel times its own reads
     }

@@ -47,7 +47,13 @@ public record LogChecks(TopicRegistry registry, Executor cleaner, LongAdder chec
                         .flatMap(found -> log.damage().reported().stream()
                                 .filter(known -> known.upTo() == found.upTo())
                                 .findFirst())
-                        .map(known -> describe(log, known)));
+                        .map(known -> describe(log, known)),
+                step.bytes() > 0 && !bypassesCache(log));
+    }
+
+    private static boolean bypassesCache(PartitionLog log) {
+        LogView view = log.view();
+        return log.files().bypassesCache(view.segment(view.segmentCount() - 1).path());
     }
 
     public DescribeDamage.Result describe() {

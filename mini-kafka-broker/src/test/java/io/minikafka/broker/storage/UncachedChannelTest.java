@@ -9,6 +9,9 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Random;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.io.TempDirFactory;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -18,6 +21,17 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class UncachedChannelTest {
     @TempDir(factory = TempDirFactory.Standard.class) // on a disk, since a file system in memory may lack direct I/O
     private Path folder;
+
+    @Test
+    @EnabledOnOs(value = OS.LINUX, disabledReason = "it reads /proc")
+    void aFileWithoutDirectReadsIsReadThroughTheCacheAndSaysSo() throws IOException {
+        Path file = Path.of("/proc/version");
+
+        try (FileChannel channel = FileSystem.local().open(file, FileSystem.Option.UNCACHED)) {
+            assertThat(channel.read(ByteBuffer.allocate(5), 0)).isEqualTo(5);
+        }
+        assertThat(FileSystem.local().bypassesCache(file)).isFalse();
+    }
 
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 4095, 4096, 4097, 1_200_000})

@@ -23,7 +23,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -42,6 +44,7 @@ public final class TopicsCheck implements Callable<Integer> {
     private final Progress progress;
     private final List<DamagedOffsets> found = new ArrayList<>();
     private final List<String> unchecked = new ArrayList<>();
+    private final Set<Integer> cachingBrokers = new TreeSet<>();
     private int replicasWithLoss;
     private int allReplicas;
     private int doneReplicas;
@@ -139,6 +142,9 @@ public final class TopicsCheck implements Callable<Integer> {
             CheckLog.Result step = step(session, broker, new CheckLog.Request(log.partition, offset));
             step.damage.ifPresent(damage -> print(broker, damage));
             checkedBytes += step.checkedBytes;
+            if (step.cached) {
+                cachingBrokers.add(broker);
+            }
             before = offset;
             offset = step.nextOffset;
         } while (offset > before && offset < log.logEndOffset);
@@ -216,6 +222,12 @@ public final class TopicsCheck implements Callable<Integer> {
         if (!common.json()) {
             streams.out()
                     .line("no damage in " + Amount.count(replicas, "replica") + " with " + Amount.bytes(checkedBytes));
+            streams.out().flush();
         }
+        cachingBrokers.forEach(
+                broker -> streams.err()
+                        .println(
+                                "broker " + broker
+                                        + " cannot bypass its file cache, so the check has read cached records from memory, not from the disk"));
     }
 }

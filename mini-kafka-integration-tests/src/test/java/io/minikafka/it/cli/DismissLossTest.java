@@ -82,7 +82,8 @@ final class DismissLossTest extends CliTestBase {
             assertThat(metrics(address)).contains("minikafka_log_partitions_with_loss 0");
         }
         try (Broker broker = Broker.start(config)) {
-            assertThat(ok(ask(addressOf(broker), "topics", "check")).out()).startsWith("no damage");
+            assertThat(TopicsCheckTest.intact(ask(addressOf(broker), "topics", "check")))
+                    .startsWith("no damage");
             assertThat(ask(addressOf(broker), "doctor").out()).doesNotContain("begins again");
         }
     }
@@ -116,7 +117,7 @@ final class DismissLossTest extends CliTestBase {
                     .doesNotContain("found at");
 
             assertThat(metrics(address)).contains("minikafka_log_damaged_partitions 0");
-            assertThat(ok(ask(address, "topics", "check")).out()).startsWith("no damage");
+            assertThat(TopicsCheckTest.intact(ask(address, "topics", "check"))).startsWith("no damage");
         }
         Files.delete(data.resolve("orders-0/00000000000000000003.log"));
 
