@@ -14,8 +14,8 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.Callable;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
@@ -25,11 +25,10 @@ final class CliDocTest {
     private static final String FILE = "docs/reference/cli.md";
 
     @Test
-    void theIndexHasTheFirstSentenceOfEachHelp() throws IOException {
-        StringBuilder index = new StringBuilder();
-        root().getSubcommands().values().forEach(command -> append(command.getCommandSpec(), index));
+    void theIndexNamesEachCommandAndSubcommand() throws IOException {
+        String index = visible(root().getCommandSpec()).map(CliDocTest::line).collect(Collectors.joining());
 
-        Papers.assertGeneratedPart(FILE, index.toString());
+        Papers.assertGeneratedPart(FILE, index);
     }
 
     @Test
@@ -73,31 +72,28 @@ final class CliDocTest {
         return new Program(streams, new JavaProgram(Path.of("java"), "mini-kafka-cli.jar")).all();
     }
 
-    private static void append(CommandSpec command, StringBuilder index) {
-        if (command.usageMessage().hidden()) {
-            return;
-        }
-        if (command.subcommands().isEmpty() || command.userObject() instanceof Callable) {
-            index.append(line(
-                    command.qualifiedName().replace("mini-kafka ", ""),
-                    command.usageMessage().description()[0]));
-        }
-        command.subcommands().values().forEach(sub -> append(sub.getCommandSpec(), index));
-        if (command.name().equals("broker")) {
-            appendToolsOfTheBroker(index);
-        }
+    private static Stream<CommandSpec> visible(CommandSpec parent) {
+        return parent.subcommands().values().stream()
+                .map(CommandLine::getCommandSpec)
+                .filter(command -> !command.usageMessage().hidden());
+    }
+
+    private static String line(CommandSpec command) {
+        String summary = command.usageMessage().description()[0].split("(?<=\\.) ", 2)[0];
+        Stream<String> names = command.name().equals("broker")
+                ? toolsOfTheBroker()
+                : visible(command).map(CommandSpec::name);
+        String subcommands = names.map(name -> "`" + name + "`").collect(Collectors.joining(", "));
+        return "- `" + command.name() + "`: " + summary
+                + (subcommands.isEmpty() ? "" : " Subcommands: " + subcommands + ".") + "\n";
     }
 
     /** They belong to the broker's program, whose help lists them. */
-    private static void appendToolsOfTheBroker(StringBuilder index) {
+    private static Stream<String> toolsOfTheBroker() {
         String help = CommandLineOptions.parse(new String[] {"--help"}).answer().orElseThrow();
-        Pattern.compile("(?m)^  ([a-z-]+)  +(.*)")
+        return Pattern.compile("(?m)^  ([a-z-]+)  +")
                 .matcher(help.substring(help.indexOf("Subcommands")))
                 .results()
-                .forEach(tool -> index.append(line("broker " + tool.group(1), tool.group(2))));
-    }
-
-    private static String line(String command, String description) {
-        return "- `" + command + "`: " + description.split("(?<=\\.) ", 2)[0] + "\n";
+                .map(tool -> tool.group(1));
     }
 }

@@ -32,23 +32,32 @@ final class KafkaSettingsDocTest {
     }
 
     private static String section(String title, KafkaTable table, Map<String, String> ourDefaults) {
-        Map<String, String> namesByNote = new LinkedHashMap<>();
-        table.rows().stream()
-                .sorted(Comparator.comparing(KafkaSetting::fate).thenComparing(KafkaSetting::name))
-                .forEach(row -> namesByNote.merge(
-                        (support(row) + " " + row.reason()).strip(),
-                        "    " + row.name() + remark(row, ourDefaults.get(row.name())) + "\n",
-                        String::concat));
         StringBuilder text = new StringBuilder("\n### " + title + "\n");
-        namesByNote.forEach((note, names) -> text.append("\n" + note + "\n\n" + names));
+        for (Fate fate : Fate.values()) {
+            Map<String, String> namesByNote = new LinkedHashMap<>();
+            table.rows().stream()
+                    .filter(row -> row.fate() == fate)
+                    .sorted(Comparator.comparing(
+                                    (KafkaSetting row) -> !row.reason().isEmpty())
+                            .thenComparing(KafkaSetting::name))
+                    .forEach(row -> namesByNote.merge(
+                            row.reason(),
+                            "    " + row.name() + remark(row, ourDefaults.get(row.name())) + "\n",
+                            String::concat));
+            if (!namesByNote.isEmpty()) {
+                text.append("\n#### " + support(fate) + "\n");
+            }
+            namesByNote.forEach(
+                    (note, names) -> text.append((note.isEmpty() ? "" : "\n" + note + "\n") + "\n" + names));
+        }
         return text.toString();
     }
 
-    private static String support(KafkaSetting row) {
-        return switch (row.fate()) {
-            case OBEYED -> "**Supported.**";
-            case WITHOUT_EFFECT -> "**No effect.**";
-            case REFUSED -> "**Unsupported.**";
+    private static String support(Fate fate) {
+        return switch (fate) {
+            case OBEYED -> "Supported";
+            case WITHOUT_EFFECT -> "No effect";
+            case REFUSED -> "Unsupported";
         };
     }
 
