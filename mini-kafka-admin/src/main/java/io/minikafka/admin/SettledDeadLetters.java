@@ -15,7 +15,7 @@ public final class SettledDeadLetters {
         return records;
     }
 
-    /** The selected dead letters that have no copy of their record, or come from a partition that the queue does not read. */
+    /** The selected dead letters that have no copy of their record, or come from a topic that the queue does not read. */
     public long skipped() {
         return skipped;
     }

@@ -44,6 +44,10 @@ public final class TokenBucket {
         return Math.max(0, debtNanos);
     }
 
+    public long tokensPerSecond() {
+        return Math.round(TimeUnit.SECONDS.toNanos(1) / nanosPerToken);
+    }
+
     /** Whether a new bucket would allow the same. */
     public boolean isFull(long nowNanos) {
         return emptyAtNanos.get() - nowNanos <= -BURST_NANOS;

@@ -157,7 +157,7 @@ public final class Dispatcher {
                     request,
                     exchange,
                     policy.kind(),
-                    policy.throttling(),
+                    policy.throttlingOf(method, request),
                     served -> handle(method, request, served));
         });
     }
@@ -282,6 +282,18 @@ public final class Dispatcher {
      */
     public long sent(Client client, long bytes) {
         return quotas != null && quotas.areSet() ? client.throttle(quotas).sent(client.id(), bytes) : 0;
+    }
+
+    /** Counts records that this broker writes for a client, which has not sent them. On its event loop. */
+    public void produced(Client client, long bytes) {
+        if (hasQuotas(client)) {
+            client.throttle(quotas).produced(client.id(), bytes);
+        }
+    }
+
+    /** The client's {@code producer_byte_rate}, or {@link Long#MAX_VALUE}. On its event loop. */
+    public long producerByteRate(Client client) {
+        return hasQuotas(client) ? client.throttle(quotas).producerByteRate(client.id()) : Long.MAX_VALUE;
     }
 
     private <R> void runNow(String clientId, Object request, Exchange<R> exchange, Consumer<Exchange<R>> handler) {

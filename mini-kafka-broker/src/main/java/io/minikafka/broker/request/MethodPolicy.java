@@ -22,6 +22,8 @@ import static io.minikafka.common.acl.AclOperation.DESCRIBE_CONFIGS;
 
 import io.minikafka.common.acl.AclOperation;
 import io.minikafka.common.api.ApiMethod;
+import io.minikafka.common.api.ApiRequest;
+import io.minikafka.common.api.SettleDeadLetters;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.Optional;
@@ -75,6 +77,15 @@ public record MethodPolicy(
 
     public boolean isAudited() {
         return effect == AUDITED || effect == REDACTED;
+    }
+
+    /** A step of a redrive writes records, although it contains none. The other steps of that method write none. */
+    Throttling throttlingOf(ApiMethod method, ApiRequest<?> request) {
+        boolean copies = method == ApiMethod.SETTLE_DEAD_LETTERS
+                && request instanceof SettleDeadLetters.Request step
+                && step.action.equals(SettleDeadLetters.RETRY)
+                && !step.dryRun;
+        return copies ? BYTES_IN : throttling;
     }
 
     private static MethodPolicy rowOf(ApiMethod method) {

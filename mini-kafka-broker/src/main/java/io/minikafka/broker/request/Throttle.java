@@ -157,6 +157,17 @@ final class Throttle {
         return use(limits.consumed, bytes, quotas.nanos());
     }
 
+    /** Counts written records that are not in a request. */
+    void produced(String clientId, long bytes) {
+        update(clientId);
+        use(limits.produced, bytes, quotas.nanos());
+    }
+
+    long producerByteRate(String clientId) {
+        update(clientId);
+        return limits.produced == null ? Long.MAX_VALUE : limits.produced.tokensPerSecond();
+    }
+
     /** The answer that was counted last had so many bytes in JSON. */
     void written(long bytes) {
         use(unwritten, bytes, quotas.nanos());

@@ -61,7 +61,7 @@ export function settleDialog(groupId, action, letter) {
         try {
             const found = await dryRun();
             if (letter && found.skipped > 0) {
-                throw new Error('this dead letter cannot be retried: it has no copy of its record, or it is from a partition that the queue does not read');
+                throw new Error('this dead letter cannot be retried: it has no copy of its record, or it is from a topic that the queue does not read');
             }
             plan = found;
             fill(effect, action === 'Discard' ? discardEffect(found) : retryEffect(found),
@@ -121,7 +121,7 @@ function retryEffect({ deadLetterTopic, records, skipped, targets }) {
         records > 0 && h('p', {}, h('strong', {}, counted(records, 'dead letter')), ` will be copied from ${deadLetterTopic} to ${named(targets)}. `,
             'A copy is a new record in the original partition, without a delay.'),
         skipped > 0 && h('p', { class: 'hint' }, `${counted(skipped, 'dead letter')} will be skipped for good: `
-            + 'without a copy of the record, or from a partition that the queue does not read.'),
+            + 'without a copy of the record, or from a topic that the queue does not read.'),
     ];
 }
 

@@ -148,7 +148,7 @@ public final class QueuesRedrive implements Callable<Integer> {
         if (skipped > 0) {
             streams.out()
                     .line(Amount.count(skipped, "dead letter")
-                            + " skipped: without a copy of the record, or from a partition that the queue does not read"
+                            + " skipped: without a copy of the record, or from a topic that the queue does not read"
                             + (selection.isGiven() ? "; mini-kafka queues discard ends their wait" : ""));
         }
     }

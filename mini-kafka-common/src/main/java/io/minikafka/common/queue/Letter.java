@@ -3,10 +3,12 @@ package io.minikafka.common.queue;
 import io.minikafka.common.QueueHeaders;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.record.Header;
+import io.minikafka.common.record.KeyHash;
 import io.minikafka.common.record.RecordCursor;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
@@ -47,8 +49,26 @@ final class Letter {
                 .collect(Collectors.toList());
     }
 
+    /**
+     * The partition for its copy: the one that it came from, unless its topic was created again with fewer. Empty if it cannot be copied.
+     *
+     * @param partitionCounts of the topics that may get copies
+     */
+    Optional<TopicPartition> target(Map<String, Integer> partitionCounts) {
+        return origin().filter(origin -> partitionCounts.containsKey(origin.topic()))
+                .map(origin -> {
+                    int count = partitionCounts.get(origin.topic());
+                    if (origin.partition() < count) {
+                        return origin;
+                    }
+                    return new TopicPartition(
+                            origin.topic(),
+                            key == null ? origin.partition() % count : KeyHash.partitionFor(key, count));
+                });
+    }
+
     /** The partition that it came from. Empty if it names none, or has no copy of its record. */
-    Optional<TopicPartition> origin() {
+    private Optional<TopicPartition> origin() {
         String number = header(QueueHeaders.DEAD_PARTITION);
         boolean hasCopy = key != null || value != null || !copiedHeaders().isEmpty();
         return hasCopy && number.matches("[0-9]{1,9}")

@@ -27,7 +27,7 @@ final class LetterScan {
     final OffsetRanges chosen = new OffsetRanges();
     /** The pending dead letters that were read, and stay pending. */
     final OffsetRanges kept = new OffsetRanges();
-    /** The dead letters to copy, by their original partition. */
+    /** The dead letters to copy, by the partition that gets the copies. */
     final Map<TopicPartition, List<Letter>> copies = new TreeMap<>();
     /** The topics that the dead letters name which cannot be copied. */
     final Set<String> skippedTopics = new TreeSet<>();
@@ -40,18 +40,26 @@ final class LetterScan {
     private final LetterTopic topic;
     private final int partition;
     private final Optional<LetterFilter> filter;
-    private final Optional<Set<TopicPartition>> targets;
+    private final Optional<Map<String, Integer>> targets;
+    private final long maxCopiedBytes;
     private long copiedBytes;
 
     /**
      * @param filter empty without a selection
-     * @param targets for a retry, the partitions of the queue. Whoever may write a dead letter must not choose another topic with it
+     * @param targets for a retry, the number of partitions of each topic of the queue. Whoever may write a dead letter must not choose another topic with it
+     * @param copyBytes at how many bytes of copies the step ends, if that is less than usual
      */
-    LetterScan(LetterTopic topic, int partition, Optional<LetterFilter> filter, Optional<Set<TopicPartition>> targets) {
+    LetterScan(
+            LetterTopic topic,
+            int partition,
+            Optional<LetterFilter> filter,
+            Optional<Map<String, Integer>> targets,
+            long copyBytes) {
         this.topic = topic;
         this.partition = partition;
         this.filter = filter;
         this.targets = targets;
+        this.maxCopiedBytes = Math.max(1, Math.min(copyBytes, MAX_COPIED_BYTES));
     }
 
     /**
@@ -78,7 +86,7 @@ final class LetterScan {
             for (Letter letter : page.letters) {
                 boolean isSelected = selected < max && isWanted.test(letter.offset) && matches.test(letter);
                 (isSelected && choose(letter) ? chosen : kept).add(letter.offset);
-                if (copiedBytes >= MAX_COPIED_BYTES) {
+                if (copiedBytes >= maxCopiedBytes) {
                     reached = letter.offset + 1;
                     return;
                 }
@@ -93,7 +101,7 @@ final class LetterScan {
         if (targets.isEmpty()) {
             return true;
         }
-        Optional<TopicPartition> target = letter.origin().filter(targets.get()::contains);
+        Optional<TopicPartition> target = letter.target(targets.get());
         if (target.isEmpty()) {
             skipped++;
             String named = letter.header(QueueHeaders.DEAD_TOPIC);

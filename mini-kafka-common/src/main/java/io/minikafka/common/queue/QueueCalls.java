@@ -35,4 +35,9 @@ public interface QueueCalls extends Calls {
 
     /** The brokers' {@code offset.metadata.max.bytes}, or {@link Integer#MAX_VALUE} if it is unknown. */
     int maxMetadataBytes();
+
+    /** The user's {@code producer_byte_rate}, or {@link Long#MAX_VALUE}. A step copies what that allows in a second. */
+    default long producerByteRate() {
+        return Long.MAX_VALUE;
+    }
 }

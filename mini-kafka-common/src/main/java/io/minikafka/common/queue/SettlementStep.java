@@ -206,12 +206,16 @@ public final class SettlementStep {
         plan.partition = ranges.partition();
         TopicPartition id = topic.partition(plan.partition);
         long start = offset(id, ListOffsets.EARLIEST);
-        Optional<Set<TopicPartition>> targets = isRetry
-                ? Optional.of(
-                        queue.partitions.stream().map(one -> one.partition).collect(Collectors.toSet()))
+        Optional<Map<String, Integer>> targets = isRetry
+                ? Optional.of(queue.partitions.stream()
+                        .collect(Collectors.toMap(one -> one.partition.topic(), one -> 1, Integer::sum)))
                 : Optional.empty();
         plan.scan = new LetterScan(
-                topic, plan.partition, request.selection.map(some -> new LetterFilter(calls, topic, some)), targets);
+                topic,
+                plan.partition,
+                request.selection.map(some -> new LetterFilter(calls, topic, some)),
+                targets,
+                isApplied ? calls.producerByteRate() : Long.MAX_VALUE);
         plan.scan.read(position, Math.max(start, ranges.first()), ranges.end(), ranges::isWanted, allowed());
         ranges.pass(plan.scan);
         ranges.requirePlacesPending();

@@ -26,6 +26,7 @@ import io.minikafka.common.api.SettleDeadLetters;
 import io.minikafka.common.api.TxnOffsetCommit;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
+import io.minikafka.common.record.KeyHash;
 import io.minikafka.doubles.RawClient;
 import io.minikafka.it.cli.CliTestBase;
 import io.minikafka.it.cli.Ran;
@@ -35,6 +36,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -292,6 +294,66 @@ final class QueueMethodsTest {
                 .isEqualTo(3);
         assertThat(failed.err()).contains("queue deleted no longer reads topic deleted", "stopped after 0 of 3");
         assertThat(failed.status()).isEqualTo(1);
+    }
+
+    @Test
+    void aRedriveSkipsNoLetterWhoseTopicIsCreatedAgainWithFewerPartitions() {
+        create("shrunk");
+        die("shrunk", 9, 0);
+        write(
+                "dlq.shrunk",
+                "keyless\n",
+                "-H __dlq.errors.group=shrunk -H __dlq.errors.topic=shrunk -H __dlq.errors.partition=2");
+        CompletableFuture<Runnable> held =
+                hold(request -> request instanceof SettleDeadLetters.Request step && !step.dryRun);
+
+        CompletableFuture<Ran> redrive = CompletableFuture.supplyAsync(() -> run("", "queues redrive shrunk"));
+        Runnable step = held.join();
+        admin.deleteTopic("shrunk").join();
+        admin.createQueue(new NewQueue("shrunk", "shrunk").withPartitions(2)).join();
+        step.run();
+
+        assertThat(redrive.join().out()).as(redrive.join().err()).startsWith("10 dead letters copied");
+        Map<String, Integer> expected = new HashMap<>(Map.of("keyless", 0));
+        for (int key = 0; key < 9; key++) {
+            String text = Integer.toString(key);
+            expected.put(text, key % 3 < 2 ? key % 3 : KeyHash.partitionFor(text.getBytes(StandardCharsets.UTF_8), 2));
+        }
+        assertThat(run("", "consume shrunk --json").json().stream()
+                        .collect(Collectors.toMap(
+                                job -> job.path("key").asText("keyless"),
+                                job -> job.get("partition").asInt())))
+                .isEqualTo(expected);
+    }
+
+    @Test
+    void aRedriveCountsForTheProducerQuotaOfItsCaller() throws IOException {
+        create("limited");
+        die("limited", 6, 10_000);
+        ok("quotas set --client-id redriver producer_byte_rate=1000");
+
+        try (RawClient client = new RawClient(cluster.broker(1).address())) {
+            client.call("apiVersions", "{client:{name:'redriver'}}").result();
+            await().atMost(LONG)
+                    .untilAsserted(() -> assertThat(
+                                    client.call("describeQuotas", "{}").result().toString())
+                            .contains("redriver"));
+            JsonNode step = client.call("settleDeadLetters", "{groupId:'limited',action:'retry'}")
+                    .result();
+
+            assertThat(step.get("records").asInt())
+                    .as("a step is as small as the quota")
+                    .isEqualTo(1);
+            assertThat(client.call("settleDeadLetters", "{groupId:'limited',action:'list'}")
+                            .result()
+                            .get("records")
+                            .asInt())
+                    .as("what copies nothing is neither limited nor delayed")
+                    .isEqualTo(5);
+            assertThat(step.path("throttleTimeMs").asInt()).isBetween(1, 11_000);
+        } finally {
+            run("", "quotas unset --client-id redriver producer_byte_rate");
+        }
     }
 
     @Test

@@ -18,7 +18,7 @@ import java.util.OptionalInt;
  *
  * <p>Threads: one that may wait, and so no event loop.
  */
-record QueueCallsOfClient(CallsOfClient calls, int maxMetadataBytes) implements QueueCalls {
+record QueueCallsOfClient(CallsOfClient calls, int maxMetadataBytes, long producerByteRate) implements QueueCalls {
     @Override
     public <R extends ApiMessage> R call(ApiRequest<R> request) {
         return calls.call(request);
@@ -27,6 +27,10 @@ record QueueCallsOfClient(CallsOfClient calls, int maxMetadataBytes) implements 
     @Override
     public <R extends ApiMessage> Response<R> callLeader(
             TopicPartition partition, ApiRequest<R> request, ByteBuffer batches) {
+        if (batches.hasRemaining()) {
+            long bytes = batches.remaining();
+            calls.client().later(() -> calls.dispatcher().produced(calls.client(), bytes));
+        }
         Optional<Forwarder> forwarder = calls.forwarder();
         OptionalInt leader = forwarder.isPresent() ? forwarder.get().leaders().of(partition) : OptionalInt.empty();
         if (leader.isEmpty() || leader.getAsInt() == forwarder.get().brokers().self()) {

@@ -65,7 +65,9 @@ public final class QueueRuleHandlers implements HandlerSet {
         return (request, exchange) -> {
             CallsOfClient calls = new CallsOfClient(exchange.client(), broker.dispatcher(), forwarder.get());
             QueueCalls ofQueues = new QueueCallsOfClient(
-                    calls, broker.config().groups().limits().offsetMetadataMaxBytes());
+                    calls,
+                    broker.config().groups().limits().offsetMetadataMaxBytes(),
+                    broker.dispatcher().producerByteRate(exchange.client()));
             exchange.replyWith(calls.runOn(thread, () -> rule.apply(ofQueues, request)));
         };
     }
