@@ -6,6 +6,7 @@ import io.minikafka.cli.connection.Session;
 import io.minikafka.cli.failure.CliException;
 import io.minikafka.cli.failure.ExitCode;
 import io.minikafka.cli.records.Decoder;
+import io.minikafka.cli.terminal.BrokenPipe;
 import io.minikafka.cli.terminal.Confirmation;
 import io.minikafka.cli.terminal.Streams;
 import io.minikafka.common.acl.AclOperation;
@@ -195,10 +196,23 @@ public final class QueuesWork implements Callable<Integer> {
                 for (ConsumerRecord<byte[], byte[]> record : poll(worker, report)) {
                     HeldJob job = new HeldJob(worker, record);
                     JobResult result = runner.run(job);
-                    report.print(job, result, job.acknowledge(result, Duration.ofMillis(common.timeoutMs())));
                     done++;
+                    try {
+                        report.print(job, result, job.acknowledge(result, Duration.ofMillis(common.timeoutMs())));
+                    } catch (BrokenPipe e) {
+                        endWithoutReader(e, done == max || stopping);
+                    }
                 }
             }
+        }
+    }
+
+    /** Exit code 0 would tell a script or a supervisor that the work is done. */
+    private void endWithoutReader(BrokenPipe cause, boolean wasLastJob) {
+        streams.out().discard();
+        if (!wasLastJob) {
+            throw new CliException(
+                    ExitCode.FAILED, "standard output cannot be written, so this worker takes no more jobs", "", cause);
         }
     }
 

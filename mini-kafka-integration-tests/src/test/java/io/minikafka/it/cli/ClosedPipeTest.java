@@ -18,6 +18,8 @@ import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -58,6 +60,27 @@ final class ClosedPipeTest extends CliTestBase {
         assertThat(unread("consume followed --follow --from earliest").status()).isZero();
     }
 
+    @Test
+    void aWorkerFailsBecauseItLeavesJobsBehind() {
+        ok(run("queues", "create", "unheard", "unheard"));
+        produce("unheard", "first\nsecond\nthird\n");
+
+        assertFails(
+                unread("queues work unheard --json --exec true"),
+                ExitCode.FAILED,
+                "queues work: standard output cannot be written, so this worker takes no more jobs");
+        assertThat(ok(run("queues", "work", "unheard", "--json", "-n", "1", "--exec", "true"))
+                        .json()
+                        .get(0)
+                        .get("deliveryCount")
+                        .asInt())
+                .as("the finished job is not repeated")
+                .isEqualTo(1);
+        assertThat(unread("queues work unheard --json -n 1 --exec true").status())
+                .as("after its last job")
+                .isZero();
+    }
+
     /** A person answers each question with yes. */
     private static Ran unread(String command) {
         OutputStream closed = new OutputStream() {
@@ -73,8 +96,10 @@ final class ClosedPipeTest extends CliTestBase {
                 new PrintStream(err, true, UTF_8),
                 new Terminals(true, false, false),
                 new Interrupts());
+        List<String> args = new ArrayList<>(List.of(command.split(" ", -1)));
+        addOptions(args, "--bootstrap-server", address());
         int status = new Program(streams, new JavaProgram(Path.of("java"), "mini-kafka-cli.jar"))
-                .run((command + " --bootstrap-server " + address()).split(" ", -1));
+                .run(args.toArray(new String[0]));
         return new Ran(status, "", err.toString(UTF_8));
     }
 }
