@@ -87,6 +87,7 @@ final class BrokerStart {
     private PortStart port; // null before run
     private ClusterStart cluster; // null for a single broker, which loads no class of a cluster
     private InetSocketAddress address; // of a single broker; null before its port opens
+    private boolean hasFounded; // its cluster, in this start
     private BatchWriter writer; // null before the state is started
 
     private GroupStart groupStart; // the same
@@ -123,21 +124,22 @@ final class BrokerStart {
         if (!files.exists(config.dataDir())) { // a start that fails because of the port leaves no new folder behind
             PortStart.requireFree(config.listeners());
         }
-        prepareDirectory();
-        DataFolder folder = DataFolder.open(config.dataDir(), config.brokerId(), disk.watch.watch(files));
+        SecurityStart security = new SecurityStart(context);
+        port = new PortStart(context, security.policy());
+        FileSystem watched = disk.watch.watch(files);
+        prepareDirectory(watched);
+        DataFolder folder = DataFolder.open(config.dataDir(), config.brokerId(), watched);
         context.teardown.onClose("data folder", folder);
         LogsStart logs = new LogsStart(context, folder);
         EventExecutor metadataThread =
                 context.threads.watch("metadata thread", context.threads.start("mini-kafka-metadata"));
-        SecurityStart security = new SecurityStart(context);
-        port = new PortStart(context, security.policy());
         if (config.cluster().isPresent()) {
             joinCluster(folder, metadataThread, opener.get());
         }
         BrokerIdentity identity = new BrokerIdentity(config.brokerId(), folder.clusterId(), SoftwareVersion.CURRENT);
         context.metrics.with(new IdentityMetrics(identity));
         MetadataStore metadata = cluster == null ? logs.loadMetadata(metadataThread) : cluster.metadata();
-        if (cluster == null) {
+        if (cluster == null && address == null) {
             address = openAlone(folder);
         }
         TopicRegistry registry = openPartitions(logs, metadata, metadataThread);
@@ -191,15 +193,24 @@ final class BrokerStart {
     }
 
     /** A broker of a cluster restores later, when it knows that the others have no cluster. */
-    private void prepareDirectory() {
+    private void prepareDirectory(FileSystem watched) throws IOException {
         if (!context.isRestoreDue()) {
             features.bucket.requireNoUnfinishedRestore(config, files);
+            features.bucket.requireNoSkippedRestore(config, files);
         } else if (config.cluster().isEmpty()) {
-            try (DataFolder folder = DataFolder.open(config.dataDir(), config.brokerId(), files)) {
-                StartRestore.run(config, folder);
-            }
+            restoreAlone(watched);
         }
         features.bucket.checkDirectory(config, files);
+    }
+
+    /** Opens the port first, because a liveness probe would end a long restore. The port stays open, so its clients go on waiting. */
+    private void restoreAlone(FileSystem watched) throws IOException {
+        try (DataFolder folder = DataFolder.open(config.dataDir(), config.brokerId(), watched)) {
+            context.gate.explainWith(StartGate.RESTORE);
+            address = port.open(folder, Optional.empty());
+            StartRestore.run(config, folder);
+            context.gate.explainWith(StartGate.RECOVERY);
+        }
     }
 
     /** Opens the port before the logs are recovered, for health checks. If that fails, the logs are still as they were. */
@@ -220,7 +231,12 @@ final class BrokerStart {
         cluster = new ClusterStart(context, folder, disk, metadataThread, opener);
         context.dispatcher.with(cluster.handlers());
         port.open(folder, Optional.of(cluster.relay()));
+        Optional<String> ownId = folder.isInCluster() ? Optional.empty() : Optional.of(folder.clusterId());
+        if (folder.isInCluster()) {
+            features.bucket.requireNoSkippedRestore(config, files);
+        }
         cluster.join(port.listeners());
+        hasFounded = ownId.equals(Optional.of(folder.clusterId()));
         routing = cluster.transactions();
         otherLeaders = cluster.lag();
         otherOffsets = cluster.offsets();
@@ -234,6 +250,9 @@ final class BrokerStart {
         TopicRegistry registry = new TopicRegistry(logs.logs(), defaults, internal, owner, roles, features.bucket);
         if (cluster != null) {
             cluster.retention().compare(registry, logs.storage());
+        }
+        if (hasFounded) {
+            registry.foundedWith(metadata.image());
         }
         registry.open(metadata.image());
         metadata.onChange(registry::apply);

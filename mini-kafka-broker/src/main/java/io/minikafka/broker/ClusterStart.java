@@ -139,7 +139,7 @@ final class ClusterStart {
 
     /** The port stays open meanwhile, because Kubernetes restarts a container that does not answer its liveness probe. */
     private void restore() {
-        start.gate.explainWith(() -> "it restores the backup from its bucket");
+        start.gate.explainWith(StartGate.RESTORE);
         StartRestore.run(start.config, folder);
         throw new DirectoryRestoredException();
     }

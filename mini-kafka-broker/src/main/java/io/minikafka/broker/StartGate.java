@@ -22,12 +22,15 @@ import java.util.function.Supplier;
  * <p>Threads: the one that starts the broker calls the methods; the protocols are for any event loop.
  */
 final class StartGate {
+    static final Supplier<String> RECOVERY = () -> "it recovers its logs";
+    static final Supplier<String> RESTORE = () -> "it restores the backup from its bucket";
+
     private final BrokerConfig config;
     private final Features features;
     private final InstantSource clock;
     private final Set<EarlyConnection> waiting = ConcurrentHashMap.newKeySet();
     private volatile boolean isOpen; // written by the thread that starts the broker
-    private volatile Supplier<String> reason; // the same; null for a single broker
+    private volatile Supplier<String> reason = RECOVERY; // the same
 
     StartGate(BrokerConfig config, Features features, InstantSource clock) {
         this.features = features;
@@ -58,8 +61,7 @@ final class StartGate {
     }
 
     private ProtocolService health() {
-        return HttpServer.whileStarting(
-                config.http(), features.httpApis(), reason == null ? () -> "it recovers its logs" : reason, clock);
+        return HttpServer.whileStarting(config.http(), features.httpApis(), reason, clock);
     }
 
     private final class Guarded implements ProtocolService {

@@ -56,6 +56,11 @@ public final class TopicRegistry {
         this.replicas = new TopicReplicas(logs, defaults, internal, new Partition.Shared(owner, tier), roles);
     }
 
+    /** This broker has just founded its cluster with the topics of {@code first}. To be called before {@link #open}. */
+    public void foundedWith(MetadataImage first) {
+        replicas.foundedWith(first);
+    }
+
     /**
      * {@code listener} hears at once what this broker of a cluster leads already, and then each change. To be called on the
      * metadata thread.

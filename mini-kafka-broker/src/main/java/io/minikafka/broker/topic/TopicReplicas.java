@@ -45,6 +45,7 @@ final class TopicReplicas {
     private final Set<String> incomplete = new HashSet<>();
     private final OncePerMinute missingLogs = new OncePerMinute();
     private volatile Optional<SharedRetention> retention = Optional.empty(); // any thread may read it
+    private Map<String, TopicImage> foundingTopics = Map.of(); // empty unless this start has founded the cluster
     private BrokerConfigs dynamic = BrokerConfigs.EMPTY;
     private Map<String, String> currentDefaults;
     private List<Map<String, String>> otherDefaults = List.of();
@@ -190,7 +191,7 @@ final class TopicReplicas {
     private void reportLossyElection(Partition replica, TopicImage before, TopicImage topic) {
         int number = replica.id().partition();
         PartitionImage now = topic.replicas().get(number);
-        if (now.lossyEpoch() <= before.replicas().get(number).lossyEpoch()) {
+        if (now.lossyEpoch() <= before.replicas().get(number).lossyEpoch() || isFirstElection(before, number)) {
             return;
         }
         boolean knowsEnd = roles.leads(replica) || now.replicas().size() == 1;
@@ -199,6 +200,24 @@ final class TopicReplicas {
                         replica.id(),
                         Loss.Kind.ELECTION,
                         knowsEnd ? replica.log().logEndOffset() : Loss.UNKNOWN);
+    }
+
+    void foundedWith(MetadataImage first) {
+        foundingTopics = first.topics();
+    }
+
+    /**
+     * The directory of a founder counts as incomplete after a restore or a power cut, so its first election counts as lossy, and the
+     * coordinators check their state. But no other replica ever had more records.
+     */
+    private boolean isFirstElection(TopicImage before, int number) {
+        TopicImage first = foundingTopics.get(before.name());
+        if (first == null || !first.topicId().equals(before.topicId()) || number >= first.partitionCount()) {
+            return false;
+        }
+        PartitionImage waiting = first.replicas().get(number);
+        return waiting.leader() == PartitionImage.NO_LEADER
+                && waiting.leaderEpoch() == before.replicas().get(number).leaderEpoch();
     }
 
     /** Gives the replicas the roles that they could not get before. */

@@ -6,15 +6,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
+import io.minikafka.broker.Broker;
 import io.minikafka.broker.clock.BrokerClock;
 import io.minikafka.broker.cluster.FreePorts;
 import io.minikafka.broker.feature.bucket.BucketFeature;
 import io.minikafka.broker.storage.FileSystem;
+import io.minikafka.doubles.RawClient;
 import io.minikafka.it.TestBroker;
+import io.minikafka.it.cli.CliTestBase;
 import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -26,6 +30,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.function.Executable;
@@ -66,19 +71,86 @@ final class RestoreAtStartTest {
     }
 
     @Test
-    void aBrokerThatBeganWithoutItsBucketSaysWhyItIsNotRestored() throws IOException {
+    void aBrokerThatBeganWithoutItsBucketDoesNotServeInsteadOfRestoring() throws IOException {
         String id = loseABroker();
         TestBroker.start(FileSystem.local(), BrokerClock.system(), folder.resolve("new"))
                 .close();
 
-        try (BackedUpBroker broker = restoring(id).start("new")) {
-            assertThatThrownBy(broker::save)
-                    .hasMessageContainingAll("move their data directories away", "bucket.restore skips");
+        for (String value : List.of(id, "1-0123456789abcdef")) {
+            assertThatThrownBy(() -> restoring(value).start("new").close())
+                    .hasMessageContainingAll("bucket.restore is " + value, "has other data", "Move it away");
+        }
+        try (BackedUpBroker broker = new BackedUpBroker(folder).start("new")) {
+            assertThatThrownBy(broker::save).hasMessageContaining("move their data directories away");
         }
 
         Files.move(folder.resolve("new"), folder.resolve("aside"));
         try (BackedUpBroker broker = restoring(id).start("new")) {
             assertThat(broker.read("logs")).containsExactly("0:a", "1:b");
+        }
+    }
+
+    @Test
+    @Tag("process")
+    void aClusterThatBeganWithoutItsBucketDoesNotServeInsteadOfRestoring() throws IOException {
+        String id = loseABroker();
+        int port = FreePorts.choose(1).get(0);
+        try (BackedUpBroker broker = new BackedUpBroker(
+                folder, "port=" + port, "cluster.brokers=127.0.0.1:" + port, "bucket.restore=" + id)) {
+            broker.startWithoutBucket("new");
+
+            assertThatThrownBy(() -> broker.start("new")).hasMessageContaining("has other data");
+        }
+    }
+
+    @Test
+    void aDirectoryThatIsRestoredStartsWithoutItsStore() throws IOException {
+        try (BackedUpBroker broker = restoring(loseABroker())) {
+            broker.restored("new", "--take-over");
+            broker.start("new").save();
+            broker.stop();
+            Files.move(folder.resolve("mount"), folder.resolve("unmounted"));
+
+            assertThat(broker.start("new").read("logs")).containsExactly("0:a", "1:b");
+        }
+    }
+
+    @Test
+    void aSingleBrokerIsAliveDuringTheDownloadAndThenServesTheClientsThatWait() throws IOException {
+        int port = FreePorts.choose(1).get(0);
+        String[] settings = {
+            "port=" + port, "bucket.url=" + folder.resolve("mount/bucket").toUri(), "bucket.restore=" + loseABroker()
+        };
+        List<String> health = new ArrayList<>();
+        List<RawClient> early = new ArrayList<>();
+        FileSystem files = duringTheDownload(() -> {
+            health.addAll(List.of(get(port, "/health/live"), get(port, "/health/ready")));
+            early.add(new RawClient(new InetSocketAddress(InetAddress.getLoopbackAddress(), port)));
+        });
+
+        try (Broker broker = TestBroker.start(files, BrokerClock.system(), folder.resolve("new"), settings);
+                RawClient client = early.get(0)) {
+            assertThat(broker.address().getPort()).isEqualTo(port);
+            assertThat(health.get(0)).contains(" 200 ");
+            assertThat(health.get(1)).contains(" 503 ", "it restores");
+            assertThat(client.call("metadata", "{}").result().findValuesAsText("name"))
+                    .contains("logs", "orders");
+        }
+    }
+
+    @Test
+    @Tag("process")
+    void doctorBlamesNoElectionForARestore() throws IOException {
+        int port = FreePorts.choose(1).get(0);
+        try (BackedUpBroker founder = new BackedUpBroker(
+                folder, "port=" + port, "cluster.brokers=127.0.0.1:" + port, "bucket.restore=" + loseABroker())) {
+            founder.start("new");
+            BackedUpBroker.eventually(() -> assertThat(founder.read("logs")).containsExactly("0:a", "1:b"));
+
+            String report = CliTestBase.run("doctor", "--bootstrap-server", "127.0.0.1:" + port)
+                    .out();
+
+            assertThat(report).contains("bucket").doesNotContain("election", "may have lost");
         }
     }
 

@@ -48,6 +48,13 @@ public final class BucketFeature implements Feature, Tier {
         }
     }
 
+    /** Refuses a directory with data while {@code bucket.restore} asks for another backup. */
+    public void requireNoSkippedRestore(BrokerConfig config, FileSystem files) {
+        if (config.bucket().isPresent() && config.bucket().get().restore().isPresent()) {
+            FirstStart.requireNoSkippedRestore(config, files);
+        }
+    }
+
     /** Refuses a data directory that does not fit the bucket. It is called before the directory is created or changed. */
     public void checkDirectory(BrokerConfig config, FileSystem files) {
         hasBucket = config.bucket().isPresent();

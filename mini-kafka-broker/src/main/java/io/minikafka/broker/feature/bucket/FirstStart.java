@@ -6,6 +6,7 @@ import io.minikafka.broker.feature.bucket.core.Bucket;
 import io.minikafka.broker.feature.bucket.core.Failures;
 import io.minikafka.broker.feature.bucket.core.PointId;
 import io.minikafka.broker.feature.bucket.core.TakeOver;
+import io.minikafka.broker.storage.FileSystem;
 import io.minikafka.common.error.BrokerException;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -15,7 +16,7 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Checks the bucket of a broker whose data directory is new. This is the only time at which a start waits for the store. */
+/** Checks the bucket of a broker whose data directory is new, or new to this bucket. This is the only time at which a start waits for the store. */
 final class FirstStart {
     private static final Logger LOG = LoggerFactory.getLogger(FirstStart.class);
     private static final Duration PATIENCE = Duration.ofSeconds(30);
@@ -36,6 +37,34 @@ final class FirstStart {
                                 + " options of this broker, or"
                                 + " start it with bucket.restore=" + newest + " if no other brokers use that bucket. To"
                                 + " begin without data, choose another bucket.url");
+            }
+        }
+    }
+
+    /**
+     * Throws if the directory has data of its own, although {@code bucket.restore} asks for the backup of other brokers. A broker of a
+     * cluster may not know the newest restore point of that cluster yet, so it is refused only if the setting names that point.
+     */
+    static void requireNoSkippedRestore(BrokerConfig config, FileSystem files) {
+        BucketConfig settings = config.bucket().orElseThrow();
+        BucketFile owner = new BucketFile(files, config.dataDir(), settings.location());
+        if (owner.hasChain()) {
+            return;
+        }
+        try (MeteredStore store = new MeteredStore(settings)) {
+            Bucket bucket = new Bucket(settings.url(), store);
+            if (!isUsed(bucket)) {
+                return;
+            }
+            PointId newest = TakeOver.idOf(bucket, bucket.newestNumber());
+            String named = settings.restore().orElseThrow().newestId();
+            if (!owner.tags().contains(newest.tag())
+                    && (config.cluster().isEmpty() || named.equals(newest.toString()))) {
+                throw Failures.lasting(
+                        "bucket.restore is " + named + ", but " + config.dataDir() + " has other data than "
+                                + settings.url()
+                                + ", and a restore needs an empty directory. Move it away, in a cluster on all brokers,"
+                                + " to get the backup. To keep its data instead, remove bucket.restore and choose another bucket.url");
             }
         }
     }

@@ -123,8 +123,7 @@ final class Opener {
                     + (newest.isTakeOver() ? "restore --take-over" : "a broker with another data directory")
                     + ", so nothing is uploaded or deleted. Give these brokers another bucket.url, or stop them if"
                     + " they were replaced. Tiered topics cannot take their old records to another bucket."
-                    + " To get that backup back instead, stop them, move their data directories away, and restore it;"
-                    + " bucket.restore skips a directory that has data");
+                    + " To get that backup back instead, stop them, move their data directories away, and restore it");
         }
     }
 
