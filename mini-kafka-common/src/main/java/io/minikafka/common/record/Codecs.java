@@ -31,7 +31,7 @@ final class Codecs {
     static Codec of(Compression compression) {
         Loaded loaded = loaded(compression);
         if (loaded.codec == null) {
-            throw compression.unusable(loaded.failure);
+            throw compression.unusable(loaded.failure, loaded.advice);
         }
         return loaded.codec;
     }
@@ -83,10 +83,12 @@ final class Codecs {
     private static final class Loaded {
         final Codec codec; // null if loading failed
         final Throwable failure; // null if loading succeeded
+        final String advice;
 
         private Loaded(Codec codec, Throwable failure) {
             this.codec = codec;
             this.failure = failure;
+            this.advice = failure == null ? "" : UnpackedLibraries.adviceAfter(failure);
         }
 
         static Loaded withLibrary(Compression compression, String className, Supplier<Codec> constructor) {

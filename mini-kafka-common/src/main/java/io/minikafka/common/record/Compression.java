@@ -105,9 +105,13 @@ public enum Compression {
 
     /** The exception for a library that is missing or incomplete. */
     BrokerException unusable(Throwable cause) {
-        String advice = Compression.class.getModule().isNamed()
+        return unusable(cause, "");
+    }
+
+    BrokerException unusable(Throwable cause, String knownAdvice) {
+        String advice = knownAdvice.isEmpty() && Compression.class.getModule().isNamed()
                 ? "; put it on the module path and pass --add-modules " + Codecs.moduleOf(this)
-                : "";
+                : knownAdvice;
         return new BrokerException(
                 ErrorCode.UNSUPPORTED_COMPRESSION_TYPE,
                 "compression " + configName() + " cannot be used here: its library " + Codecs.libraryOf(this)

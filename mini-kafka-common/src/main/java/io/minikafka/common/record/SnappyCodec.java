@@ -1,10 +1,12 @@
 package io.minikafka.common.record;
 
+import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import org.xerial.snappy.Snappy;
+import org.xerial.snappy.SnappyLoader;
 
 /**
  * Snappy in the framing of snappy-java's {@code SnappyOutputStream}, as Kafka's Java clients write it. It has a header
@@ -21,7 +23,31 @@ final class SnappyCodec implements Codec {
     private static final int MAX_RATIO = 22;
 
     SnappyCodec() {
-        Snappy.maxCompressedLength(1); // loads the native code
+        if (!wouldFailToUnpack()) {
+            loadNativeCode();
+            return;
+        }
+        // The library would look for installed code too, but only after it has printed a stack trace.
+        System.setProperty(SnappyLoader.KEY_SNAPPY_USE_SYSTEMLIB, "true");
+        try {
+            loadNativeCode();
+        } finally {
+            System.clearProperty(SnappyLoader.KEY_SNAPPY_USE_SYSTEMLIB);
+        }
+    }
+
+    private static void loadNativeCode() {
+        Snappy.maxCompressedLength(1);
+    }
+
+    private static boolean wouldFailToUnpack() {
+        SnappyLoader.getVersion(); // copies the library's properties file into the system properties
+        if (System.getProperty(SnappyLoader.KEY_SNAPPY_LIB_PATH) != null
+                || System.getProperty(SnappyLoader.KEY_SNAPPY_USE_SYSTEMLIB) != null) {
+            return false;
+        }
+        File directory = new File(System.getProperty(SnappyLoader.KEY_SNAPPY_TEMPDIR, UnpackedLibraries.directory()));
+        return !directory.mkdirs() && !UnpackedLibraries.isWritable(directory);
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.minikafka.common.record;
 
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,13 +22,29 @@ final class UnpackedLibraries {
 
     private UnpackedLibraries() {}
 
+    static String directory() {
+        return System.getProperty("java.io.tmpdir");
+    }
+
+    static boolean isWritable(File directory) {
+        return directory.isDirectory() && directory.canWrite();
+    }
+
+    /** What to add to the message of a library that has failed to load. Empty if the directory is not to blame. */
+    static String adviceAfter(Throwable failure) {
+        return failure instanceof NoClassDefFoundError || isWritable(new File(directory()))
+                ? ""
+                : "; it unpacks native code, but the temporary directory " + directory()
+                        + " is not writable; choose another one with the Java option -Djava.io.tmpdir=DIR";
+    }
+
     /** Deletes the files that this process has loaded. Installed libraries are in other folders and stay. */
     static void deleteLoaded() {
         if (!Files.isReadable(MAPPED_FILES)) {
             return;
         }
         try {
-            Path folder = Path.of(System.getProperty("java.io.tmpdir")).toRealPath();
+            Path folder = Path.of(directory()).toRealPath();
             for (Path file : mappedFiles()) {
                 if (folder.equals(file.getParent())
                         && NAME.matcher(file.getFileName().toString()).matches()) {
