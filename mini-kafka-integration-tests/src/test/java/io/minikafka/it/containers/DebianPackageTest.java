@@ -94,7 +94,8 @@ final class DebianPackageTest {
         assertThat(machine.run("cat /etc/mini-kafka/{broker.properties,environment}"))
                 .isEqualTo(settings);
 
-        machine.run("dpkg --purge mini-kafka");
+        machine.run("test $(cat /etc/mini-kafka/.data-dir) = /var/lib/mini-kafka");
+        assertThat(machine.run("dpkg --purge mini-kafka")).contains("in /var/lib/mini-kafka was not deleted");
         assertThat(machine.run("find /etc /usr /var -name '*mini-kafka*'")).isEqualTo("/var/lib/mini-kafka\n");
 
         machine.run("dpkg --install next.deb");
