@@ -28,7 +28,8 @@ public interface LiveSettings {
     }
 
     default StreamsSettings streams(String groupId) {
-        return new StreamsSettings(45_000, 5_000, false, 0, 100, 1_000, List.of());
+        return new StreamsSettings(
+                45_000, 5_000, false, 0, 100, 1_000, List.of(), StreamsSettings.OffsetReports.DEFAULT);
     }
 
     /** How long committed offsets are kept, if that differs from the setting with which the broker was started. */

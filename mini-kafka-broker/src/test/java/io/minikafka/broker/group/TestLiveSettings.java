@@ -14,6 +14,14 @@ final class TestLiveSettings implements LiveSettings {
 
     @Override
     public StreamsSettings streams(String groupId) {
-        return new StreamsSettings(sessionMs, 5_000, isIntervalSet, standbys, delayMs, maxSize, acceptedGrownTopics);
+        return new StreamsSettings(
+                sessionMs,
+                5_000,
+                isIntervalSet,
+                standbys,
+                delayMs,
+                maxSize,
+                acceptedGrownTopics,
+                StreamsSettings.OffsetReports.DEFAULT);
     }
 }

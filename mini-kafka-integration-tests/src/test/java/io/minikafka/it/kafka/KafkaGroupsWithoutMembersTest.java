@@ -4,8 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.minikafka.broker.Broker;
 import io.minikafka.doubles.RawClient;
+import io.minikafka.it.TestBroker;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -66,6 +69,7 @@ import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** The offsets of consumers that assign partitions to themselves, and what administrators do with them. */
 final class KafkaGroupsWithoutMembersTest extends KafkaTestBase {
@@ -284,6 +288,21 @@ final class KafkaGroupsWithoutMembersTest extends KafkaTestBase {
         assertThat(response.results().find("billing").errorCode()).isZero();
         assertThat(response.results().find("missing").errorCode()).isEqualTo(Errors.GROUP_ID_NOT_FOUND.code());
         assertThat(response.results().find("missing").errorMessage()).isNull();
+    }
+
+    @Test
+    void version3OfDeleteGroupsExplainsOtherErrors(@TempDir Path data) throws IOException {
+        var request = new DeleteGroupsRequestData().setGroupsNames(List.of("billing"));
+
+        try (Broker guarded = TestBroker.start(data, "authorization=acl", "offsets.topic.num.partitions=1");
+                RawKafka stranger = new RawKafka(guarded.address())) {
+            var response =
+                    (DeleteGroupsResponseData) stranger.call(new DeleteGroupsRequest.Builder(request).build((short) 3))
+                            .data();
+
+            assertThat(response.results().find("billing").errorMessage())
+                    .contains("has no permission to delete group billing");
+        }
     }
 
     @Test

@@ -107,6 +107,18 @@ final class KafkaStreamsHeartbeatTest extends KafkaTestBase {
     }
 
     @Test
+    void aMemberLearnsHowOftenItShouldReportItsOffsets() throws IOException {
+        assertThat(send(join(part())).taskOffsetIntervalMs()).isEqualTo(60_000);
+
+        try (RawClient client = new RawClient(broker().address())) {
+            client.call("alterConfigs", "{groups:[{name:'app',set:{'streams.task.offset.interval.ms':'20000'}}]}")
+                    .result();
+        }
+
+        assertThat(send(join(part())).taskOffsetIntervalMs()).isEqualTo(20_000);
+    }
+
+    @Test
     void aMemberWhoseTopicConfigsAreTooLargeDoesNotStay() throws IOException {
         send(join(withConfigs(1)));
 

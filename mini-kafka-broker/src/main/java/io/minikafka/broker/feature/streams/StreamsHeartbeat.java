@@ -8,6 +8,7 @@ import io.minikafka.broker.group.Member;
 import io.minikafka.broker.group.MemberHeartbeat;
 import io.minikafka.broker.group.Membership;
 import io.minikafka.broker.group.classic.MemberIdentity;
+import io.minikafka.broker.topic.config.StreamsSettings.OffsetReports;
 import io.minikafka.common.TopicPartition;
 import java.util.List;
 import java.util.Map;
@@ -37,7 +38,12 @@ public record StreamsHeartbeat(
      * @param tasks empty if the member already knows them
      */
     public record Result(
-            int memberEpoch, int intervalMs, List<Status> status, Optional<TaskRoles> tasks, Endpoints endpoints) {}
+            int memberEpoch,
+            int intervalMs,
+            OffsetReports offsetReports,
+            List<Status> status,
+            Optional<TaskRoles> tasks,
+            Endpoints endpoints) {}
 
     /** Translates it for the reconciliation of consumer groups. It releases partitions only by confirming the whole assignment. */
     MemberHeartbeat forConsumerGroup(Membership group, TaskPolicy policy, int sessionTimeoutMs, long nowNanos) {

@@ -141,6 +141,7 @@ public final class StreamsMembers implements StreamsGroup {
         return new StreamsHeartbeat.Result(
                 epoch,
                 intervalMs(heartbeat.member().memberId(), settings, sessionMs),
+                settings.offsetReports(),
                 epoch > 0 ? status(policy().plan()) : List.of(),
                 tasks,
                 endpoints());

@@ -14,6 +14,7 @@ import io.minikafka.broker.security.Access;
 import io.minikafka.common.api.DeleteGroups;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
+import io.minikafka.common.rpc.RpcError;
 import io.minikafka.wire.message.DeleteGroupsRequest;
 import io.minikafka.wire.message.DeleteGroupsResponse;
 import io.minikafka.wire.message.DeleteGroupsResponse.DeletableGroupResult;
@@ -26,6 +27,7 @@ import io.minikafka.wire.message.ListGroupsResponse;
 import io.minikafka.wire.message.ListGroupsResponse.ListedGroup;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -184,20 +186,22 @@ public final class GroupAdminApi {
                 result -> {
                     DeleteGroupsResponse answer = new DeleteGroupsResponse();
                     answer.results = result.groups.stream()
-                            .map(deleted -> deleted(
-                                    deleted.groupId,
-                                    deleted.error
-                                            .map(error -> call.code(error.code))
-                                            .orElse(KafkaErrors.NONE)))
+                            .map(deleted -> deleted(deleted.groupId, deleted.error, call))
                             .toList();
                     return answer;
                 });
     }
 
-    private static DeletableGroupResult deleted(String groupId, short errorCode) {
+    private static DeletableGroupResult deleted(
+            String groupId, Optional<RpcError> error, KafkaCall<DeleteGroupsResponse> call) {
         DeletableGroupResult result = new DeletableGroupResult();
         result.groupId = groupId;
-        result.errorCode = errorCode;
+        result.errorCode = error.map(some -> call.code(some.code)).orElse(KafkaErrors.NONE);
+        // Kafka sends no message with these two errors, and its own tests demand that.
+        result.errorMessage = error.filter(
+                        some -> some.code != ErrorCode.NON_EMPTY_GROUP && some.code != ErrorCode.GROUP_ID_NOT_FOUND)
+                .map(some -> some.message)
+                .orElse(null);
         return result;
     }
 
@@ -206,7 +210,7 @@ public final class GroupAdminApi {
         DeleteGroupsResponse answer = new DeleteGroupsResponse();
         answer.results = request.groupsNames.stream()
                 .distinct()
-                .map(id -> deleted(id, call.code(failure.code())))
+                .map(id -> deleted(id, Optional.of(RpcError.of(failure)), call))
                 .toList();
         return answer;
     }

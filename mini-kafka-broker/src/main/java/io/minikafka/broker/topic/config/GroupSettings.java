@@ -2,6 +2,7 @@ package io.minikafka.broker.topic.config;
 
 import io.minikafka.broker.metadata.GroupConfigs;
 import io.minikafka.broker.metadata.MetadataStore;
+import io.minikafka.broker.topic.config.StreamsSettings.OffsetReports;
 import io.minikafka.common.config.Key;
 import io.minikafka.common.config.Settings;
 import java.util.HashMap;
@@ -55,7 +56,15 @@ public final class GroupSettings {
                 effective(group, GroupDefaults.STREAMS_STANDBYS),
                 effective(group, GroupDefaults.STREAMS_DELAY_MS),
                 maxSize,
-                acceptedGrownTopics(group));
+                acceptedGrownTopics(group),
+                offsetReports(group));
+    }
+
+    private OffsetReports offsetReports(String group) {
+        String lag = metadata.image().groupConfigs().of(group).get("streams.acceptable.recovery.lag");
+        return new OffsetReports(
+                own(group, "streams.task.offset.interval.ms").orElse(OffsetReports.DEFAULT.intervalMs()),
+                lag == null ? OffsetReports.DEFAULT.acceptableRecoveryLag() : Long.parseLong(lag.trim()));
     }
 
     private List<String> acceptedGrownTopics(String group) {

@@ -15,4 +15,11 @@ public record StreamsSettings(
         int standbyReplicas,
         int initialDelayMs,
         int maxSize,
-        List<String> acceptedGrownTopics) {}
+        List<String> acceptedGrownTopics,
+        OffsetReports offsetReports) {
+
+    /** When members report the offsets of their tasks. The broker has no use for those, and without an interval it gets them all the time. */
+    public record OffsetReports(int intervalMs, long acceptableRecoveryLag) {
+        public static final OffsetReports DEFAULT = new OffsetReports(60_000, 10_000);
+    }
+}

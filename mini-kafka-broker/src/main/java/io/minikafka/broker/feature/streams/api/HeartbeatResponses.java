@@ -28,6 +28,8 @@ final class HeartbeatResponses {
             return response;
         }
         response.heartbeatIntervalMs = result.intervalMs();
+        response.taskOffsetIntervalMs = result.offsetReports().intervalMs();
+        response.acceptableRecoveryLag = result.offsetReports().acceptableRecoveryLag();
         result.tasks().ifPresent(tasks -> {
             response.activeTasks = tasks(tasks.active());
             response.standbyTasks = tasks(tasks.standby());
