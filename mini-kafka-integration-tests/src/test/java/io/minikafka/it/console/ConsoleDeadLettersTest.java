@@ -189,7 +189,7 @@ final class ConsoleDeadLettersTest {
         browser.script("""
                 const real = fetch;
                 const error = {code: -1, message: 'cannot tell whether other groups read cards',
-                    data: {error: 'UNKNOWN_SERVER_ERROR', retriable: false}};
+                    data: {error: 'UNKNOWN_SERVER_ERROR', retriable: false, skippedBy: 'force'}};
                 window.fetch = async (path, init) =>
                     init.body?.endsWith('"dryRun":true}}') ? Response.json({error}) : real(path, init);""");
 
