@@ -44,7 +44,7 @@ final class AccessCalls {
     CompletableFuture<AccessDecision> explain(String user, AclOperation operation, ResourceType type, String name) {
         return calls.call(
                         "explaining what " + user + " may do",
-                        new ExplainAccess.Request(Acl.principal(UserNames.read(user)), Acl.ANY, operation, type, name))
+                        new ExplainAccess.Request(UserNames.readPrincipal(user), Acl.ANY, operation, type, name))
                 .thenApply(AccessDecision::new);
     }
 

@@ -1,5 +1,6 @@
 package io.minikafka.broker;
 
+import io.minikafka.broker.config.GroupSources;
 import io.minikafka.broker.handler.AccessChangeHandler;
 import io.minikafka.broker.handler.AclHandlers;
 import io.minikafka.broker.handler.QuotaHandlers;
@@ -16,6 +17,8 @@ import io.minikafka.broker.security.Users;
 import io.minikafka.common.acl.Acl;
 import io.minikafka.common.acl.UserNames;
 import io.minikafka.common.api.ConfiguredUser;
+import io.minikafka.common.api.DescribeBroker;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -55,7 +58,19 @@ final class AccessStart {
                 .with(new QuotaHandlers(this::image, this::store))
                 .with(new AccessChangeHandler(
                         new Lockouts(acls, hasExternalUsers || !configured.isEmpty()), this::image));
-        context.config.security().superUsers().forEach(this::checkSuperUser);
+        context.config.security().superUsers().stream()
+                .filter(principal -> principal.startsWith(Acl.USER))
+                .forEach(this::checkSuperUser);
+        if (acls.isPresent()) {
+            context.securityProblems.add(this::groupProblems);
+        }
+    }
+
+    private List<DescribeBroker.SecurityProblem> groupProblems() {
+        SecurityImage now = image();
+        boolean namesGroups = now.hasGroupAcls()
+                || context.config.security().superUsers().stream().anyMatch(one -> one.startsWith(Acl.GROUP));
+        return namesGroups ? GroupSources.of(context.config).problems(now) : List.of();
     }
 
     /** Such an entry grants nothing, so the broker is safe with it, and starts. */
@@ -65,7 +80,7 @@ final class AccessStart {
                 name.equals(Acl.ANY) ? Optional.of("a * is no wildcard here") : UserNames.mistake(name);
         if (mistake.isPresent() && !image().users().containsKey(name)) {
             LOG.warn(
-                    "super.users has \"{}\", which matches no stored user, because {}; allowed: User:NAME, or several separated by semicolons",
+                    "super.users has \"{}\", which matches no stored user, because {}; allowed: User:NAME or Group:NAME, or several separated by semicolons",
                     principal,
                     mistake.get());
         }

@@ -42,7 +42,7 @@ public final class Peer {
     private boolean mustLogIn; // only the event loop uses it
     private volatile Protocol protocol = Protocol.UNKNOWN;
     private volatile boolean isAhead;
-    private volatile String principal;
+    private volatile Access current; // written by the event loop
     private volatile ClientName client = ClientName.UNKNOWN;
 
     /** @param all the traffic of all connections, to which this one adds its own */
@@ -62,7 +62,7 @@ public final class Peer {
         this.closings = closings;
         this.initial = logins.anonymous(ClientKey.hostOf(address));
         this.mustLogIn = logins.isRequired();
-        this.principal = initial.principal();
+        this.current = initial;
     }
 
     /** The client has shown the certificate of a user, and so need not log in. */
@@ -79,7 +79,7 @@ public final class Peer {
         initial = access;
         isCertified = true;
         mustLogIn = false;
-        principal = access.principal();
+        current = access;
     }
 
     /** Where it has connected. */
@@ -114,12 +114,12 @@ public final class Peer {
 
     /** Somebody has logged in on this connection. */
     public void loggedIn(Access access) {
-        principal = access.principal();
+        current = access;
     }
 
     /** Whether nobody has logged in yet. */
     public boolean isStranger() {
-        return mustLogIn && principal.equals(initial.principal()) && protocol != Protocol.RAFT;
+        return mustLogIn && current.principal().equals(initial.principal()) && protocol != Protocol.RAFT;
     }
 
     public void speaks(Protocol known) {
@@ -182,6 +182,7 @@ public final class Peer {
     }
 
     DescribeBroker.Connection described() {
+        Access access = current;
         return new DescribeBroker.Connection(
                 id,
                 address instanceof InetSocketAddress inet
@@ -190,7 +191,8 @@ public final class Peer {
                 client.name(),
                 client.version(),
                 protocol.name().toLowerCase(Locale.ROOT),
-                principal,
+                access.principal(),
+                access.identity().groups(),
                 connectedMs,
                 stats.requests(),
                 stats.bytesIn(),

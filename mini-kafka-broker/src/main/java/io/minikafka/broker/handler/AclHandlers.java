@@ -6,6 +6,7 @@ import io.minikafka.broker.request.HandlerSet;
 import io.minikafka.broker.security.AclAuthorizer;
 import io.minikafka.broker.security.AclCheck;
 import io.minikafka.broker.security.Audit;
+import io.minikafka.broker.security.Identity;
 import io.minikafka.broker.security.SecurityChange;
 import io.minikafka.broker.security.SecurityImage;
 import io.minikafka.common.acl.Acl;
@@ -80,8 +81,22 @@ public final class AclHandlers implements HandlerSet {
     }
 
     private void explain(ExplainAccess.Request request, Exchange<ExplainAccess.Result> exchange) {
-        exchange.reply(
-                authorizer.explain(request.principal, request.host, request.operation, request.type, request.name));
+        List<String> groups = request.groups.orElseGet(() -> audit.groupsOf(request.principal));
+        groups.forEach(AclCheck::requireGroup);
+        ExplainAccess.Result why = authorizer.explain(
+                new Identity(request.principal, groups), request.host, request.operation, request.type, request.name);
+        String reason = why.reason + (request.groups.isPresent() ? "" : assumption(request, groups, why));
+        exchange.reply(new ExplainAccess.Result(why.allowed, reason, why.acl, why.decidedBy, why.group));
+    }
+
+    /** Only the identity provider knows the groups of a user for sure. */
+    private String assumption(ExplainAccess.Request request, List<String> groups, ExplainAccess.Result why) {
+        if (!groups.isEmpty()) {
+            return "; at the last login on this broker, the user had " + String.join(", ", groups);
+        }
+        boolean mayDiffer = request.principal.startsWith(Acl.USER) && !why.decidedBy.equals(ExplainAccess.BY_ROLE);
+        List<String> named = mayDiffer ? authorizer.groupsWithAcls(request.type, request.name) : List.of();
+        return named.isEmpty() ? "" : "; that may differ if the user belongs to " + String.join(" or ", named);
     }
 
     private void describeRefusals(DescribeRefusals.Request request, Exchange<DescribeRefusals.Result> exchange) {

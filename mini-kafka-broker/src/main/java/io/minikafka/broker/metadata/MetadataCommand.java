@@ -334,6 +334,9 @@ public sealed interface MetadataCommand
         }
 
         private int formatOfConfigs() {
+            if (MetadataFeatures.hasUserWithGroups(set)) {
+                return MetadataFormat.USER_GROUPS;
+            }
             if (MetadataFeatures.hasKafka44GroupConfig(set)) {
                 return MetadataFormat.KAFKA_4_4_CONFIGS;
             }
@@ -397,6 +400,9 @@ public sealed interface MetadataCommand
     record ChangeSecurity(SecurityChange change) implements MetadataCommand {
         @Override
         public int format() {
+            if (change.addsGroupAcls()) {
+                return MetadataFormat.USER_GROUPS;
+            }
             boolean isNew = change instanceof SecurityChange.ChangeQuotas
                     || (change instanceof SecurityChange.PutUser put
                             && !put.acls().isEmpty());

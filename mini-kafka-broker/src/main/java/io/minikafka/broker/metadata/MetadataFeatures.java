@@ -1,5 +1,6 @@
 package io.minikafka.broker.metadata;
 
+import io.minikafka.broker.security.Access;
 import io.minikafka.broker.storage.FolderFeature;
 import io.minikafka.common.api.NodeRole;
 import java.util.Collections;
@@ -33,6 +34,9 @@ public final class MetadataFeatures {
         if (!image.security().isEmpty()) {
             features.add(FolderFeature.SECURITY);
         }
+        if (image.security().hasGroupAcls()) {
+            features.add(FolderFeature.USER_GROUPS);
+        }
         for (Map<String, String> configs : image.brokerConfigs().byBroker().values()) {
             addBroker(configs, features);
         }
@@ -59,8 +63,11 @@ public final class MetadataFeatures {
         for (MetadataChange change : entry.changes()) {
             if (change instanceof MetadataChange.PutTopic put) {
                 add(put.topic(), features);
-            } else if (change instanceof MetadataChange.ChangeSecurity) {
+            } else if (change instanceof MetadataChange.ChangeSecurity security) {
                 features.add(FolderFeature.SECURITY);
+                if (security.change().addsGroupAcls()) {
+                    features.add(FolderFeature.USER_GROUPS);
+                }
             } else if (change instanceof MetadataChange.PutBroker put) {
                 add(put.broker(), features);
             } else if (change instanceof MetadataChange.PutBrokerConfigs put) {
@@ -109,9 +116,17 @@ public final class MetadataFeatures {
         if (configs.containsKey(GroupConfigs.DEAD_LETTER_USER)) {
             features.add(FolderFeature.DEAD_LETTER_USER);
         }
+        if (hasUserWithGroups(configs)) {
+            features.add(FolderFeature.USER_GROUPS);
+        }
         if (hasKafka44GroupConfig(configs)) {
             features.add(FolderFeature.KAFKA_4_4_CONFIGS);
         }
+    }
+
+    static boolean hasUserWithGroups(Map<String, String> groupConfigs) {
+        String user = groupConfigs.get(GroupConfigs.DEAD_LETTER_USER);
+        return user != null && Access.hasGroups(user);
     }
 
     /** Older releases could not parse the configs of such a group. */
@@ -128,6 +143,9 @@ public final class MetadataFeatures {
         }
         if (format >= MetadataFormat.ELEVENTH) {
             features.add(FolderFeature.METADATA_FORMAT_11);
+        }
+        if (format >= MetadataFormat.TWELFTH) {
+            features.add(FolderFeature.METADATA_FORMAT_12);
         }
     }
 

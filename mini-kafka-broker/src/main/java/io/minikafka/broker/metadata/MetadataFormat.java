@@ -107,10 +107,16 @@ public final class MetadataFormat {
     /** The controller takes a broker out of the ISRs when its heartbeat asks for that. */
     public static final int STEP_ASIDE = 11;
 
-    public static final int NEWEST = ELEVENTH;
+    /** The first format that release 80856147c does not know. It belongs to format 7 of the data folder. */
+    static final int TWELFTH = 12;
+
+    /** An ACL can name a group of users, and a {@link GroupConfigs#DEAD_LETTER_USER} can have groups. */
+    static final int USER_GROUPS = 12;
+
+    public static final int NEWEST = TWELFTH;
 
     /** For each format of a data folder, from 1 on: the format that a broker needs for whatever such a folder may have. */
-    private static final int[] OF_FOLDERS = {FIRST, FIRST, MIRRORS, STORED_FORMAT, TENTH, ELEVENTH};
+    private static final int[] OF_FOLDERS = {FIRST, FIRST, MIRRORS, STORED_FORMAT, TENTH, ELEVENTH, TWELFTH};
 
     private MetadataFormat() {}
 

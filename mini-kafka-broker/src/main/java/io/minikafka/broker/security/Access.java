@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -41,6 +42,7 @@ public final class Access {
 
     private final Identity identity;
     private final String principal;
+    private final boolean hasGroups;
     private final String host;
     private final Authorizer authorizer;
     private volatile Decisions known; // null until it is asked for a topic
@@ -56,8 +58,9 @@ public final class Access {
     public Access(Identity identity, String host, Authorizer authorizer) {
         this.identity = identity;
         this.principal = identity.principal();
+        this.hasGroups = !identity.groups().isEmpty();
         this.host = host;
-        this.authorizer = identity.groups().isEmpty() ? authorizer : authorizer.withGroups(identity.groups());
+        this.authorizer = hasGroups ? authorizer.withGroups(identity.groups()) : authorizer;
     }
 
     /** Whether this is a broker, which may do everything. */
@@ -75,7 +78,12 @@ public final class Access {
      * it, and does not take it for the user alone.
      */
     public String user() {
-        return identity.groups().isEmpty() ? host + " " + principal : host + "," + identity.toText();
+        return hasGroups ? host + "," + identity.toText() : host + " " + principal;
+    }
+
+    /** Whether a {@link #user} has groups. */
+    public static boolean hasGroups(String user) {
+        return !user.contains(" ");
     }
 
     /** The access of a {@link #user}, or empty if the text names none. */
@@ -140,6 +148,30 @@ public final class Access {
         return isAllowed;
     }
 
+    /**
+     * Tells which topics this user could read only as copies in {@code target}. The broker does not learn when a user leaves a
+     * group, so the answer holds for each part of the user's groups.
+     */
+    public Predicate<String> exposedIn(String target) {
+        List<Access> readers = (hasGroups && !isUnrestricted() ? withFewerGroups(target) : Stream.of(this))
+                .filter(access -> access.reads(target))
+                .toList();
+        return topic -> !readers.isEmpty() && (!reads(topic) || readers.stream().anyMatch(one -> !one.reads(topic)));
+    }
+
+    /** The user without groups if that is enough to read the topic, or else with one group at a time. */
+    private Stream<Access> withFewerGroups(String topic) {
+        Access alone = new Access(principal, host, authorizer.withGroups(List.of()));
+        return alone.reads(topic)
+                ? Stream.of(alone)
+                : identity.groups().stream()
+                        .map(group -> new Access(new Identity(principal, List.of(group)), host, authorizer));
+    }
+
+    private boolean reads(String topic) {
+        return allows(AclOperation.READ, ResourceType.TOPIC, topic);
+    }
+
     /** Whether there can be a resource of this type with which the client may do this. */
     public boolean allowsAny(AclOperation operation, ResourceType type) {
         return authorizer.allowsAny(principal, host, operation, type);
@@ -162,6 +194,9 @@ public final class Access {
     public void require(AclOperation operation, ResourceType type, String name) {
         if (!allows(operation, type, name)) {
             throw refusal(operation, type, name);
+        }
+        if (hasGroups) {
+            authorizer.allowed(principal, host, operation, type, name);
         }
     }
 

@@ -73,18 +73,32 @@ public final class AclAuthorizer implements Authorizer {
     public boolean allows(String principal, String host, AclOperation operation, ResourceType type, String name) {
         Permissions now = permissions;
         AclIndex index = now.indexes.get(type);
-        return index.allows(principal, host, operation, name)
-                || isAdmin(principal, now)
-                || (allowsWithoutAcls && !index.hasAcls(name));
+        return index.allows(principal, host, operation, name) || isAdmin(principal, now) || isOpen(index, name);
+    }
+
+    AclIndex indexOf(ResourceType type) {
+        return permissions.indexes.get(type);
+    }
+
+    /** Whether everybody may use the resource, because it has no ACL. */
+    boolean isOpen(AclIndex index, String name) {
+        return allowsWithoutAcls && !index.hasAcls(name);
+    }
+
+    boolean leavesNamesOpen(AclIndex index) {
+        return allowsWithoutAcls && index.leavesNames();
+    }
+
+    @Override
+    public Authorizer withGroups(List<String> groups) {
+        return groups.isEmpty() ? this : new GroupsAuthorizer(this, groups, audit);
     }
 
     @Override
     public boolean allowsAny(String principal, String host, AclOperation operation, ResourceType type) {
         Permissions now = permissions;
         AclIndex index = now.indexes.get(type);
-        return isAdmin(principal, now)
-                || index.allowsAny(principal, host, operation)
-                || (allowsWithoutAcls && index.leavesNames());
+        return isAdmin(principal, now) || index.allowsAny(principal, host, operation) || leavesNamesOpen(index);
     }
 
     @Override
@@ -103,7 +117,7 @@ public final class AclAuthorizer implements Authorizer {
 
     @Override
     public void refused(String principal, String host, AclOperation operation, ResourceType type, String name) {
-        audit.refused(principal, host, operation, type, name);
+        audit.refused(principal, host, operation, type, name, Optional.empty());
     }
 
     @Override
@@ -111,34 +125,52 @@ public final class AclAuthorizer implements Authorizer {
         return permissions.version;
     }
 
+    /** What {@link #allows} says for a user with groups, and why. */
+    public ExplainAccess.Result explain(
+            Identity user, String host, AclOperation operation, ResourceType type, String name) {
+        return user.groups().isEmpty()
+                ? explain(user.principal(), host, operation, type, name)
+                : new GroupsAuthorizer(this, user.groups(), audit)
+                        .explain(user.principal(), host, operation, type, name);
+    }
+
     /** What {@link #allows} says, and why. */
     public ExplainAccess.Result explain(
             String principal, String host, AclOperation operation, ResourceType type, String name) {
         Permissions now = permissions;
-        if (superUsers.contains(principal)) {
+        if (isAdmin(principal, now)) {
+            String role = superUsers.contains(principal) ? " is one of the super.users" : " is an administrator";
             return new ExplainAccess.Result(
-                    true, principal + " is one of the super.users", Optional.empty(), ExplainAccess.BY_ROLE);
-        }
-        if (now.admins.contains(principal)) {
-            return new ExplainAccess.Result(
-                    true, principal + " is an administrator", Optional.empty(), ExplainAccess.BY_ROLE);
+                    true, principal + role, Optional.empty(), ExplainAccess.BY_ROLE, group(principal));
         }
         AclIndex index = now.indexes.get(type);
-        Acl deciding = index.deciding(principal, host, operation, name);
+        return explain(index.deciding(principal, host, operation, name), index, name);
+    }
+
+    /** @param deciding null if no ACL matches */
+    ExplainAccess.Result explain(Acl deciding, AclIndex index, String name) {
         if (deciding != null) {
             boolean allowed = deciding.permission == AclPermission.ALLOW;
-            return new ExplainAccess.Result(
-                    allowed,
-                    allowed ? "an ACL allows it" : "an ACL forbids it",
-                    Optional.of(deciding),
-                    ExplainAccess.BY_ACL);
+            Optional<String> group = group(deciding.principal);
+            String reason = "an ACL" + group.map(" of "::concat).orElse("") + (allowed ? " allows it" : " forbids it");
+            return new ExplainAccess.Result(allowed, reason, Optional.of(deciding), ExplainAccess.BY_ACL, group);
         }
-        return allowsWithoutAcls && !index.hasAcls(name)
-                ? new ExplainAccess.Result(
-                        true,
-                        "there is no ACL for it (allow.everyone.if.no.acl.found)",
-                        Optional.empty(),
-                        ExplainAccess.BY_DEFAULT)
-                : new ExplainAccess.Result(false, "no ACL allows it", Optional.empty(), ExplainAccess.BY_DEFAULT);
+        boolean isOpen = isOpen(index, name);
+        String reason = isOpen ? "there is no ACL for it (allow.everyone.if.no.acl.found)" : "no ACL allows it";
+        return new ExplainAccess.Result(isOpen, reason, Optional.empty(), ExplainAccess.BY_DEFAULT, Optional.empty());
+    }
+
+    private static Optional<String> group(String principal) {
+        return principal.startsWith(Acl.GROUP) ? Optional.of(principal) : Optional.empty();
+    }
+
+    /** The groups whose ACLs match this resource. */
+    public List<String> groupsWithAcls(ResourceType type, String name) {
+        return indexOf(type)
+                .principals(name)
+                .filter(principal -> principal.startsWith(Acl.GROUP))
+                .distinct()
+                .sorted()
+                .toList();
     }
 }

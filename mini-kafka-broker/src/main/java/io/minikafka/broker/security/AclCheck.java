@@ -25,10 +25,24 @@ public final class AclCheck {
         if (acl.type == ResourceType.CLUSTER && !acl.name.equals(ResourceType.CLUSTER_NAME)) {
             throw wrong("the name of a CLUSTER", acl.name, ResourceType.CLUSTER_NAME);
         }
-        if (!acl.principal.startsWith(Acl.USER) || acl.principal.equals(Acl.USER)) {
-            throw wrong("the principal", acl.principal, Acl.principal("NAME") + ", or " + Acl.EVERYBODY);
+        if ((!acl.principal.startsWith(Acl.USER) || acl.principal.equals(Acl.USER)) && !isGroup(acl.principal)) {
+            throw wrong("the principal", acl.principal, "User:NAME, Group:NAME, or " + Acl.EVERYBODY);
         }
         return new Acl(acl.type, acl.pattern, acl.name, acl.principal, host(acl.host), acl.operation, acl.permission);
+    }
+
+    /** {@code Group:*} is none, because it would not stand for all groups. */
+    static boolean isGroup(String principal) {
+        return principal.startsWith(Acl.GROUP)
+                && !principal.equals(Acl.GROUP)
+                && !principal.equals(Acl.GROUP + Acl.ANY);
+    }
+
+    /** Throws {@link ErrorCode#INVALID_PARAMS} unless the principal is a group. */
+    public static void requireGroup(String principal) {
+        if (!principal.startsWith(Acl.GROUP)) {
+            throw wrong("a group", principal, "Group:NAME");
+        }
     }
 
     /** Returns the filter with its host as connections show theirs. */

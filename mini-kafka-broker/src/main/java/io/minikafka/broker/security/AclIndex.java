@@ -99,7 +99,8 @@ final class AclIndex {
         byName.forEach((name, of) -> literal.put(name, Pattern.of(name, of, widerThan(name))));
     }
 
-    private static String example(Acl acl) {
+    /** A name that the ACL matches, and no narrower one. */
+    static String example(Acl acl) {
         if (acl.pattern == PatternType.PREFIXED) {
             return acl.name + UNUSED;
         }
@@ -123,11 +124,30 @@ final class AclIndex {
         return narrowest(name) != null;
     }
 
+    /** Those that have an ACL which matches the name, perhaps several times. */
+    Stream<String> principals(String name) {
+        return Stream.iterate(narrowest(name), pattern -> pattern != null, Pattern::wider)
+                .flatMap(pattern -> pattern.byPrincipal.keySet().stream());
+    }
+
     /** The ACL that decides, a prohibition if there is one; null if none matches. */
     Acl deciding(String principal, String host, AclOperation operation, String name) {
         Acl found = null;
         for (Pattern pattern = narrowest(name); pattern != null && !forbids(found); pattern = pattern.wider) {
             found = pattern.deciding(principal, host, operation, found);
+        }
+        return found;
+    }
+
+    /** The same for a user with groups. */
+    Acl deciding(String principal, List<String> groups, String host, AclOperation operation, String name) {
+        Acl found = null;
+        for (Pattern pattern = narrowest(name); pattern != null && !forbids(found); pattern = pattern.wider) {
+            for (int i = 0; i < groups.size() && !forbids(found); i++) {
+                found = Pattern.deciding(
+                        pattern.byPrincipal.getOrDefault(groups.get(i), List.of()), host, operation, found);
+            }
+            found = forbids(found) ? found : pattern.deciding(principal, host, operation, found);
         }
         return found;
     }
@@ -139,9 +159,13 @@ final class AclIndex {
 
     /** Whether there can be a name for which {@link #allows} says yes. */
     boolean allowsAny(String principal, String host, AclOperation operation) {
-        return Stream.of(principal, Acl.EVERYBODY)
-                .flatMap(who -> examples.getOrDefault(who, Set.of()).stream())
-                .anyMatch(name -> allows(principal, host, operation, name));
+        return examples(Stream.of(principal)).anyMatch(name -> allows(principal, host, operation, name));
+    }
+
+    /** For each permission of these principals, and of everybody, a name that it matches. */
+    Stream<String> examples(Stream<String> principals) {
+        return Stream.concat(principals, Stream.of(Acl.EVERYBODY))
+                .flatMap(who -> examples.getOrDefault(who, Set.of()).stream());
     }
 
     /** Whether there can be a name for which there is no ACL. */

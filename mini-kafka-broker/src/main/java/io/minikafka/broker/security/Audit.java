@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -45,7 +46,9 @@ public final class Audit {
     private final Repeated logins; // apart from what fails, or a flood of failures could hide them
     private final Repeated failures;
     private final Repeated refused; // what clients may not do; strangers could hide that, too
+    private final Repeated allowed;
     private final Refusals refusals = new Refusals();
+    private final AtomicReference<RecentGroups> recentGroups = new AtomicReference<>(); // null until a user has groups
 
     public Audit(InstantSource clock, LongSupplier nanoTime) {
         this.clock = clock;
@@ -53,6 +56,7 @@ public final class Audit {
         this.logins = new Repeated();
         this.failures = new Repeated();
         this.refused = new Repeated();
+        this.allowed = new Repeated();
     }
 
     /**
@@ -63,9 +67,28 @@ public final class Audit {
     public void loggedIn(Access access, String mechanism) {
         String principal = access.principal();
         String host = access.host();
+        List<String> groups = access.identity().groups();
+        RecentGroups recent = groups.isEmpty()
+                ? recentGroups.get()
+                : recentGroups.updateAndGet(known -> known == null ? new RecentGroups() : known);
+        if (recent != null) {
+            recent.add(access.identity());
+        }
         logins.write(
-                List.of(principal, host, mechanism),
-                () -> line("login", principal, host, OK, out -> out.writeStringField("mechanism", mechanism)));
+                List.of(principal, host, mechanism, groups),
+                () -> line("login", principal, host, OK, out -> {
+                    out.writeStringField("mechanism", mechanism);
+                    if (!groups.isEmpty()) {
+                        out.writeFieldName("groups");
+                        out.writeArray(groups.toArray(String[]::new), 0, groups.size());
+                    }
+                }));
+    }
+
+    /** The groups of the user at the last login on this broker, if it remembers that. */
+    public List<String> groupsOf(String principal) {
+        RecentGroups recent = recentGroups.get();
+        return recent == null ? List.of() : recent.of(principal);
     }
 
     /**
@@ -109,16 +132,41 @@ public final class Audit {
         out.writeStringField("subject", subject);
     }
 
-    /** A client may not do what it wants. */
-    void refused(String principal, String host, AclOperation operation, ResourceType type, String name) {
+    /** A group of the client has allowed a change. */
+    void allowed(String principal, String host, AclOperation operation, ResourceType type, String name, String group) {
+        String shown = shortened(name, MAX_NAME_CHARS);
+        allowed.write(
+                List.of(principal, host, operation, type, shown, group),
+                () -> line("access", principal, host, OK, access(operation, type, shown, Optional.of(group))));
+    }
+
+    private static Details access(AclOperation operation, ResourceType type, String name, Optional<String> group) {
+        return out -> {
+            out.writeStringField("operation", operation.name());
+            out.writeStringField("type", type.name());
+            out.writeStringField("name", name);
+            if (group.isPresent()) {
+                out.writeStringField("group", group.get());
+            }
+        };
+    }
+
+    /**
+     * A client may not do what it wants.
+     *
+     * @param group whose ACL denies it
+     */
+    void refused(
+            String principal,
+            String host,
+            AclOperation operation,
+            ResourceType type,
+            String name,
+            Optional<String> group) {
         String shown = shortened(name, MAX_NAME_CHARS);
         boolean written = refused.write(
-                List.of(principal, host, operation, type, shown),
-                () -> line("access", principal, host, REFUSED, out -> {
-                    out.writeStringField("operation", operation.name());
-                    out.writeStringField("type", type.name());
-                    out.writeStringField("name", shown);
-                }));
+                List.of(principal, host, operation, type, shown, group),
+                () -> line("access", principal, host, REFUSED, access(operation, type, shown, group)));
         if (written && name.length() <= MAX_NAME_CHARS) { // one request may be refused thousands of names
             Acl missing = new Acl(type, PatternType.LITERAL, name, principal, Acl.ANY, operation, AclPermission.ALLOW);
             refusals.add(clock.millis(), host, missing);

@@ -53,13 +53,16 @@ public interface Authorizer {
     }
 
     /**
-     * The authorizer for a user who belongs to these groups.
+     * The authorizer for a user who belongs to these groups, and to no others.
      *
      * @param groups principals, such as {@code Group:payments}
      */
     default Authorizer withGroups(List<String> groups) {
         return this;
     }
+
+    /** Lets the audit log name the group that has allowed a change. To be called only for users with groups. */
+    default void allowed(String principal, String host, AclOperation operation, ResourceType type, String name) {}
 
     /** Writes a refused request to the audit log. Not to be called for what is only left out of a list. */
     void refused(String principal, String host, AclOperation operation, ResourceType type, String name);

@@ -32,8 +32,8 @@ public record Lockouts(Optional<AclAuthorizer> acls, boolean hasUnstoredUsers) {
     public List<Risk> of(
             Access caller, Predicate<SecurityImage> isLoggedIn, SecurityImage before, SecurityImage after) {
         String name = UserNames.read(caller.principal());
-        Authorizer now = authorizer(before);
-        Authorizer then = authorizer(after);
+        Authorizer now = authorizer(before).withGroups(caller.identity().groups());
+        Authorizer then = authorizer(after).withGroups(caller.identity().groups());
         Optional<AclOperation> lost = NEEDED.stream()
                 .filter(operation -> allows(now, caller.principal(), caller.host(), operation)
                         && !allows(then, caller.principal(), caller.host(), operation))
@@ -43,7 +43,7 @@ public record Lockouts(Optional<AclAuthorizer> acls, boolean hasUnstoredUsers) {
 
         List<Risk> risks = new ArrayList<>();
         if (losesUser && (losesLogin || lost.isPresent())) {
-            boolean isLast = !hasSuccessor(caller, then, after);
+            boolean isLast = !hasSuccessor(caller, then.withGroups(List.of()), after);
             String rest = isLast ? ", and leave no administrator" : ", and lose your access";
             risks.add(
                     new Risk(Risk.OWN_USER, isLast, "you would remove your own user " + name + rest, Optional.empty()));

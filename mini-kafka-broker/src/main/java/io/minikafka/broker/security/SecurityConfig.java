@@ -36,8 +36,8 @@ public record SecurityConfig(
     private static final Key<Set<String>> SUPER_USERS = new Key<>(
             "super.users",
             "",
-            new Parser<>("User:NAME, or several separated by semicolons", SecurityConfig::principals),
-            "Users who are exempt from ACL checks, in addition to the users created with --admin");
+            new Parser<>("User:NAME or Group:NAME, or several separated by semicolons", SecurityConfig::principals),
+            "Users and groups of users who are exempt from ACL checks, in addition to the users created with --admin");
     private static final Key<Boolean> ALLOW_WITHOUT_ACLS = new Key<>(
             "allow.everyone.if.no.acl.found",
             "false",
@@ -68,7 +68,7 @@ public record SecurityConfig(
         Set<String> principals = new HashSet<>();
         for (String part : text.split(";", -1)) {
             String principal = part.strip();
-            if (!principal.isEmpty() && !principal.startsWith(Acl.USER)) {
+            if (!principal.isEmpty() && !principal.startsWith(Acl.USER) && !AclCheck.isGroup(principal)) {
                 throw new IllegalArgumentException(text);
             }
             principals.add(principal);

@@ -62,6 +62,15 @@ public record SecurityImage(
         return new SecurityImage(cookieKey, users, tokens, acls, changed);
     }
 
+    public boolean hasGroupAcls() {
+        for (Acl acl : acls) {
+            if (acl.isForGroup()) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     public boolean isEmpty() {
         return cookieKey.isEmpty() && users.isEmpty() && tokens.isEmpty() && acls.isEmpty() && quotas.isEmpty();
     }

@@ -2,6 +2,7 @@ package io.minikafka.broker.security;
 
 import io.minikafka.common.acl.Acl;
 import io.minikafka.common.acl.AclOperation;
+import io.minikafka.common.acl.AclPermission;
 import io.minikafka.common.acl.ResourceType;
 import java.util.List;
 import java.util.Set;
@@ -22,7 +23,10 @@ public final class TopicReaders {
         this.index = new AclIndex(acls);
     }
 
-    /** The sorted principals who may read this topic from some host, but not the other. {@code User:*} stands for all that no ACL names. */
+    /**
+     * The sorted principals who may read this topic from some host, but not the other. {@code User:*} stands for all that no ACL
+     * names. Any user may belong to any group.
+     */
     public Stream<String> beyond(TopicReaders other, boolean allowsWithoutAcls) {
         Set<String> principals = new TreeSet<>(Set.of(Acl.EVERYBODY));
         Set<String> hosts = new TreeSet<>(Set.of(Acl.ANY));
@@ -32,8 +36,22 @@ public final class TopicReaders {
         });
         return principals.stream()
                 .filter(principal -> hosts.stream()
-                        .anyMatch(host -> allows(principal, host, allowsWithoutAcls)
-                                && !other.allows(principal, host, allowsWithoutAcls)));
+                        .anyMatch(host -> (allows(principal, host, allowsWithoutAcls)
+                                        && !other.allows(principal, host, allowsWithoutAcls))
+                                || (other.denies(principal, host) && allowsWithAnother(principal, host))));
+    }
+
+    private boolean denies(String principal, String host) {
+        Acl deciding = index.deciding(principal, host, AclOperation.READ, topic);
+        return deciding != null && deciding.permission == AclPermission.DENY && deciding.principal.equals(principal);
+    }
+
+    /** Whether a user may read as a member of some group, or some member of a group may. */
+    private boolean allowsWithAnother(String principal, String host) {
+        return !denies(principal, host)
+                && index.principals(topic)
+                        .filter(another -> another.startsWith(Acl.GROUP) || principal.startsWith(Acl.GROUP))
+                        .anyMatch(another -> index.allows(another, host, AclOperation.READ, topic));
     }
 
     private boolean allows(String principal, String host, boolean allowsWithoutAcls) {

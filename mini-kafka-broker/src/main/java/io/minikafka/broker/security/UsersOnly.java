@@ -32,6 +32,11 @@ public record UsersOnly(Authorizer users) implements Authorizer {
     }
 
     @Override
+    public void allowed(String principal, String host, AclOperation operation, ResourceType type, String name) {
+        users.allowed(principal, host, operation, type, name);
+    }
+
+    @Override
     public void refused(String principal, String host, AclOperation operation, ResourceType type, String name) {
         users.refused(principal, host, operation, type, name);
     }

@@ -6,6 +6,7 @@ import io.minikafka.broker.metadata.MetadataImage;
 import io.minikafka.broker.metadata.MetadataStore;
 import io.minikafka.broker.metadata.TopicImage;
 import io.minikafka.broker.security.Access;
+import io.minikafka.broker.security.Authorizer;
 import io.minikafka.broker.topic.TopicChanges.Mode;
 import io.minikafka.broker.topic.config.BrokerSettings;
 import io.minikafka.broker.topic.config.GroupConfigKeys;
@@ -27,6 +28,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** Alters the configs of groups. Threads: any. */
@@ -135,7 +137,7 @@ public final class GroupChanges {
 
     private static void checkUser(String group, String user) {
         requireShort(group, GroupConfigs.DEAD_LETTER_USER, user);
-        if (!user.contains(" ")) {
+        if (Access.of(user, Authorizer.OFF).isEmpty()) {
             throw BrokerException.ofElement(
                     ErrorCode.INVALID_CONFIG,
                     "group " + group + ": " + GroupConfigs.DEAD_LETTER_USER + " is " + user
@@ -153,6 +155,7 @@ public final class GroupChanges {
         if (access.isUnrestricted()) {
             unset.add(GroupConfigs.DEAD_LETTER_USER);
         } else {
+            checkUser(command.group(), access.user());
             set.put(GroupConfigs.DEAD_LETTER_USER, access.user());
         }
         return new AlterGroupConfigs(command.group(), set, unset);
@@ -174,18 +177,25 @@ public final class GroupChanges {
         }
         Settings after = settings.parse(command.applyTo(image.groupConfigs().of(command.group())));
         String deadLetters = after.get(GroupConfigKeys.DEAD_LETTER_TOPIC);
-        if (deadLetters.isEmpty()
-                || !after.get(GroupConfigKeys.COPY_RECORD)
-                || !access.allows(AclOperation.READ, ResourceType.TOPIC, deadLetters)) {
+        if (deadLetters.isEmpty() || !after.get(GroupConfigKeys.COPY_RECORD)) {
             return List.of();
         }
+        Predicate<String> isExposed = access.exposedIn(deadLetters);
         return image.topics().values().stream()
-                .filter(topic -> !access.allows(AclOperation.READ, ResourceType.TOPIC, topic.name()))
+                .filter(topic -> isExposed.test(topic.name()))
                 .toList();
     }
 
     /** Names the topic only to a user who may know that it exists. */
     private static BrokerException exposure(Access access, String group, String topic) {
+        if (access.allows(AclOperation.READ, ResourceType.TOPIC, topic)) {
+            return BrokerException.ofElement(
+                    ErrorCode.TOPIC_AUTHORIZATION_FAILED,
+                    access.principal() + " may read topic " + topic
+                            + " only through a group of users, and could still read"
+                            + " its dead letters after leaving that group; let only that group read the dead-letter topic,"
+                            + " or let an administrator do this");
+        }
         BrokerException refusal = access.refusal(AclOperation.READ, ResourceType.TOPIC, topic);
         return access.allows(AclOperation.DESCRIBE, ResourceType.TOPIC, topic)
                 ? refusal

@@ -102,7 +102,9 @@ public final class Topics {
     }
 
     private static void requireCreate(Access access, String topic) {
-        if (!access.allowsCluster(AclOperation.CREATE)) {
+        if (access.allowsCluster(AclOperation.CREATE)) {
+            access.requireCluster(AclOperation.CREATE); // for the audit log
+        } else {
             access.require(AclOperation.CREATE, ResourceType.TOPIC, topic);
         }
     }

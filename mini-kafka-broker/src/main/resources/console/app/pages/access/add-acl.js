@@ -6,7 +6,7 @@ import { formDialog } from '../../components/form-dialog.js';
 import { notify } from '../../components/notices.js';
 import { fill, h } from '../../dom.js';
 import { nameOf } from '../../session.js';
-import { userMistake } from '../../user-names.js';
+import { isGroup, principalOf, userMistake } from '../../user-names.js';
 import { ANY, sentence, words } from './acl-text.js';
 import { refuseLockout } from './lockout.js';
 
@@ -44,7 +44,7 @@ export function addAclDialog(users, hasExternalUsers, done) {
         title: 'Add an ACL',
         fields: [
             h('div', { class: 'side-by-side' },
-                field('User', user, '* means everybody.'), field('From the IP address', host),
+                field('User', user, '* means everybody, and Group:NAME a group of users.'), field('From the IP address', host),
                 field('Resource', type), field('Name', name, 'orders* means all that begin with orders.'),
                 field('Rule', permission), field('Operation', operation)),
             h('datalist', { id: 'known-users' }, users.map((each) => h('option', { value: each.name }))),
@@ -54,7 +54,7 @@ export function addAclDialog(users, hasExternalUsers, done) {
         calls: () => ({ method: 'createAcls', params: { acls: [chosen()] } }),
         dangers: async ({ params }) => {
             const mistake = userMistake(params.acls[0].principal, users);
-            if (mistake) throw new Error(`${mistake} For a user with exactly this name, use mini-kafka acls add --force.`);
+            if (mistake) throw new Error(`${mistake} For a user or group with exactly this name, use mini-kafka acls add --force.`);
             await checkName(params.acls[0]);
             return refuseLockout({ createAcls: params.acls });
         },
@@ -71,7 +71,7 @@ export function addAclDialog(users, hasExternalUsers, done) {
     function chosen() {
         return {
             ...resourceOf(type.value, name.disabled ? 'kafka-cluster' : name.value.trim()),
-            principal: `User:${nameOf(user.value.trim())}`, host: host.value.trim() || ANY, operation: operation.value, permission: permission.value,
+            principal: principalOf(user.value.trim()), host: host.value.trim() || ANY, operation: operation.value, permission: permission.value,
         };
     }
 
@@ -95,12 +95,13 @@ export function addAclDialog(users, hasExternalUsers, done) {
  */
 function warningsOf({ principal, pattern, name }, users, hasExternalUsers) {
     const who = nameOf(principal);
-    const user = users.find((each) => each.name === who);
-    const isUnknown = !user && who !== ANY && who !== 'ANONYMOUS' && users.length > 0;
+    const user = users.find((each) => `User:${each.name}` === principal);
+    const isUnknown = !user && !isGroup(principal) && who !== ANY && who !== 'ANONYMOUS' && users.length > 0;
     const unknown = hasExternalUsers ? `${who} has no password here, and has to log in with a certificate or through the identity provider.`
         : `There is no user ${who}.`;
     return [
         userMistake(principal, users) || (isUnknown && unknown),
+        isGroup(principal) && !hasExternalUsers && 'Only an identity provider can give users groups, and this broker has none.',
         user?.admin && `${who} is an administrator, so ACLs have no effect.`,
         /[*,]/.test(name) && !(name === ANY && pattern === 'LITERAL') && `${name} is no pattern or list: its * or comma matches only itself.`,
     ].filter(Boolean);

@@ -44,7 +44,7 @@ final class AuditTest {
     }
 
     private void refuse(String topic) {
-        audit.refused("User:ann", HOST, AclOperation.READ, ResourceType.TOPIC, topic);
+        audit.refused("User:ann", HOST, AclOperation.READ, ResourceType.TOPIC, topic, Optional.empty());
     }
 
     @Test

@@ -20,7 +20,7 @@ final class AclText {
 
     /** The user as {@code acls add} takes it. */
     static String user(Acl acl) {
-        return UserNames.write(UserNames.read(acl.principal));
+        return UserNames.writePrincipal(acl.principal);
     }
 
     static void print(Streams streams, List<Acl> acls, boolean json) {

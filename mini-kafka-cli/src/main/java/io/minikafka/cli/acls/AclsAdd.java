@@ -54,13 +54,13 @@ public final class AclsAdd implements Callable<Integer> {
         try (Session session = new Session(common)) {
             KnownUsers users = new KnownUsers(session);
             if (!force) {
-                users.check(permission.user());
+                users.checkPrincipal(acl.principal);
                 new AclNames(session).check(acl);
             }
             new LockoutGuard(session, streams, LockoutGuard.Mode.of(force, false)).beforeAdding(acl);
             AclText.print(streams, session.call(new CreateAcls.Request(List.of(acl))).acls, common.json());
             AclNames.warn(streams, acl);
-            users.warn(streams, permission.user());
+            users.warn(streams, acl.principal);
         }
         return ExitCode.OK;
     }

@@ -4,11 +4,14 @@ import io.minikafka.cli.connection.CommonOptions;
 import io.minikafka.cli.connection.Session;
 import io.minikafka.cli.failure.ExitCode;
 import io.minikafka.cli.terminal.Streams;
+import io.minikafka.common.acl.Acl;
 import io.minikafka.common.api.ExplainAccess;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 
 /** {@code acls explain}. */
 @Command(
@@ -24,6 +27,14 @@ public final class AclsExplain implements Callable<Integer> {
     @Mixin
     private Permission permission;
 
+    @Option(
+            names = "--member-of",
+            paramLabel = "NAME",
+            description =
+                    "A group of users to which the user belongs. Repeat it for each. Default: the groups at the user's last"
+                            + " login on this broker.")
+    private List<String> memberOf;
+
     public AclsExplain(Streams streams) {
         this.streams = streams;
     }
@@ -35,12 +46,16 @@ public final class AclsExplain implements Callable<Integer> {
                 permission.host(),
                 permission.operation(),
                 permission.type(),
-                permission.name());
+                permission.name(),
+                Optional.ofNullable(memberOf)
+                        .map(names -> names.stream()
+                                .map(name -> name.startsWith(Acl.GROUP) ? name : Acl.group(name))
+                                .toList()));
         try (Session session = new Session(common)) {
             KnownUsers users = new KnownUsers(session);
 
             ExplainAccess.Result answer = session.call(question);
-            users.warn(streams, permission.user());
+            users.warn(streams, permission.principal());
             if (common.json()) {
                 streams.out().json(answer);
             } else {

@@ -9,7 +9,6 @@ import io.minikafka.common.acl.Acl;
 import io.minikafka.common.acl.AclFilter;
 import io.minikafka.common.acl.PatternMatch;
 import io.minikafka.common.acl.ResourceType;
-import io.minikafka.common.acl.UserNames;
 import io.minikafka.common.api.DescribeAcls;
 import java.util.List;
 import java.util.Optional;
@@ -27,7 +26,10 @@ public final class AclsList implements Callable<Integer> {
     @Mixin
     private CommonOptions common;
 
-    @Option(names = "--user", paramLabel = "USER", description = "Lists only the ACLs that name this user.")
+    @Option(
+            names = "--user",
+            paramLabel = "USER",
+            description = "Lists only the ACLs that name this user, or this Group:NAME.")
     private String user;
 
     @Option(names = "--topic", paramLabel = "TOPIC", description = "Lists only the ACLs that apply to this topic.")
@@ -42,7 +44,7 @@ public final class AclsList implements Callable<Integer> {
         try (Session session = new Session(common)) {
             Stream<Optional<String>> principals = user == null
                     ? Stream.of(Optional.empty())
-                    : KnownUsers.meanings(user).stream().map(name -> Optional.of(Acl.principal(name)));
+                    : KnownUsers.principals(user).stream().map(Optional::of);
             List<Acl> acls = principals
                     .flatMap(principal -> session.call(new DescribeAcls.Request(filter(principal))).acls.stream())
                     .toList();
@@ -51,9 +53,9 @@ public final class AclsList implements Callable<Integer> {
                 acls.forEach(acl -> AclNames.warn(streams, acl));
                 KnownUsers users = new KnownUsers(session);
                 acls.stream()
-                        .map(acl -> UserNames.read(acl.principal))
+                        .map(acl -> acl.principal)
                         .distinct()
-                        .flatMap(name -> users.mistake(name).stream())
+                        .flatMap(principal -> users.principalMistake(principal).stream())
                         .forEach(mistake -> streams.err().println(SafeText.of(mistake)));
             }
         }

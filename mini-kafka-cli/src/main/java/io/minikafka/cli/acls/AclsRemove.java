@@ -70,11 +70,11 @@ public final class AclsRemove implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        List<AclFilter> usual = filters(permission.user()); // checks the arguments before it connects
+        List<AclFilter> usual = filters(permission.principal()); // checks the arguments before it connects
         try (Session session = new Session(common)) {
-            String user = KnownUsers.owner(
+            String user = KnownUsers.ownerOfAcl(
                     permission.userText(), name -> !find(session, filters(name)).isEmpty());
-            List<AclFilter> named = user.equals(permission.user()) ? usual : filters(user);
+            List<AclFilter> named = user.equals(permission.principal()) ? usual : filters(user);
             List<AclFilter> filters = allow || deny ? named : List.of(AclFilter.of(onlyOne(find(session, named))));
             new LockoutGuard(session, streams, LockoutGuard.Mode.of(force, confirmation.isDryRun()))
                     .beforeRemoving(kinds().map(kind -> acl(user, kind)).toList());
@@ -90,8 +90,8 @@ public final class AclsRemove implements Callable<Integer> {
         return ExitCode.OK;
     }
 
-    private List<AclFilter> filters(String user) {
-        return kinds().map(kind -> AclFilter.of(acl(user, kind))).toList();
+    private List<AclFilter> filters(String principal) {
+        return kinds().map(kind -> AclFilter.of(acl(principal, kind))).toList();
     }
 
     private Stream<AclPermission> kinds() {
@@ -99,14 +99,9 @@ public final class AclsRemove implements Callable<Integer> {
                 .filter(kind -> allow == deny || (kind == AclPermission.ALLOW ? allow : deny));
     }
 
-    private Acl acl(String user, AclPermission kind) {
+    private Acl acl(String principal, AclPermission kind) {
         Acl acl = Acl.of(
-                kind,
-                Acl.principal(user),
-                permission.host(),
-                permission.operation(),
-                permission.type(),
-                permission.name());
+                kind, principal, permission.host(), permission.operation(), permission.type(), permission.name());
         return literal
                 ? new Acl(
                         acl.type, PatternType.LITERAL, permission.name(), acl.principal, acl.host, acl.operation, kind)
@@ -126,7 +121,7 @@ public final class AclsRemove implements Callable<Integer> {
     }
 
     private CliException notFound() {
-        boolean isPrefix = acl(permission.user(), AclPermission.ALLOW).pattern == PatternType.PREFIXED;
+        boolean isPrefix = acl(permission.principal(), AclPermission.ALLOW).pattern == PatternType.PREFIXED;
         return new CliException(
                 ExitCode.NOT_FOUND,
                 "there is no such ACL",

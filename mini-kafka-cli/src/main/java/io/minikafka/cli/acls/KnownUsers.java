@@ -55,6 +55,44 @@ public final class KnownUsers {
         return hasRule.test(meanings.get(0)) ? meanings.get(0) : text;
     }
 
+    /** As {@link #meanings}, for the principals of ACLs. Earlier releases stored {@code Group:eng} as the name of a user. */
+    static List<String> principals(String text) {
+        return Stream.of(UserNames.readPrincipal(text), Acl.principal(text))
+                .distinct()
+                .toList();
+    }
+
+    /** As {@link #owner}, for the principals of ACLs. */
+    static String ownerOfAcl(String text, Predicate<String> hasAcl) {
+        return text.startsWith(Acl.GROUP)
+                ? principals(text).stream().filter(hasAcl).findFirst().orElse(text)
+                : Acl.principal(owner(text, name -> hasAcl.test(Acl.principal(name))));
+    }
+
+    /**
+     * Checks the user or group of a new ACL.
+     *
+     * @throws CliException if it has a {@link #principalMistake}
+     */
+    public void checkPrincipal(String principal) {
+        if (principal.startsWith(Acl.GROUP)) {
+            principalMistake(principal).ifPresent(mistake -> {
+                throw CliException.usage(
+                        mistake, "allowed: one Group:NAME; for a group with exactly this name, add --force");
+            });
+        } else {
+            check(UserNames.read(principal));
+        }
+    }
+
+    /** As {@link #mistake}, for the user or group of an ACL. */
+    public Optional<String> principalMistake(String principal) {
+        return principal.startsWith(Acl.GROUP)
+                ? UserNames.groupMistake(principal)
+                        .map(reason -> "\"" + principal + "\" may match no group, because " + reason)
+                : mistake(UserNames.read(principal));
+    }
+
     /**
      * Checks the user of a new rule.
      *
@@ -76,10 +114,20 @@ public final class KnownUsers {
     }
 
     /** Warns of a name that has a mistake, or that seems to be mistyped. */
-    void warn(Streams streams, String name) {
-        mistake(name)
-                .or(() -> unknown(name, names()))
+    void warn(Streams streams, String principal) {
+        principalMistake(principal)
+                .or(() ->
+                        principal.startsWith(Acl.GROUP) ? ignoredGroups() : unknown(UserNames.read(principal), names()))
                 .ifPresent(text -> streams.err().println(SafeText.of(text)));
+    }
+
+    /** Says so if the broker has ACLs for groups, but does not read the groups of all tokens. */
+    private Optional<String> ignoredGroups() {
+        return session.getIfServed(new DescribeBroker.Request()).stream()
+                .flatMap(broker -> broker.securityProblems.stream())
+                .filter(problem -> problem.check.equals("groups"))
+                .map(problem -> problem.found + "; " + problem.todo)
+                .findFirst();
     }
 
     /** The hint for a user who is not among {@code names}. If certificates or a provider name users, only a similar name gets one. */

@@ -1,7 +1,6 @@
 package io.minikafka.cli.acls;
 
 import io.minikafka.cli.failure.CliException;
-import io.minikafka.common.acl.Acl;
 import io.minikafka.common.acl.AclOperation;
 import io.minikafka.common.acl.ResourceType;
 import io.minikafka.common.acl.UserNames;
@@ -14,7 +13,10 @@ import picocli.CommandLine.Parameters;
 
 /** Who does what with which resource: {@code ann read orders}. */
 final class Permission {
-    @Parameters(index = "0", paramLabel = "USER", description = "The user, as NAME or User:NAME; '*' means all users.")
+    @Parameters(
+            index = "0",
+            paramLabel = "USER",
+            description = "The user, as NAME or User:NAME, or a group of users, as Group:NAME; '*' means all users.")
     private String user;
 
     @Parameters(
@@ -54,12 +56,8 @@ final class Permission {
         return user;
     }
 
-    String user() {
-        return UserNames.read(user);
-    }
-
     String principal() {
-        return Acl.principal(user());
+        return UserNames.readPrincipal(user);
     }
 
     String host() {

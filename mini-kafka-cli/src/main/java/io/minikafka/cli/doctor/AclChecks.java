@@ -10,7 +10,6 @@ import io.minikafka.common.acl.Acl;
 import io.minikafka.common.acl.AclFilter;
 import io.minikafka.common.acl.AclPermission;
 import io.minikafka.common.acl.PatternType;
-import io.minikafka.common.acl.UserNames;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import java.util.List;
@@ -30,8 +29,7 @@ final class AclChecks {
                     .flatMap(acl -> Optional.of(acl)
                             .filter(names::matchesNothing)
                             .map(AclChecks::withoutTopic)
-                            .or(() -> users.mistake(UserNames.read(acl.principal))
-                                    .map(mistake -> withoutUser(acl, mistake)))
+                            .or(() -> users.principalMistake(acl.principal).map(mistake -> withoutUser(acl, mistake)))
                             .or(() ->
                                     AclOperations.mistake(acl).map(mistake -> withoutEffect(acl, mistake, "operation")))
                             .or(() ->

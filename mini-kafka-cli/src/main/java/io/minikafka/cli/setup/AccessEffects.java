@@ -4,6 +4,7 @@ import io.minikafka.cli.acls.AclOperations;
 import io.minikafka.common.acl.Acl;
 import io.minikafka.common.acl.AclOperation;
 import io.minikafka.common.acl.AclPermission;
+import io.minikafka.common.acl.UserNames;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -86,7 +87,8 @@ final class AccessEffects {
 
     private List<Difference> differences(String principal, Acl acl, boolean isCreated) {
         List<Difference> found = new ArrayList<>();
-        for (Resource resource : within(Resource.of(acl), principal)) {
+        List<String> partners = partners(principal, acl);
+        for (Resource resource : within(Resource.of(acl), principal, partners)) {
             // The first ACL of an open resource takes it from all others, and the last one returns it.
             boolean isFirstOrLast = before.isOpen(resource) != after.isOpen(resource);
             boolean isLoss = isCreated == (isFirstOrLast || acl.permission == AclPermission.DENY);
@@ -94,9 +96,11 @@ final class AccessEffects {
             if (!isFirstOrLast && !concernsPrincipal) {
                 continue;
             }
-            for (String host : isFirstOrLast || acl.host.equals(Acl.ANY) ? hosts(principal) : List.of(acl.host)) {
-                Set<AclOperation> operations = (isLoss ? before : after).allowed(principal, host, resource);
-                operations.removeAll((isLoss ? after : before).allowed(principal, host, resource));
+            for (String host :
+                    isFirstOrLast || acl.host.equals(Acl.ANY) ? hosts(principal, partners) : List.of(acl.host)) {
+                Set<AclOperation> operations = changed(isLoss, principal, List.of(), host, resource);
+                partners.forEach(
+                        partner -> operations.addAll(changed(isLoss, principal, List.of(partner), host, resource)));
                 operations.removeIf(operation -> !isFirstOrLast && !AclOperations.affects(acl, operation));
                 Difference difference = new Difference(isLoss, operations, resource, host);
                 if (!operations.isEmpty() && found.stream().noneMatch(wider -> wider.implies(difference))) {
@@ -107,12 +111,34 @@ final class AccessEffects {
         return found;
     }
 
+    private Set<AclOperation> changed(
+            boolean isLoss, String principal, List<String> others, String host, Resource resource) {
+        Set<AclOperation> operations = (isLoss ? before : after).allowed(principal, others, host, resource);
+        operations.removeAll((isLoss ? after : before).allowed(principal, others, host, resource));
+        return operations;
+    }
+
+    /** Any user may belong to any group. So a deny ACL also takes what a user has through a group, or a group's member otherwise. */
+    private List<String> partners(String principal, Acl acl) {
+        return acl.permission == AclPermission.DENY
+                        && acl.principal.equals(principal)
+                        && !principal.equals(Acl.EVERYBODY)
+                ? resources.keySet().stream()
+                        .filter(other -> acl.isForGroup() || other.startsWith(Acl.GROUP))
+                        .toList()
+                : List.of();
+    }
+
+    private static Stream<String> related(String principal, List<String> partners) {
+        return Stream.concat(Stream.of(principal, Acl.EVERYBODY), partners.stream());
+    }
+
     /** The resource, and its parts for which the principal may have other permissions. */
-    private List<Resource> within(Resource resource, String principal) {
+    private List<Resource> within(Resource resource, String principal, List<String> partners) {
         if (!resource.isPrefix()) {
             return List.of(resource);
         }
-        Stream<Resource> named = (allowsWithoutAcls ? resources.keySet().stream() : Stream.of(principal, Acl.EVERYBODY))
+        Stream<Resource> named = (allowsWithoutAcls ? resources.keySet().stream() : related(principal, partners))
                 .flatMap(who -> resources.getOrDefault(who, Set.of()).stream());
         return Stream.concat(Stream.of(resource), named.filter(resource::covers))
                 .distinct()
@@ -121,15 +147,15 @@ final class AccessEffects {
     }
 
     /** The first one, {@code *}, stands for the addresses that no ACL names. */
-    private List<String> hosts(String principal) {
-        Stream<String> named = Stream.of(principal, Acl.EVERYBODY)
+    private List<String> hosts(String principal, List<String> partners) {
+        Stream<String> named = related(principal, partners)
                 .flatMap(who -> hosts.getOrDefault(who, Set.of()).stream())
                 .sorted();
         return Stream.concat(Stream.of(Acl.ANY), named).distinct().toList();
     }
 
     private static String name(String principal) {
-        return principal.equals(Acl.EVERYBODY) ? "every other user" : principal.substring(Acl.USER.length());
+        return principal.equals(Acl.EVERYBODY) ? "every other user" : UserNames.writePrincipal(principal);
     }
 
     private static String sentence(List<String> names, Difference difference) {

@@ -32,11 +32,18 @@ final class AccessRules {
     }
 
     boolean allows(Caller caller, AclOperation operation, Resource resource) {
-        return allowed(caller.principal(), caller.host(), resource).contains(operation);
+        return allowed(caller.principal(), caller.groups(), caller.host(), resource)
+                .contains(operation);
     }
 
-    /** For a prefix, the answer is that for its names which no narrower ACL matches. */
-    Set<AclOperation> allowed(String principal, String host, Resource resource) {
+    /**
+     * For a prefix, the answer is that for its names which no narrower ACL matches.
+     *
+     * @param others further principals whose ACLs apply, such as the groups of a user
+     */
+    Set<AclOperation> allowed(String principal, List<String> others, String host, Resource resource) {
+        List<String> principals = new ArrayList<>(List.of(principal, Acl.EVERYBODY));
+        principals.addAll(others);
         Set<AclOperation> operations = resource.operations();
         if (isOpen(resource)) {
             return operations;
@@ -45,7 +52,7 @@ final class AccessRules {
         Set<AclOperation> denied = EnumSet.noneOf(AclOperation.class);
         for (Resource wider : resource.covering()) {
             Map<String, List<Acl>> byPrincipal = byResourceAndPrincipal.getOrDefault(wider, Map.of());
-            for (String who : List.of(principal, Acl.EVERYBODY)) {
+            for (String who : principals) {
                 for (Acl acl : byPrincipal.getOrDefault(who, List.of())) {
                     if (acl.host.equals(Acl.ANY) || acl.host.equals(host)) {
                         operations.stream()

@@ -49,7 +49,7 @@ final class AclEntries {
         }
         ResourceType type = types.get(0);
         String name = resourceName(type, fields.all().get(Setup.word(type))).orElse("");
-        String principal = Acl.principal(UserNames.read(fields.name("user").orElse("")));
+        String principal = UserNames.readPrincipal(fields.name("user").orElse(""));
         String host = fields.get("host").map(AclEntries::host).orElse(Acl.ANY);
         boolean isLiteral = fields.flag("literal").orElse(false);
         List<Acl> acls = new ArrayList<>();
@@ -95,7 +95,7 @@ final class AclEntries {
 
     private static Map<String, Object> target(Acl acl) {
         Map<String, Object> target = new LinkedHashMap<>();
-        target.put("user", UserNames.write(UserNames.read(acl.principal)));
+        target.put("user", UserNames.writePrincipal(acl.principal));
         boolean isPrefix = acl.pattern == PatternType.PREFIXED;
         String name = isPrefix ? acl.name + Acl.ANY : acl.name;
         target.put(Setup.word(acl.type), acl.type == ResourceType.CLUSTER && !isPrefix ? true : name);

@@ -5,6 +5,7 @@ import io.minikafka.cli.connection.Session;
 import io.minikafka.cli.failure.CliException;
 import io.minikafka.common.acl.Acl;
 import io.minikafka.common.acl.AclFilter;
+import io.minikafka.common.acl.UserNames;
 import io.minikafka.common.error.ErrorCode;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -74,7 +75,7 @@ final class AclPlanner {
     }
 
     private boolean isExempt(String principal) {
-        Setup.User listed = plan.setup.users().get(principal.substring(Acl.USER.length()));
+        Setup.User listed = principal.startsWith(Acl.USER) ? plan.setup.users().get(UserNames.read(principal)) : null;
         return (listed != null && listed.admin().orElse(false)) || plan.cluster.isExempt(principal);
     }
 
@@ -93,9 +94,15 @@ final class AclPlanner {
         if (plan.options.force() || plan.validate(line, () -> names.check(acl))) {
             AclNames.warn(plan.streams, acl);
         }
-        String user = acl.principal.substring(Acl.USER.length());
-        if (plan.checkUser(line, user)) {
-            plan.knownUsers.unknown(user, users).ifPresent(plan::warn);
+        String user = UserNames.read(acl.principal);
+        if (!acl.isForGroup()) {
+            if (plan.checkUser(line, user)) {
+                plan.knownUsers.unknown(user, users).ifPresent(plan::warn);
+            }
+        } else if (plan.options.force()) {
+            plan.knownUsers.principalMistake(acl.principal).ifPresent(plan::warn);
+        } else {
+            plan.validate(line, () -> plan.knownUsers.checkPrincipal(acl.principal));
         }
     }
 

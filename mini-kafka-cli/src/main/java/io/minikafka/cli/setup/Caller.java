@@ -8,11 +8,12 @@ import io.minikafka.cli.failure.ExitCode;
 import io.minikafka.common.acl.Acl;
 import io.minikafka.common.api.DescribeBroker;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 
 /** Who runs this command, as the broker sees it. The settings do not tell that for a certificate or a token, and never the address. */
-record Caller(String principal, String host) {
+record Caller(String principal, List<String> groups, String host) {
     /** Opens a connection with a unique name, and looks it up in the broker's list. That needs DESCRIBE on the cluster. */
     static Caller find(Session session, Map<String, String> ownSettings) {
         String id = "mini-kafka-cli-" + UUID.randomUUID();
@@ -23,7 +24,7 @@ record Caller(String principal, String host) {
             String answer = session.retrying(() -> session.get(client.rpc(request.methodName(), "{}")));
             return request.readResult(Session.object(answer)).connections.stream()
                     .filter(connection -> connection.clientName.orElse("").contains(id))
-                    .map(own -> new Caller(own.principal, host(own.remote)))
+                    .map(own -> new Caller(own.principal, own.groups, host(own.remote)))
                     .findFirst()
                     .orElseThrow(() -> new CliException(
                             ExitCode.FAILED, "the broker does not say which user runs this command", "try again"));

@@ -72,6 +72,11 @@ public final class Acl {
         return USER + user;
     }
 
+    /** Whether the principal is a group of users. */
+    public boolean isForGroup() {
+        return principal.startsWith(GROUP);
+    }
+
     /** How ACLs name a group of users. */
     public static String group(String name) {
         return GROUP + name;

@@ -8,10 +8,9 @@ import java.util.regex.Pattern;
  * rules in {@code user-names.js}. Not for applications.
  */
 public final class UserNames {
-    private static final String GROUP = "Group:";
     private static final Pattern MISSPELT_TYPE =
             Pattern.compile("(?i)(user|group):[^:/]*"); // providers have names such as user:default/ann
-    private static final Pattern LIST = Pattern.compile("[,;\\s]User:");
+    private static final Pattern LIST = Pattern.compile("[,;\\s](User|Group):");
 
     /** As {@code keytool} and {@code openssl} print a subject: with a space after a comma, or before an equals sign. */
     private static final Pattern SPACED_SUBJECT = Pattern.compile("^[A-Z]+( =|=.*[^\\\\], [A-Z]+=)");
@@ -25,7 +24,32 @@ public final class UserNames {
 
     /** The text that {@link #read} turns into this name, and that nobody takes for another principal. */
     public static String write(String name) {
-        return name.isEmpty() || name.startsWith(Acl.USER) || name.startsWith(GROUP) ? Acl.principal(name) : name;
+        return name.isEmpty() || name.startsWith(Acl.USER) || name.startsWith(Acl.GROUP) ? Acl.principal(name) : name;
+    }
+
+    /** The principal that the text names where a group of users is allowed, too. */
+    public static String readPrincipal(String text) {
+        return text.startsWith(Acl.GROUP) ? text : Acl.principal(read(text));
+    }
+
+    /** The text that {@link #readPrincipal} turns into this principal. */
+    public static String writePrincipal(String principal) {
+        return principal.startsWith(Acl.GROUP) ? principal : write(read(principal));
+    }
+
+    /** As {@link #mistake}, for a principal that begins with {@code Group:}. */
+    public static Optional<String> groupMistake(String principal) {
+        String name = principal.substring(Acl.GROUP.length());
+        if (name.isEmpty()) {
+            return Optional.of("the name is empty");
+        }
+        if (name.contains(Acl.ANY)) {
+            return Optional.of("a * in the name of a group is no wildcard");
+        }
+        if (LIST.matcher(name).find()) {
+            return Optional.of("a name is no list of groups");
+        }
+        return name.equals(name.strip()) ? Optional.empty() : Optional.of("the name begins or ends with a space");
     }
 
     /**
@@ -39,11 +63,11 @@ public final class UserNames {
         if (name.startsWith(Acl.USER)) {
             return Optional.of("User: is a part of the name itself");
         }
-        if (name.startsWith(GROUP)) {
-            return Optional.of("there are no groups of users");
+        if (name.startsWith(Acl.GROUP)) {
+            return Optional.of("only ACLs and super.users can name a group, as Group:NAME");
         }
         if (MISSPELT_TYPE.matcher(name).matches()) {
-            return Optional.of("only User: with this spelling may stand before a name");
+            return Optional.of("only User: or Group: with this spelling may stand before a name");
         }
         if (LIST.matcher(name).find()) {
             return Optional.of("a name is no list of users");

@@ -151,8 +151,7 @@ final class UserNamesCommandsTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            Group:eng         | there are no groups
-            User:Group:eng    | there are no groups
+            User:Group:eng    | can name a group
             CN=*.apps.test    | is no wildcard
             User:app-*        | is no wildcard
             User:User:billing | a part of the name
@@ -184,6 +183,45 @@ final class UserNamesCommandsTest {
         ok(run("acls remove " + quoted + " read pay"));
         ok(run("quotas unset --user " + quoted + " producer_byte_rate"));
         assertThat(quotaUsers()).isEmpty();
+    }
+
+    @Test
+    void aGroupOfUsersHasAclsButNoQuota() throws IOException {
+        assertThat(run("acls add Group:eng read pay").err()).contains("no user has any", "groups.claim.name");
+        ok(run("acls add billing read pay"));
+
+        assertThat(principals()).containsExactly("Group:eng", "User:billing");
+        assertThat(ok(run("acls list --user Group:eng")).out()).hasLineCount(2).contains("Group:eng");
+        assertThat(run("doctor").out()).contains("no user has any");
+        assertThat(run("acls explain Group:eng read pay").out()).startsWith("yes: an ACL of Group:eng allows it");
+        assertThat(run("acls explain billing write pay").out()).contains("may differ if the user belongs to Group:eng");
+        assertThat(run("acls explain ann read pay --member-of eng").out()).startsWith("yes: an ACL of Group:eng");
+        assertThat(run("quotas set --user Group:eng producer_byte_rate=1MB").err())
+                .contains("can name a group");
+        ok(apply(ok(run("export --only acls")).out(), "--prune --dry-run"));
+        assertThat(apply("acls: [{user: 'Group:temps', topic: pay, deny: read}]", "--dry-run")
+                        .out())
+                .as("billing may be a member")
+                .contains("Group:temps loses read on topic pay");
+        ok(run("acls remove Group:eng read pay"));
+        assertThat(principals()).containsExactly("User:billing");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            Group:          | is empty
+            Group:*         | is no wildcard
+            Group:eng-*     | is no wildcard
+            Group:a,Group:b | no list
+            Group: eng      | a space
+            group:eng       | this spelling
+            """)
+    void aMisleadingGroupIsRefused(String group, String reason) throws IOException {
+        assertThat(run("acls add '" + group + "' read pay --deny").err()).contains(reason);
+        assertThat(apply("acls: [{user: '" + group + "', topic: pay, deny: read}]", "")
+                        .err())
+                .contains(reason);
+        assertThat(principals()).isEmpty();
     }
 
     @Test
@@ -270,6 +308,9 @@ final class UserNamesCommandsTest {
         ok(run("quotas unset --user User:billing producer_byte_rate"));
         assertThat(run("acls remove User:billing all both --deny").err())
                 .contains("nothing was changed", "User:User:billing");
+
+        store("Group:eng", ResourceType.TOPIC, "pay");
+        ok(run("acls remove Group:eng all pay --deny"));
 
         assertThat(principals()).containsExactly("User:User:billing", "User:billing");
         assertThat(quotaUsers()).isEmpty();

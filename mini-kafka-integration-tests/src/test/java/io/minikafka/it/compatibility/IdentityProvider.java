@@ -58,8 +58,18 @@ public final class IdentityProvider {
         return tokenOf(user, audience, LIFETIME);
     }
 
-    private String tokenOf(String user, String audience, Duration lifetime) {
+    /** A token for the broker with the claim {@code groups}. */
+    public String tokenOf(String user, List<String> groups) {
         JwtClaims claims = new JwtClaims();
+        claims.setStringListClaim("groups", groups);
+        return signed(claims, user, AUDIENCE, LIFETIME);
+    }
+
+    private String tokenOf(String user, String audience, Duration lifetime) {
+        return signed(new JwtClaims(), user, audience, lifetime);
+    }
+
+    private String signed(JwtClaims claims, String user, String audience, Duration lifetime) {
         claims.setSubject(user);
         claims.setAudience(audience);
         claims.setIssuer(ISSUER);

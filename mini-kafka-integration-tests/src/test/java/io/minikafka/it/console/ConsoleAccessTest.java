@@ -47,6 +47,7 @@ final class ConsoleAccessTest extends ConsoleTestBase {
                                 "ALLOW User:billing from * READ TOPIC LITERAL payments",
                                 "ALLOW User:billing from * READ GROUP LITERAL billing",
                                 "DENY User:billing from * READ TOPIC PREFIXED orders-secret",
+                                "ALLOW Group:payments from * READ TOPIC LITERAL refunds",
                                 "ALLOW User:* from 127.0.0.1 DESCRIBE CLUSTER LITERAL kafka-cluster");
             }
             browser.open("about:blank");
@@ -195,16 +196,28 @@ final class ConsoleAccessTest extends ConsoleTestBase {
         browser.awaitText("dialog .error", "Deny each topic or prefix separately");
         browser.type("dialog [name=name]", "orders-secret*");
         for (String user :
-                List.of("Group:eng", "CN=*.apps.test", "User:User:billing", "a,User:b", "User: b", "CN=a, O=b")) {
+                List.of("User:Group:eng", "CN=*.apps.test", "User:User:billing", "a,User:b", "User: b", "CN=a, O=b")) {
             browser.type("dialog [name=user]", user);
             browser.click(SUBMIT);
             browser.awaitText(
                     "dialog .error", UserNames.mistake(UserNames.read(user)).orElseThrow());
         }
+        for (String group : List.of("Group:", "Group:eng-*", "Group:a,Group:b", "Group: eng")) {
+            browser.type("dialog [name=user]", group);
+            browser.click(SUBMIT);
+            browser.awaitText("dialog .error", UserNames.groupMistake(group).orElseThrow());
+        }
         browser.type("dialog [name=user]", "User:billing");
         browser.awaitText("#effect", "billing must not read every topic orders-secret…");
         browser.click(SUBMIT);
         browser.awaitText("#acls", "orders-secret");
+        browser.awaitGone("dialog");
+        browser.click("#add-acl");
+        browser.type("dialog [name=user]", "Group:payments");
+        browser.type("dialog [name=name]", "refunds");
+        browser.awaitText("#effect", "Group:payments may read topic refunds");
+        browser.click(SUBMIT);
+        browser.awaitText("#acls", "Group:payments");
     }
 
     private void allowTheCluster() {

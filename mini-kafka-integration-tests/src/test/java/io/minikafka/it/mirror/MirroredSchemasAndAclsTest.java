@@ -19,9 +19,11 @@ import io.minikafka.common.mirror.MirrorState;
 import io.minikafka.common.mirror.NewMirror;
 import io.minikafka.common.schema.Schema;
 import io.minikafka.it.TestBroker;
+import io.minikafka.it.compatibility.IdentityProvider;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -147,6 +149,36 @@ final class MirroredSchemasAndAclsTest {
             try (Broker standby = TestBroker.start(folder.resolve("standby"), secure);
                     MiniKafkaAdmin here = admin(TestBroker.addressOf(standby))) {
                 eventually(() -> assertThat(here.listAcls(AclFilter.ALL).get()).containsExactlyInAnyOrder(own, later));
+            }
+        }
+    }
+
+    @Test
+    void theAclsOfGroupsAreCopiedOnlyToABrokerWhoseUsersHaveGroups() throws Exception {
+        String[] secure = {"authentication=required", "authorization=acl", "admin.password=" + PASSWORD};
+        Acl denial = Acl.of(AclPermission.DENY, "Group:temps", Acl.ANY, AclOperation.READ, ResourceType.TOPIC, "*");
+        List<String> withGroups = new ArrayList<>(new IdentityProvider(folder).brokerSettings());
+        withGroups.addAll(List.of(secure));
+        withGroups.add("sasl.oauthbearer.groups.claim.name=groups");
+        try (Broker primary = TestBroker.start(folder.resolve("primary"), secure);
+                MiniKafkaAdmin there = admin(TestBroker.addressOf(primary))) {
+            there.createAcls(List.of(READS, denial)).get();
+            try (Broker standby = TestBroker.start(folder.resolve("standby"), secure);
+                    MiniKafkaAdmin here = admin(TestBroker.addressOf(standby))) {
+                here.createMirror(new NewMirror("standby", TestBroker.addressOf(primary))
+                                .withSourceConfig(LOGIN)
+                                .withAcls(true))
+                        .get();
+                eventually(() -> assertThat(
+                                here.describeMirrors().get().get(0).obstacles.toString())
+                        .contains("groups.claim.name", denial.toString()));
+                assertThat(here.listAcls(AclFilter.ALL).get()).doesNotContain(denial);
+            }
+
+            try (Broker standby = TestBroker.start(folder.resolve("standby"), withGroups.toArray(String[]::new));
+                    MiniKafkaAdmin here = admin(TestBroker.addressOf(standby))) {
+                eventually(
+                        () -> assertThat(here.listAcls(AclFilter.ALL).get()).containsExactlyInAnyOrder(READS, denial));
             }
         }
     }

@@ -25,7 +25,15 @@ import java.util.Map;
 import java.util.Properties;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.common.acl.AccessControlEntry;
+import org.apache.kafka.common.acl.AclBinding;
+import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.acl.AclPermissionType;
 import org.apache.kafka.common.errors.SaslAuthenticationException;
+import org.apache.kafka.common.errors.TopicAuthorizationException;
+import org.apache.kafka.common.resource.PatternType;
+import org.apache.kafka.common.resource.ResourcePattern;
+import org.apache.kafka.common.resource.ResourceType;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -147,6 +155,93 @@ final class KeycloakTest {
     private static String doctor(Broker broker) {
         return CliTestBase.run("doctor", "--bootstrap-server", TestBroker.addressOf(broker))
                 .out();
+    }
+
+    private static void putAnnInto(String groups) throws Exception {
+        keycloak.create("/teams/partialImport", """
+                {"ifResourceExists": "OVERWRITE", "users": [{"username": "ann", "enabled": true, "email": "ann@example.com",
+                  "firstName": "Ann", "lastName": "Example", "credentials": [{"type": "password", "value": "%s"}],
+                  "realmRoles": ["auditor"], "groups": [%s]}]}
+                """.formatted(SECRET, groups));
+    }
+
+    private static String tokenOfAnn() throws Exception {
+        return keycloak.token("teams", "grant_type=password&client_id=desk&username=ann&password=" + SECRET);
+    }
+
+    private void describeAsAnn(String topic) throws Exception {
+        String url = Files.writeString(Files.createTempFile(folder, "ann", ".jwt"), tokenOfAnn())
+                .toUri()
+                .toString();
+        System.setProperty(ALLOWED_URLS, url);
+        Map<String, Object> settings = new HashMap<>(clientSettings(ports.get(0), "teams"));
+        settings.keySet().removeIf(name -> name.contains("client.credentials"));
+        settings.put("sasl.oauthbearer.token.endpoint.url", url);
+        try (Admin ann = Admin.create(settings)) {
+            ann.describeTopics(List.of(topic)).allTopicNames().get();
+        }
+    }
+
+    private static AclBinding acl(String principal, AclPermissionType permission) {
+        return new AclBinding(
+                new ResourcePattern(ResourceType.TOPIC, "pay", PatternType.LITERAL),
+                new AccessControlEntry(principal, "*", AclOperation.ALL, permission));
+    }
+
+    @Test
+    void theGroupsOfEachNewTokenDecide() throws Exception {
+        keycloak.create("", """
+                {"realm": "teams", "enabled": true, "groups": [{"name": "payments"}, {"name": "temps"}, {"name": "all"}],
+                 "roles": {"realm": [{"name": "auditor"}]},
+                 "clients": [{"clientId": "desk", "publicClient": true, "directAccessGrantsEnabled": true, "protocolMappers": [
+                  {"name": "audience", "protocol": "openid-connect", "protocolMapper": "oidc-audience-mapper",
+                   "config": {"included.custom.audience": "mini-kafka", "access.token.claim": "true"}},
+                  {"name": "groups", "protocol": "openid-connect", "protocolMapper": "oidc-group-membership-mapper",
+                   "config": {"claim.name": "groups", "full.path": "false", "access.token.claim": "true"}}]}]}
+                """);
+        List<String> settings = new ArrayList<>();
+        Map.of("staff", "groups", "partners", "realm_access.roles").forEach((listener, claim) -> {
+            String prefix = "listener.name." + listener + ".oauthbearer.sasl.oauthbearer.";
+            settings.add(prefix + "jwks.endpoint.url=" + keycloak.endpoint("teams", "certs"));
+            settings.add(prefix + "expected.issuer=" + keycloak.issuer("teams"));
+            settings.add(prefix + "groups.claim.name=" + claim);
+        });
+        try (Broker broker = start(settings.toArray(String[]::new));
+                Admin operator = Admin.create(Map.of("bootstrap.servers", TestBroker.addressOf(broker)))) {
+            operator.createTopics(List.of(new NewTopic("pay", 1, (short) 1)))
+                    .all()
+                    .get();
+            operator.createAcls(List.of(
+                            acl("Group:payments", AclPermissionType.ALLOW),
+                            acl("Group:auditor", AclPermissionType.ALLOW),
+                            acl("Group:temps", AclPermissionType.DENY)))
+                    .all()
+                    .get();
+
+            putAnnInto("\"/all\", \"/payments\"");
+            describeAsAnn("pay");
+
+            for (String groups : List.of("\"/payments\", \"/temps\"", "\"/all\"")) {
+                putAnnInto(groups);
+                assertThatThrownBy(() -> describeAsAnn("pay")).hasCauseInstanceOf(TopicAuthorizationException.class);
+            }
+
+            putAnnInto("");
+            assertThatThrownBy(() -> describeAsAnn("pay"))
+                    .hasCauseInstanceOf(SaslAuthenticationException.class)
+                    .hasMessageContaining("give each user at least one group");
+            assertThat(session(ports.get(1), tokenOfAnn()).status()).isEqualTo(200);
+            assertThat(CliTestBase.run(
+                                    "acls",
+                                    "explain",
+                                    "ann",
+                                    "read",
+                                    "pay",
+                                    "--bootstrap-server",
+                                    TestBroker.addressOf(broker))
+                            .out())
+                    .startsWith("yes: an ACL of Group:auditor allows it");
+        }
     }
 
     @Test

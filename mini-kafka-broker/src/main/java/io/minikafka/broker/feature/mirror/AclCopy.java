@@ -5,6 +5,7 @@ import io.minikafka.broker.metadata.MetadataCommand;
 import io.minikafka.broker.metadata.MirrorHistory;
 import io.minikafka.broker.metadata.MirrorImage;
 import io.minikafka.broker.security.AclCheck;
+import io.minikafka.broker.security.JwtConfig;
 import io.minikafka.broker.security.SecurityChange;
 import io.minikafka.common.acl.Acl;
 import io.minikafka.common.acl.AclOperation;
@@ -28,7 +29,7 @@ import java.util.stream.Collectors;
  * change here. ACLs on the cluster resource, except IDEMPOTENT_WRITE, are not copied, so that the source's operators cannot make
  * themselves operators here. On the mirror thread.
  */
-record AclCopy(boolean hasAcls, TargetCluster cluster) {
+record AclCopy(boolean hasAcls, boolean hasGroups, TargetCluster cluster) {
     private static final int ACLS_PER_CHANGE = 500;
     private static final int MAX_NAMED = 3;
 
@@ -80,7 +81,7 @@ record AclCopy(boolean hasAcls, TargetCluster cluster) {
     }
 
     /** Returns the source's ACLs that should be copied, and reports the others in {@code problems}. */
-    private static Set<Acl> wanted(Source.Acls fromSource, Set<Acl> ours, SyncProblems problems) {
+    private Set<Acl> wanted(Source.Acls fromSource, Set<Acl> ours, SyncProblems problems) {
         Set<Acl> valid = new HashSet<>();
         List<Acl> invalid = new ArrayList<>();
         for (Acl acl : fromSource.acls()) {
@@ -91,12 +92,21 @@ record AclCopy(boolean hasAcls, TargetCluster cluster) {
             }
         }
         fromSource.unknown().forEach(acl -> problems.warnings.add("an ACL is not copied: " + acl));
-        String unmatchable = " that are not copied, because only User:NAME and IP addresses can match here";
+        String unmatchable = " that are not copied, because only User:NAME, Group:NAME and IP addresses can match here";
         name(problems.warnings::add, "ACLs" + unmatchable, those(invalid, acl -> !isDenial(acl)));
         name(
                 fact -> problems.obstacle(fact, "replace them at the source"),
                 "denials" + unmatchable,
                 those(invalid, AclCopy::isDenial));
+        List<Acl> ofGroups = those(valid, acl -> acl.isForGroup() && !hasGroups && !ours.contains(acl));
+        ofGroups.forEach(valid::remove);
+        String claim = JwtConfig.GROUPS_CLAIM.name();
+        String withoutGroups = " of groups of users that are not copied while this broker has no " + claim;
+        name(problems.warnings::add, "ACLs" + withoutGroups, those(ofGroups, acl -> !isDenial(acl)));
+        name(
+                fact -> problems.obstacle(fact, "set it, or replace them at the source"),
+                "denials" + withoutGroups,
+                those(ofGroups, AclCopy::isDenial));
         name(
                 problems.warnings::add,
                 "ACLs on the cluster are not copied; acls add grants them",

@@ -1,5 +1,6 @@
 package io.minikafka.broker.feature.mirror;
 
+import io.minikafka.broker.config.GroupSources;
 import io.minikafka.broker.feature.Feature;
 import io.minikafka.broker.feature.FeatureContext;
 import io.minikafka.broker.feature.OnDemand;
@@ -133,7 +134,10 @@ public final class MirrorFeature implements Feature {
                                     broker.groupChanges(),
                                     new GroupSettings(metadata, broker.config().settings())),
                             new SchemaCopy(schemas),
-                            new AclCopy(broker.config().security().hasAcls(), target),
+                            new AclCopy(
+                                    broker.config().security().hasAcls(),
+                                    GroupSources.of(broker.config()).hasGroups(),
+                                    target),
                             broker.clock()),
                     broker.folder().clusterId());
             verifier = new OnDemand<>(() -> new Verifier(target));

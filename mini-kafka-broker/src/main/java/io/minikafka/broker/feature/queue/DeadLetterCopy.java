@@ -8,8 +8,6 @@ import io.minikafka.broker.topic.NotLocalException;
 import io.minikafka.broker.topic.config.ShareSettings;
 import io.minikafka.common.QueueHeaders;
 import io.minikafka.common.TopicPartition;
-import io.minikafka.common.acl.AclOperation;
-import io.minikafka.common.acl.ResourceType;
 import io.minikafka.common.api.TopicIdPartition;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
@@ -129,12 +127,12 @@ final class DeadLetterCopy {
     private void requireNoExposure(String user, String deadLetterTopic) {
         Access access = Access.of(user, context.authorizer()).orElseThrow();
         String source = log.partition().id().topic();
-        if (access.allows(AclOperation.READ, ResourceType.TOPIC, deadLetterTopic)
-                && !access.allows(AclOperation.READ, ResourceType.TOPIC, source)) {
+        if (access.exposedIn(deadLetterTopic).test(source)) {
             throw BrokerException.ofElement(
                     ErrorCode.TOPIC_AUTHORIZATION_FAILED,
                     access.principal() + " has chosen the dead-letter topic " + deadLetterTopic
                             + " and may read it, but may not read topic " + source
+                            + (Access.hasGroups(user) ? " through the same group of users" : "")
                             + "; name a dead-letter topic that this user may not read, or grant READ if the user may see these records");
         }
     }

@@ -137,12 +137,20 @@ public final class GroupConfigKeys {
                     "Without effect: the assignor ignores client tags"),
             new Key<>("streams.num.warmup.replicas", "2", NOT_NEGATIVE, NO_WARM_UP),
             new Key<>("streams.acceptable.recovery.lag", "10000", Parser.int64(0, Long.MAX_VALUE), NO_WARM_UP),
-            new Key<>("streams.task.offset.interval.ms", "60000", GroupDefaults.POSITIVE, NO_WARM_UP));
+            new Key<>(
+                    "streams.task.offset.interval.ms",
+                    "60000",
+                    GroupDefaults.POSITIVE,
+                    "Interval at which members report the offsets of their tasks, which the broker ignores"));
 
     private GroupConfigKeys() {}
 
     public static int maxValueBytes(String name) {
-        return name.equals(GroupConfigs.ACCEPTED_GROWN_TOPICS) ? 16 * 1024 : 1024;
+        return switch (name) {
+            case GroupConfigs.ACCEPTED_GROWN_TOPICS -> 16 * 1024;
+            case GroupConfigs.DEAD_LETTER_USER -> 64 * 1024; // with all groups of a token
+            default -> 1024;
+        };
     }
 
     /** The duration in a value of {@link #OFFSET_RESET}; empty if it has none, or a wrong one. */

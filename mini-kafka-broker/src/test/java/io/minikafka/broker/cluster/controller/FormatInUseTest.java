@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.minikafka.broker.metadata.BrokerConfigs;
 import io.minikafka.broker.metadata.BrokerImage;
 import io.minikafka.broker.metadata.EntryJson;
+import io.minikafka.broker.metadata.GroupConfigs;
 import io.minikafka.broker.metadata.MetadataChange;
 import io.minikafka.broker.metadata.MetadataCommand;
 import io.minikafka.broker.metadata.MetadataEntry;
@@ -15,8 +16,13 @@ import io.minikafka.broker.metadata.MetadataImage;
 import io.minikafka.broker.metadata.MetadataJson;
 import io.minikafka.broker.metadata.StandaloneImage;
 import io.minikafka.broker.metadata.TopicImage;
+import io.minikafka.broker.security.SecurityChange;
 import io.minikafka.broker.security.SecurityImage;
 import io.minikafka.broker.storage.FolderFeature;
+import io.minikafka.common.acl.Acl;
+import io.minikafka.common.acl.AclOperation;
+import io.minikafka.common.acl.AclPermission;
+import io.minikafka.common.acl.ResourceType;
 import io.minikafka.common.api.NodeRole;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
@@ -41,6 +47,7 @@ final class FormatInUseTest {
     private static final int OF_26A612FE = 3;
     private static final int OF_8D47A080 = 8;
     private static final int OF_64E12DB1C = 10;
+    private static final int OF_80856147C = 11;
     private static final int NEWEST = MetadataFormat.NEWEST;
     private static final MetadataCommand KEEP_FOREVER =
             new MetadataCommand.AlterBrokerConfigs(BrokerConfigs.ALL, Map.of("log.retention.ms", "-1"), Set.of());
@@ -240,6 +247,27 @@ final class FormatInUseTest {
     }
 
     /** Fails if a release raises one of the two formats and forgets how they belong together. */
+    static Stream<MetadataCommand> groupsOfUsers() {
+        Acl acl = Acl.of(AclPermission.DENY, "Group:temps", Acl.ANY, AclOperation.READ, ResourceType.TOPIC, "pay");
+        return Stream.of(
+                new MetadataCommand.ChangeSecurity(new SecurityChange.PutAcls(List.of(acl))),
+                new MetadataCommand.AlterGroupConfigs(
+                        "mailers", Map.of(GroupConfigs.DEAD_LETTER_USER, "10.0.0.7,ann,temps"), Set.of()));
+    }
+
+    @ParameterizedTest
+    @MethodSource("groupsOfUsers")
+    void aGroupOfUsersWaitsForAllBrokersAndRaisesBothFormats(MetadataCommand command) {
+        image = cluster(NEWEST, OF_80856147C);
+        assertThat(change(command)).isPresent();
+        assertThat(register(2, NEWEST)).isEmpty();
+
+        assertThat(change(command)).isEmpty();
+
+        assertRefusedWithoutAMark(OF_80856147C);
+        assertThat(MetadataFeatures.of(image)).contains(FolderFeature.METADATA_FORMAT_12);
+    }
+
     @Test
     void theNewestFormatsOfTheMetadataAndOfTheFolderBelongTogether() {
         int folder = Stream.of(FolderFeature.values())

@@ -1,0 +1,51 @@
+package io.minikafka.broker.config;
+
+import io.minikafka.broker.security.JwtConfig;
+import io.minikafka.broker.security.SecurityImage;
+import io.minikafka.common.acl.AclPermission;
+import io.minikafka.common.api.DescribeBroker.SecurityProblem;
+import java.util.List;
+
+/**
+ * Whether the users of this broker have groups.
+ *
+ * @param hasGroups whether a setting names the claim with groups, for any listener
+ * @param listenersWithout those that accept JSON web tokens, and ignore their groups
+ */
+public record GroupSources(boolean hasGroups, List<String> listenersWithout) {
+    public static GroupSources of(BrokerConfig config) {
+        return new GroupSources(
+                config.listeners().all().stream()
+                                .flatMap(listener -> listener.sasl().provider().stream())
+                                .anyMatch(provider -> provider.groupsClaim().isPresent())
+                        || !config.settings()
+                                .given()
+                                .getOrDefault(JwtConfig.GROUPS_CLAIM.name(), "")
+                                .isBlank(),
+                config.listeners().all().stream()
+                        .map(ListenerConfig::sasl)
+                        .filter(sasl -> sasl.provider()
+                                .filter(one -> one.groupsClaim().isEmpty())
+                                .isPresent())
+                        .map(sasl -> sasl.listener())
+                        .toList());
+    }
+
+    /** For a broker whose ACLs or super users name groups: says where that has no effect. */
+    public List<SecurityProblem> problems(SecurityImage image) {
+        String remedy = "set " + JwtConfig.GROUPS_CLAIM.name() + " to the claim with the groups, on each broker";
+        if (!hasGroups) {
+            return List.of(new SecurityProblem(
+                    "groups", "ACLs or super.users name groups, but no user has any on this broker", remedy, true));
+        }
+        boolean denies =
+                image.acls().stream().anyMatch(acl -> acl.isForGroup() && acl.permission == AclPermission.DENY);
+        return denies && !listenersWithout.isEmpty()
+                ? List.of(new SecurityProblem(
+                        "groups",
+                        "the deny ACLs of groups do not apply to tokens on the listeners " + listenersWithout,
+                        remedy,
+                        true))
+                : List.of();
+    }
+}

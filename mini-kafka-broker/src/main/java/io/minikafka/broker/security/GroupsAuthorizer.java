@@ -1,0 +1,93 @@
+package io.minikafka.broker.security;
+
+import io.minikafka.common.acl.Acl;
+import io.minikafka.common.acl.AclOperation;
+import io.minikafka.common.acl.AclPermission;
+import io.minikafka.common.acl.ResourceType;
+import io.minikafka.common.api.ExplainAccess;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Decides for a user who has groups. The ACLs of the user and of all groups count together, so one that denies wins. Users without
+ * groups do not come here.
+ *
+ * <p>Threads: any.
+ *
+ * @param groups principals, such as {@code Group:payments}
+ */
+record GroupsAuthorizer(AclAuthorizer users, List<String> groups, Audit audit) implements Authorizer {
+    @Override
+    public boolean allows(String principal, String host, AclOperation operation, ResourceType type, String name) {
+        AclIndex index = users.indexOf(type);
+        Acl deciding = index.deciding(principal, groups, host, operation, name);
+        return (deciding == null ? users.isOpen(index, name) : deciding.permission == AclPermission.ALLOW)
+                || isAdmin(principal);
+    }
+
+    @Override
+    public boolean allowsAny(String principal, String host, AclOperation operation, ResourceType type) {
+        AclIndex index = users.indexOf(type);
+        return isAdmin(principal)
+                || users.leavesNamesOpen(index)
+                || index.examples(Stream.concat(Stream.of(principal), groups.stream()))
+                        .anyMatch(name -> allows(principal, host, operation, type, name));
+    }
+
+    @Override
+    public boolean hasAcl(String principal, String host, AclOperation operation, ResourceType type, String name) {
+        return users.indexOf(type).deciding(principal, groups, host, operation, name) != null;
+    }
+
+    @Override
+    public boolean isAdmin(String principal) {
+        return users.isAdmin(principal) || superGroup().isPresent();
+    }
+
+    private Optional<String> superGroup() {
+        return groups.stream().filter(users.superUsers()::contains).findFirst();
+    }
+
+    @Override
+    public Authorizer withGroups(List<String> others) {
+        return users.withGroups(others);
+    }
+
+    @Override
+    public void allowed(String principal, String host, AclOperation operation, ResourceType type, String name) {
+        if (operation == AclOperation.CREATE
+                || operation == AclOperation.DELETE
+                || operation == AclOperation.ALTER
+                || operation == AclOperation.ALTER_CONFIGS) {
+            explain(principal, host, operation, type, name)
+                    .group
+                    .ifPresent(group -> audit.allowed(principal, host, operation, type, name, group));
+        }
+    }
+
+    @Override
+    public void refused(String principal, String host, AclOperation operation, ResourceType type, String name) {
+        ExplainAccess.Result why = explain(principal, host, operation, type, name);
+        audit.refused(principal, host, operation, type, name, why.group.filter(group -> !why.allowed));
+    }
+
+    @Override
+    public long version() {
+        return users.version();
+    }
+
+    /** What {@link #allows} says, and why. */
+    ExplainAccess.Result explain(
+            String principal, String host, AclOperation operation, ResourceType type, String name) {
+        if (users.isAdmin(principal)) {
+            return users.explain(principal, host, operation, type, name);
+        }
+        Optional<String> exempt = superGroup();
+        if (exempt.isPresent()) {
+            return users.explain(exempt.get(), host, operation, type, name);
+        }
+        AclIndex index = users.indexOf(type);
+        return users.explain(index.deciding(principal, groups, host, operation, name), index, name);
+    }
+}

@@ -1,0 +1,255 @@
+package io.minikafka.it.security;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.AppenderBase;
+import com.fasterxml.jackson.databind.JsonNode;
+import io.minikafka.broker.Broker;
+import io.minikafka.broker.TestCluster;
+import io.minikafka.broker.tls.ClusterKey;
+import io.minikafka.doubles.RawClient;
+import io.minikafka.doubles.RawHttp;
+import io.minikafka.it.TestBroker;
+import io.minikafka.it.cli.CliTestBase;
+import io.minikafka.it.cli.Ran;
+import io.minikafka.it.compatibility.IdentityProvider;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.slf4j.LoggerFactory;
+
+/** ACLs and {@code super.users} name the groups of a token. {@link KeycloakTest} has a real provider and Kafka's client. */
+@Timeout(120)
+final class UserGroupsTest {
+    private static final String FETCH = "{maxWaitMs:0,format:'json',partitions:[{topic:'pay',partition:0,offset:0}]}";
+    private static final String REFUSED = "TOPIC_AUTHORIZATION_FAILED";
+
+    @TempDir
+    private Path folder;
+
+    private IdentityProvider provider;
+    private final List<String> settings = new ArrayList<>(List.of(
+            "authentication=required",
+            "authorization=acl",
+            "offsets.topic.num.partitions=1",
+            "super.users=Group:root",
+            "sasl.oauthbearer.groups.claim.name=groups"));
+
+    @BeforeEach
+    void createTheProvider() throws IOException {
+        provider = new IdentityProvider(folder);
+        settings.addAll(provider.brokerSettings());
+    }
+
+    private Broker start() throws IOException {
+        return TestBroker.start(folder.resolve("data"), settings.toArray(String[]::new));
+    }
+
+    private RawClient.Answer logIn(RawClient client, String user, String... groups) throws IOException {
+        String message = "n,,\1auth=Bearer " + provider.tokenOf(user, List.of(groups)) + "\1\1";
+        return client.call(
+                "authenticate",
+                "{mechanism:'OAUTHBEARER',data:'" + Base64.getEncoder().encodeToString(message.getBytes(UTF_8)) + "'}");
+    }
+
+    private RawClient connect(Broker broker, String user, String... groups) throws IOException {
+        RawClient client = new RawClient(broker.address());
+        logIn(client, user, groups).result();
+        return client;
+    }
+
+    private static void add(
+            RawClient root, String permission, String principal, String operation, String type, String name)
+            throws IOException {
+        root.call(
+                        "createAcls",
+                        "{acls:[{permission:'%s',principal:'%s',operation:'%s',type:'%s',name:'%s'}]}"
+                                .formatted(permission, principal, operation, type, name))
+                .result();
+    }
+
+    private static void letPaymentsButNoTempsUsePay(RawClient root) throws IOException {
+        add(root, "ALLOW", "Group:payments", "ALL", "TOPIC", "pay");
+        add(root, "DENY", "Group:temps", "READ", "TOPIC", "pay");
+    }
+
+    private static String answer(RawClient client, String method, String params) throws IOException {
+        return client.call(method, params).envelope().toString();
+    }
+
+    private Ran run(Broker broker, String group, String... command) throws IOException {
+        Path token = Files.writeString(folder.resolve("token"), provider.tokenOf("eve", List.of(group)));
+        Path login = Files.writeString(
+                folder.resolve("login"),
+                "sasl.mechanism=OAUTHBEARER\nsasl.oauthbearer.token.endpoint.url=" + token.toUri());
+        List<String> all = new ArrayList<>(List.of(command));
+        all.addAll(List.of("--command-config", login.toString(), "--bootstrap-server", TestBroker.addressOf(broker)));
+        return CliTestBase.run(all.toArray(String[]::new));
+    }
+
+    @Test
+    void theGroupsOfTheLatestLoginDecideAndAreNamed() throws IOException {
+        Logger audit = (Logger) LoggerFactory.getLogger("io.minikafka.audit");
+        List<String> lines = new CopyOnWriteArrayList<>();
+        AppenderBase<ILoggingEvent> appender = new AppenderBase<>() {
+            @Override
+            protected void append(ILoggingEvent event) {
+                lines.add(event.getFormattedMessage());
+            }
+        };
+        appender.start();
+        audit.addAppender(appender);
+        try (Broker broker = start();
+                RawClient root = connect(broker, "eve", "root");
+                RawClient ann = connect(broker, "ann", "payments");
+                RawClient namesake = connect(broker, "Group:payments")) {
+            add(root, "ALLOW", "User:ann", "DESCRIBE", "TOPIC", "pay");
+            assertThat(folder.resolve("data/meta.json")).content().doesNotContain("\"formatVersion\" : 7,");
+            letPaymentsButNoTempsUsePay(root);
+            assertThat(folder.resolve("data/meta.json")).content().contains("\"formatVersion\" : 7,");
+
+            assertThat(answer(ann, "createTopics", "{topics:[{name:'pay',partitions:1}]}"))
+                    .doesNotContain("error");
+            assertThat(answer(ann, "fetch", FETCH)).doesNotContain("error");
+            assertThat(answer(namesake, "fetch", FETCH)).contains(REFUSED);
+            logIn(ann, "ann").result();
+            assertThat(answer(ann, "fetch", FETCH)).contains(REFUSED);
+            logIn(ann, "ann", "payments", "temps").result();
+            assertThat(answer(ann, "fetch", FETCH)).contains(REFUSED);
+
+            assertThat(run(broker, "root", "acls", "explain", "ann", "read", "pay")
+                            .out())
+                    .startsWith("no: an ACL of Group:temps forbids it; at the last login");
+            assertThat(lines)
+                    .anyMatch(line -> line.contains("\"groups\":[\"Group:payments\",\"Group:temps\"]"))
+                    .anyMatch(
+                            line -> line.contains(
+                                    "\"CREATE\",\"type\":\"TOPIC\",\"name\":\"pay\",\"group\":\"Group:payments\",\"result\":\"ok\""))
+                    .anyMatch(line -> line.contains("\"group\":\"Group:root\",\"result\":\"ok\""))
+                    .anyMatch(
+                            line -> line.contains("\"name\":\"pay\",\"group\":\"Group:temps\",\"result\":\"refused\""));
+        } finally {
+            audit.detachAppender(appender);
+        }
+        try (Broker broker = start();
+                RawClient ann = connect(broker, "ann", "payments")) {
+            assertThat(answer(ann, "fetch", FETCH)).as("after a restart").doesNotContain("error");
+        }
+    }
+
+    @Test
+    void aCallerCannotLockOutTheGroupThroughWhichItManagesTheCluster() throws IOException {
+        try (Broker broker = start();
+                RawClient root = connect(broker, "adam", "root")) {
+            add(root, "ALLOW", "Group:ops", "ALL", "CLUSTER", "kafka-cluster");
+            add(root, "ALLOW", "Group:ops", "ALL", "TOPIC", "*");
+            Path file = Files.writeString(
+                    folder.resolve("setup.yaml"),
+                    "topics: {pay: {}}\nacls: [{user: 'Group:ops', topic: pay, deny: describe}]");
+
+            assertThat(run(broker, "ops", "acls", "remove", "Group:ops", "all", "--cluster")
+                            .err())
+                    .contains("would lose alter on the cluster", "nothing was changed");
+            assertThat(run(broker, "ops", "apply", file.toString(), "--yes").err())
+                    .contains("who runs this command, would lose describe on topic pay");
+        }
+    }
+
+    @Test
+    void deadLettersStayWithTheGroupThatMayReadTheirTopic() throws IOException {
+        String naming = "{groups:[{name:'mailers',set:{'errors.deadletterqueue.topic.name':'dead'}}]}";
+        try (Broker broker = start();
+                RawClient root = connect(broker, "eve", "root");
+                RawClient ann = connect(broker, "ann", "payments", "post")) {
+            root.call(
+                            "createTopics",
+                            "{topics:[{name:'dead',configs:{'errors.deadletterqueue.group.enable':'true'}},"
+                                    + "{name:'pay',configs:{'retention.consumed.by':'mailers'}}]}")
+                    .result();
+            add(root, "ALLOW", "User:ann", "ALTER_CONFIGS", "GROUP", "mailers");
+            add(root, "ALLOW", "Group:payments", "ALL", "TOPIC", "*");
+            assertThat(answer(ann, "alterConfigs", naming)).doesNotContain("error");
+            assertThat(folder.resolve("data/topics.json")).content().contains("127.0.0.1,ann,payments,post");
+
+            add(root, "ALLOW", "Group:post", "READ", "TOPIC", "dead");
+
+            assertThat(answer(ann, "alterConfigs", naming)).contains(REFUSED, "after leaving that group");
+        }
+    }
+
+    @Test
+    void wrongNamesAndTokensWithoutTheClaimAreRefused() throws IOException {
+        try (Broker broker = start();
+                RawClient root = connect(broker, "eve", "root");
+                RawHttp http = new RawHttp(broker.address())) {
+            for (String principal : List.of("Group:", "Group:*", "group:a", "Role:a")) {
+                assertThat(answer(
+                                root,
+                                "createAcls",
+                                "{acls:[{principal:'" + principal + "',operation:'READ',type:'TOPIC',name:'pay'}]}"))
+                        .contains("allowed: User:NAME, Group:NAME, or User:*");
+            }
+            RawHttp.Response refused = http.get("/session", "Authorization: Bearer " + provider.tokenOf("ann"));
+            assertThat(refused.status()).isEqualTo(401);
+            assertThat(refused.body()).contains("it has no claim groups", "sasl.oauthbearer.groups.claim.name");
+        }
+        settings.add("super.users=Group:*");
+        assertThatThrownBy(this::start).hasMessageContaining("User:NAME or Group:NAME");
+    }
+
+    @Test
+    @Tag("process")
+    void forwardedRequestsAndStreamsKeepTheGroups() throws IOException {
+        ClusterKey.make(folder.resolve("cluster.p12"), folder.resolve("cluster.pem"));
+        Map<String, String> shared = new HashMap<>(Map.of(
+                "cluster.keystore.location",
+                folder.resolve("cluster.p12").toString(),
+                "tls",
+                "auto",
+                "tls.required",
+                "false",
+                "admin.password",
+                "correct horse battery"));
+        settings.forEach(setting -> shared.put(setting.split("=", 2)[0], setting.split("=", 2)[1]));
+        try (TestCluster cluster = new TestCluster(folder, 2, shared)) {
+            cluster.start(1, 2);
+            try (RawClient root = connect(cluster.broker(1), "eve", "root")) {
+                letPaymentsButNoTempsUsePay(root);
+                root.call("createTopics", "{topics:[{name:'pay',partitions:1,replicationFactor:1}]}")
+                        .result();
+                cluster.awaitMetadata();
+            }
+            for (int id = 1; id <= 2; id++) {
+                try (RawClient allowed = connect(cluster.broker(id), "ann", "payments");
+                        RawClient denied = connect(cluster.broker(id), "ann", "payments", "temps");
+                        RawHttp http = new RawHttp(cluster.broker(id).address())) {
+                    JsonNode written = allowed.call(
+                                    "produce", "{partitions:[{topic:'pay',partition:0,records:[{value:'x'}]}]}")
+                            .result();
+                    assertThat(written.toString()).doesNotContain("error");
+                    assertThat(answer(allowed, "fetch", FETCH)).contains("\"value\":\"x\"");
+                    assertThat(answer(denied, "fetch", FETCH)).contains(REFUSED);
+                    String login = "Authorization: Bearer " + provider.tokenOf("ann", List.of("payments"));
+                    http.send(http.head("GET", "/topics/pay/stream?from=earliest", login) + "\r\n");
+                    assertThat(http.readHead().status()).isEqualTo(200);
+                    assertThat(http.readRecord().data()).contains("\"x\"");
+                }
+            }
+        }
+    }
+}
