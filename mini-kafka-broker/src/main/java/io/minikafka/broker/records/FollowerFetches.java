@@ -64,7 +64,9 @@ public final class FollowerFetches implements Handler<Fetch.Request, Fetch.Resul
             client.channel().attr(WATCH).set(watch);
             watch.start();
         }
-        client.channel().closeFuture().addListener(closed -> session.close());
+        client.channel()
+                .closeFuture()
+                .addListener(closed -> session.close(client.inFlight().isDraining()));
         return session;
     }
 

@@ -337,11 +337,15 @@ final class FollowerSession {
                 partition.log().logStartOffset());
     }
 
-    /** The connection is closed. */
-    void close() {
+    /**
+     * The connection is closed.
+     *
+     * @param isStopping whether this broker has closed it because it stops. The follower then stays in the ISR, so that it can take over
+     */
+    void close(boolean isStopping) {
         for (Entry entry : entries.values()) {
             entry.unwatch();
-            if (entry.leader != null) {
+            if (entry.leader != null && !isStopping) {
                 entry.leader.disconnected(replica.brokerId, this);
             }
         }

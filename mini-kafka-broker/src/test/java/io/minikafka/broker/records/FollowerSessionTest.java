@@ -93,7 +93,7 @@ final class FollowerSessionTest {
 
     @AfterEach
     void stop() {
-        session.close();
+        session.close(false);
         leader.kill();
     }
 

@@ -9,6 +9,7 @@ import io.minikafka.broker.TestCluster;
 import io.minikafka.broker.disk.FaultyDisk;
 import io.minikafka.broker.log.CapturedLog;
 import io.minikafka.broker.metadata.BrokerImage;
+import io.minikafka.doubles.RawClient;
 import io.minikafka.it.clients.Clients;
 import io.minikafka.producer.MiniKafkaProducer;
 import io.minikafka.producer.ProducerRecord;
@@ -93,6 +94,36 @@ final class CleanStopTest {
                             .allSatisfy(partition -> assertThat(partition.isr()).hasSize(3)));
             assertThat(log.messages().stream().anyMatch(line -> line.startsWith("Broker 3 stops.")))
                     .isEqualTo(isControlled);
+        }
+    }
+
+    /** A client that reads no responses delays the stop, after the broker has closed the connections of its followers. */
+    @Test
+    void aLeaderThatStopsSlowlyKeepsItsFollowersInSync() throws Exception {
+        Map<String, String> settings = Map.of("controlled.shutdown.enable", "false", "min.insync.replicas", "1");
+        try (TestCluster cluster = new TestCluster(folder, 3, settings)) {
+            cluster.start(1, 2, 3);
+            create(cluster.bootstrap());
+            try (MiniKafkaProducer<String, String> producer = new Clients(cluster.bootstrap()).producer()) {
+                for (int partition = 0; partition < PARTITIONS; partition++) {
+                    write(producer, partition);
+                }
+            }
+            try (RawClient stalled = new RawClient(cluster.broker(3).address())) {
+                for (int i = 0; i < 200; i++) {
+                    stalled.send("rpc.discover", "{}");
+                }
+                await().pollDelay(Duration.ofSeconds(1))
+                        .atMost(Duration.ofSeconds(30))
+                        .until(stalled::hasUnread);
+                cluster.stop(3);
+            }
+
+            await().atMost(Duration.ofSeconds(40))
+                    .untilAsserted(() -> assertThat(
+                                    cluster.quorum().image().existing("orders").replicas())
+                            .allSatisfy(
+                                    partition -> assertThat(partition.leader()).isIn(1, 2)));
         }
     }
 
