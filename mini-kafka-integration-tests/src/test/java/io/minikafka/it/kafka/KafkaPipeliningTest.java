@@ -1,12 +1,18 @@
 package io.minikafka.it.kafka;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
+import io.minikafka.broker.Broker;
 import io.minikafka.doubles.RawClient;
+import io.minikafka.it.TestBroker;
 import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.concurrent.FutureTask;
 import org.apache.kafka.common.message.HeartbeatRequestData;
 import org.apache.kafka.common.message.JoinGroupRequestData;
 import org.apache.kafka.common.message.JoinGroupRequestData.JoinGroupRequestProtocol;
@@ -31,6 +37,7 @@ import org.apache.kafka.common.requests.MetadataRequest;
 import org.apache.kafka.common.requests.OffsetCommitRequest;
 import org.apache.kafka.common.requests.SyncGroupRequest;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Requests that a client sends before it has the answers to earlier ones. */
 final class KafkaPipeliningTest extends KafkaTestBase {
@@ -64,14 +71,37 @@ final class KafkaPipeliningTest extends KafkaTestBase {
         }
     }
 
+    @Test
+    @SuppressWarnings("try") // the stop is under test
+    void aBrokerThatStopsSendsAWaitingMemberToTheNextCoordinator(@TempDir Path data) throws Exception {
+        try (Broker own = TestBroker.start(data);
+                RawKafka first = new RawKafka(own.address());
+                RawKafka second = new RawKafka(own.address());
+                RawClient operator = new RawClient(own.address())) {
+            first.call(join());
+            FutureTask<AbstractResponse> joined = new FutureTask<>(() -> second.call(join()));
+            new Thread(joined).start();
+            await().atMost(Duration.ofSeconds(30))
+                    .until(() -> operator.call("describeGroups", "{groups:['billing']}")
+                                    .result()
+                                    .at("/groups/0/members")
+                                    .size()
+                            == 2);
+
+            own.close();
+
+            assertThat(joined.get().errorCounts()).containsOnlyKeys(Errors.NOT_COORDINATOR);
+        }
+    }
+
     private static AbstractRequest join() {
         JoinGroupRequestProtocol range =
                 new JoinGroupRequestProtocol().setName("range").setMetadata(new byte[0]);
         return new JoinGroupRequest.Builder(new JoinGroupRequestData()
                         .setGroupId("billing")
                         .setProtocolType("consumer")
-                        .setSessionTimeoutMs(10_000)
-                        .setRebalanceTimeoutMs(10_000)
+                        .setSessionTimeoutMs(60_000)
+                        .setRebalanceTimeoutMs(60_000)
                         .setProtocols(new JoinGroupRequestProtocolCollection(
                                 List.of(range).iterator())))
                 .build((short) 3); // waits for further members

@@ -15,6 +15,7 @@ import io.minikafka.broker.kafka.KafkaApi;
 import io.minikafka.broker.kafka.KafkaCall;
 import io.minikafka.broker.kafka.KafkaErrors;
 import io.minikafka.broker.kafka.KafkaHandlers;
+import io.minikafka.broker.request.InFlight;
 import io.minikafka.broker.security.Access;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
@@ -103,7 +104,22 @@ final class ClassicGroupApi {
                 request.protocolType,
                 JoinGroup.ClientSupport.ofVersion(call.version()),
                 request.reason == null ? "" : request.reason);
-        call.replyWith(groups.joinGroup(join, call.client()), joined -> joined(joined, call));
+        call.replyWith(untilStop(groups.joinGroup(join, call.client()), call), joined -> joined(joined, call));
+    }
+
+    /** A request that waits for other members would delay the stop of this broker. */
+    private static <T> CompletableFuture<T> untilStop(CompletableFuture<T> answer, KafkaCall<?> call) {
+        InFlight inFlight = call.client().inFlight();
+        CompletableFuture<T> result = answer.copy();
+        CompletableFuture<Void> wanted = new CompletableFuture<>();
+        wanted.thenRun(() -> {
+            if (inFlight.isDraining()) {
+                result.completeExceptionally(BrokerException.ofElement(ErrorCode.NOT_COORDINATOR, "the broker stops"));
+            }
+        });
+        result.whenComplete((done, failure) -> wanted.cancel(false));
+        inFlight.waitFor(wanted);
+        return result;
     }
 
     private static JoinGroupResponse joined(JoinedGroup joined, KafkaCall<?> call) {
@@ -153,7 +169,7 @@ final class ClassicGroupApi {
                 Optional.ofNullable(request.protocolType),
                 Optional.ofNullable(request.protocolName),
                 assignments);
-        call.replyWith(groups.syncGroup(call.client().access(), sync), ClassicGroupApi::synced);
+        call.replyWith(untilStop(groups.syncGroup(call.client().access(), sync), call), ClassicGroupApi::synced);
     }
 
     private static SyncGroupResponse synced(SyncedGroup synced) {
