@@ -3,6 +3,7 @@ package io.minikafka.test;
 import io.minikafka.broker.Broker;
 import io.minikafka.broker.config.BrokerConfig;
 import io.minikafka.broker.connection.AdvertisedAddress;
+import io.minikafka.broker.network.ListenException;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.Map;
@@ -37,7 +38,12 @@ final class TestPorts {
                 start.with(settings);
                 return settings;
             } catch (IOException e) { // another process has the port
-                if (attempt == MAX_ATTEMPTS || settings.equals(wanted)) {
+                if (settings.equals(wanted) && e instanceof ListenException) {
+                    throw new IOException(
+                            e.getMessage()
+                                    + "; use port 0, or stop the broker that has the port: Spring does that with @DirtiesContext",
+                            e);
+                } else if (attempt == MAX_ATTEMPTS || settings.equals(wanted)) {
                     throw e;
                 }
             }

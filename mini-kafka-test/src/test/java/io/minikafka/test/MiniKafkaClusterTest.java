@@ -3,6 +3,8 @@ package io.minikafka.test;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -55,6 +57,15 @@ final class MiniKafkaClusterTest {
             cluster.brokerIds().forEach(cluster::startBroker);
 
             assertThat(read(properties, 1)).containsExactly("one coffee");
+        }
+    }
+
+    @Test
+    void aTakenPortIsExplainedWithItsRemedy() throws Exception {
+        try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            assertThatThrownBy(() -> MiniKafkaCluster.start(
+                            1, Map.of("listeners", "PLAINTEXT://127.0.0.1:" + taken.getLocalPort())))
+                    .hasMessageContainingAll(":" + taken.getLocalPort(), "port 0", "@DirtiesContext");
         }
     }
 

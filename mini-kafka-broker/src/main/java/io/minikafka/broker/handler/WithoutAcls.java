@@ -21,7 +21,7 @@ public final class WithoutAcls implements HandlerSet {
                 throw BrokerException.ofElement(
                         ErrorCode.SECURITY_DISABLED,
                         "this broker has no ACLs: whoever reaches it may do everything; it has them if it starts with"
-                                + " --secure");
+                                + " --secure or authorization=acl");
             });
         }
     }

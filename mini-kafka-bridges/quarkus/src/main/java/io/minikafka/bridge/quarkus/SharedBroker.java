@@ -3,9 +3,7 @@ package io.minikafka.bridge.quarkus;
 import io.minikafka.test.MiniKafka;
 import io.minikafka.test.bridge.KafkaSettings;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.BiFunction;
 
 /**
@@ -16,7 +14,7 @@ import java.util.function.BiFunction;
  */
 public final class SharedBroker implements BiFunction<String, Map<String, Integer>, String> {
     private static final Map<String, MiniKafka> BROKERS = new HashMap<>();
-    private static final Set<String> TOPICS = new HashSet<>(); // PORT/NAME of those that were created
+    private static final Map<String, Integer> TOPICS = new HashMap<>(); // the last wanted partitions, by PORT/NAME
 
     @SuppressWarnings("unchecked") // it is this class
     static BiFunction<String, Map<String, Integer>, String> ofProcess() {
@@ -39,10 +37,14 @@ public final class SharedBroker implements BiFunction<String, Map<String, Intege
                     wanted -> MiniKafka.start(
                             KafkaSettings.adapt(Map.of("listeners", "PLAINTEXT://localhost:" + wanted))));
             topics.forEach((name, partitions) -> {
-                if (!TOPICS.contains(port + "/" + name)) {
+                Integer before = TOPICS.get(port + "/" + name);
+                if (before == null) {
                     kafka.createTopic(name, partitions);
-                    TOPICS.add(port + "/" + name);
+                } else if (!before.equals(partitions)) {
+                    KafkaSettings.warn("Topic " + name + " does not get " + partitions
+                            + " partitions, because another test profile has created it");
                 }
+                TOPICS.put(port + "/" + name, partitions);
             });
             return kafka.bootstrapServers();
         }

@@ -40,7 +40,8 @@ public class EmbeddedKafkaKraftBroker extends EmbeddedMiniKafka {
                 .matcher(wanted)
                 .replaceAll(fixed -> !isOfFirstBroker && isFree(Integer.parseInt(fixed.group())) ? fixed.group() : "0");
         if (!possible.equals(wanted)) {
-            KafkaSettings.warn("A port of " + wanted + " is taken, so broker " + index + " listens at a free one");
+            KafkaSettings.warn("A port of " + wanted + (isOfFirstBroker ? " belongs to broker 0" : " is taken")
+                    + ", so broker " + index + " listens at a free one");
             settings.remove("advertised.listeners");
         }
         settings.put("listeners", possible);

@@ -1,12 +1,15 @@
 package io.minikafka.bridge.testcontainers;
 
 import com.github.dockerjava.api.DockerClient;
+import com.github.dockerjava.api.command.CreateContainerCmd;
 import com.github.dockerjava.api.command.InspectContainerResponse;
 import io.minikafka.test.MiniKafka;
 import io.minikafka.test.bridge.KafkaSettings;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.testcontainers.containers.GenericContainer;
@@ -28,6 +31,7 @@ public abstract class MiniKafkaContainer<S extends MiniKafkaContainer<S>> extend
     private final DockerImageName imageName;
     private final int clientPort;
     private final Object lifecycle = new Object();
+    private boolean hasModifier;
     private volatile MiniKafka kafka; // null unless it runs; written under the monitor of lifecycle
 
     /**
@@ -56,6 +60,7 @@ public abstract class MiniKafkaContainer<S extends MiniKafkaContainer<S>> extend
             if (!getBinds().isEmpty()) {
                 throw withoutFiles();
             }
+            warnOfIgnored();
             Startables.deepStart(getDependencies()).join();
             kafka = MiniKafka.start(KafkaSettings.adapt(settings()));
             try {
@@ -65,6 +70,33 @@ public abstract class MiniKafkaContainer<S extends MiniKafkaContainer<S>> extend
                 throw t;
             }
         }
+    }
+
+    /** These do no harm in most tests, so they do not fail. */
+    private void warnOfIgnored() {
+        Map<String, Boolean> isUsed = new TreeMap<>(Map.of(
+                "withCommand",
+                getCommandParts().length > 0,
+                "withNetworkMode",
+                getNetworkMode() != null,
+                "withCreateContainerCmdModifier",
+                hasModifier,
+                "KAFKA_LISTENERS",
+                getEnvMap().containsKey("KAFKA_LISTENERS"),
+                "KAFKA_ADVERTISED_LISTENERS",
+                getEnvMap().containsKey("KAFKA_ADVERTISED_LISTENERS")));
+        isUsed.values().removeIf(used -> !used);
+        if (!isUsed.isEmpty()) {
+            KafkaSettings.warn("Mini Kafka ignores " + String.join(", ", isUsed.keySet())
+                    + ". It listens only at getBootstrapServers();" + " setPortBindings(List.of(\"PORT:" + clientPort
+                    + "\")) gives it a fixed port");
+        }
+    }
+
+    @Override
+    public S withCreateContainerCmdModifier(Consumer<CreateContainerCmd> modifier) {
+        hasModifier = true;
+        return self();
     }
 
     private Map<String, String> settings() {
