@@ -47,7 +47,8 @@ export function outagesOf({ metadata, cluster, groupsProblem }) {
         [groupsProblem !== '', 'bad', `Some groups and queues are missing: ${groupsProblem}`],
         [metadata.controllerId < 0, 'bad', 'The cluster has no controller.'],
         [down.length > 0, 'warn', down.length === 1 ? `Broker ${down[0]} is not running.` : `Brokers ${named(down)} are not running.`],
-        [lacking.length > 0, 'warn', `Replicas of ${counted(lacking.length, 'partition')} are not in sync.`],
+        [lacking.length > 0, 'warn', `Replicas of ${counted(lacking.length, 'partition')} are not in sync. `
+            + 'Writes with acks=all fail where fewer than min.insync.replicas are in sync.'],
     ];
     return checks.filter(([applies]) => applies).map(([, kind, text]) => ({ kind, text }));
 }

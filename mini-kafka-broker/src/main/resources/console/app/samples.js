@@ -84,7 +84,8 @@ export function onSamples(signal, onSample, onError = () => {}) {
 }
 
 async function sample() {
-    const [logs, metadata, { groups, queues, groupsProblem }] = await Promise.all([describeLogs(call, {}), call('metadata', {}), allGroups()]);
+    const [logs, metadata, { groups, queues, groupsProblem }] = await Promise.all([
+        describeLogs(call, {}), call('metadata', {}), allGroups().catch(withoutGroups)]);
     const cluster = logs.dirs ? await loadCluster(logs.dirs, metadata) : null;
     const timeMs = Date.now();
     await addBacklogs(queues);
@@ -176,6 +177,16 @@ async function allGroups() {
     ]);
     groupsProblem ||= [...groups, ...queues].find((each) => each.error?.data?.retriable)?.error.message ?? '';
     return { groups, queues: queues.filter((queue) => !queue.error), groupsProblem }; // a queue may be deleted meanwhile
+}
+
+/**
+ * The topics can be shown although no coordinator answers.
+ *
+ * @param {Error} e
+ */
+function withoutGroups(e) {
+    if (!(e instanceof BrokerError)) throw e;
+    return { groups: [], queues: [], groupsProblem: e.message };
 }
 
 /**

@@ -41,11 +41,34 @@ export function unitsHint(name) {
  * @param {string} text
  */
 export function settingValue(name, text) {
-    const units = name.endsWith('.ms') ? TIMES : BYTES.test(name) ? SIZES : {};
+    const units = unitsOf(name);
     return text.split(',').map((part) => {
         const [, number, unit = ''] = /^(\d{1,9}) ?([a-zA-Z]+)$/.exec(part.trim()) ?? [];
         return Object.hasOwn(units, unit) ? String(BigInt(number) * BigInt(units[unit])) : part;
     }).join();
+}
+
+/**
+ * As {@link settingValue}, but a number with a unit that does not fit is an error. The broker's message would name no units.
+ *
+ * @param {string} name
+ * @param {string} text
+ */
+export function checkedValue(name, text) {
+    const value = settingValue(name, text);
+    const units = Object.keys(unitsOf(name));
+    if (units.length > 0 && /\d *[a-zA-Z]/.test(value)) {
+        throw new Error(`${name} is ${text}; allowed: a whole number, alone or with ${units.join(', ')}`);
+    }
+    return value;
+}
+
+/**
+ * @param {string} name
+ * @returns {Record<string, number>}
+ */
+function unitsOf(name) {
+    return name.endsWith('.ms') ? TIMES : BYTES.test(name) ? SIZES : {};
 }
 
 /**

@@ -32,7 +32,7 @@ export function byteView(name, value, decoded, chosen, pattern) {
     if (form === 'text' && chosen !== form && forms.json) form = 'json';
     let all = false;
 
-    const pre = h('pre', { tabindex: '0', 'aria-label': name });
+    const pre = h('pre', { tabindex: '0', role: 'group', 'aria-label': name });
     const more = h('button', { type: 'button', class: 'quiet', onclick: () => show(form, true) });
     const buttons = Object.keys(forms).map((of) => h('button', {
         type: 'button', class: 'quiet', 'data-form': of, onclick: () => show(of, all),

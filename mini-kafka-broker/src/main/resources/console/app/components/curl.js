@@ -25,7 +25,7 @@ async function show(calls) {
         const what = await calls();
         const commands = typeof what === 'string' ? [what] : [what].flat().map(curlOf);
         content = commands.map((command) => h('div', { class: 'command' },
-            h('pre', { tabindex: '0', 'aria-label': 'Command' }, command), copyButton(() => command)));
+            h('pre', { tabindex: '0', role: 'group', 'aria-label': 'Command' }, command), copyButton(() => command)));
     } catch (e) {
         content = errorBox(/** @type {Error} */ (e)); // the fields do not make a call yet
     }

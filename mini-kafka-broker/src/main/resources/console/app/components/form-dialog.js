@@ -52,6 +52,7 @@ export function formDialog({ title, fields, submit, danger = false, calls, run, 
             await run(call);
             dialog.close();
         } catch (e) {
+            consent.clear();
             fill(failure, errorBox(/** @type {Error} */ (e)));
         } finally {
             running = false;
@@ -73,6 +74,11 @@ function consentField() {
     let asked = '';
     return {
         root,
+        clear: () => {
+            asked = '';
+            root.hidden = true;
+            fill(root);
+        },
         covers: (/** @type {unknown} */ call) => force.checked && asked === JSON.stringify(call),
         ask: (/** @type {unknown} */ call, /** @type {string[]} */ found) => {
             asked = JSON.stringify(call);

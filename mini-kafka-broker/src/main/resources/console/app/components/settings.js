@@ -4,7 +4,7 @@ import { h, setLabel, setText } from '../dom.js';
 import { lossesOf } from '../losses.js';
 import { offer } from '../permissions.js';
 import { poll } from '../poll.js';
-import { choicesOf, settingValue, shortest, unitsHint, withUnit } from '../setting-text.js';
+import { checkedValue, choicesOf, shortest, unitsHint, withUnit } from '../setting-text.js';
 import { field, select } from './fields.js';
 import { formDialog } from './form-dialog.js';
 import { notify } from './notices.js';
@@ -119,7 +119,7 @@ function changeDialog(kind, name, entry, done) {
         calls: () => {
             const change = unset.checked
                 ? { unset: [entry.name] }
-                : { set: { [entry.name]: settingValue(entry.name, value.value) } };
+                : { set: { [entry.name]: checkedValue(entry.name, value.value) } };
             return { method: 'alterConfigs', params: { [kind]: [{ name, ...change }] } };
         },
         dangers: ({ params }) => lossesOf(params),

@@ -94,7 +94,7 @@ export function accessPage({ root, signal, title }) {
     const configuredPart = h('div', { id: 'configured-users' }, configured.root);
     const acls = aclsTable('There are no ACLs: only administrators may do anything.', (acl) => warningOf(acl), () => again());
     const tokens = tokensTable(() => again());
-    const tokensPart = h('div', { id: 'tokens' }, tokens.root);
+    const tokensPart = h('div', { id: 'tokens' }, h('h3', {}, 'Tokens'), tokens.root);
     const quotas = quotasTable(() => again());
     const addQuota = h('button', { type: 'button', id: 'add-quota', onclick: () => quotaDialog(() => again()) }, 'Add a quota');
     /** @type {{users: User[], configuredUsers: {name: string}[], hasExternalUsers?: boolean}} */

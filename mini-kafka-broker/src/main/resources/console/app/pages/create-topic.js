@@ -7,7 +7,7 @@ import { fill, h } from '../dom.js';
 import { may, offerIf } from '../permissions.js';
 import { link } from '../router.js';
 import { refresh } from '../samples.js';
-import { settingValue, shortest, unitsHint } from '../setting-text.js';
+import { checkedValue, shortest, unitsHint } from '../setting-text.js';
 
 /** Any topic has the same settings, with their meaning and what the broker would take: the internal one is always there. */
 const A_TOPIC = '__consumer_offsets';
@@ -47,7 +47,7 @@ function createTopicDialog(signal) {
     const configs = () => Object.fromEntries([...settings.children]
         .map((row) => [...row.querySelectorAll('input')].map((input) => input.value.trim()))
         .filter(([key]) => key !== '')
-        .map(([key, value]) => [key, settingValue(key, value)]));
+        .map(([key, value]) => [key, checkedValue(key, value)]));
     formDialog({
         title: 'Create a topic',
         fields: [

@@ -14,7 +14,7 @@ import { createTopicButton } from './create-topic.js';
  */
 export function firstStep(signal) {
     const address = h('code', {});
-    const command = h('pre', { tabindex: '0', 'aria-label': 'Command' });
+    const command = h('pre', { tabindex: '0', role: 'group', 'aria-label': 'Command' });
     const { root } = panel('First step', { id: 'first-step', actions: createTopicButton(signal) }, h('div', { class: 'stack' },
         h('p', {}, 'You see no topics yet. Any Kafka client can connect with ', address, '. Or write a first record in a shell:'),
         h('div', { class: 'command' }, command, copyButton(() => command.textContent))));

@@ -139,7 +139,7 @@ export function overviewPage({ root, signal, title }) {
         brokers.update(s.cluster);
         lacking.update(s.cluster);
         setText(rate.value, s.hasRates ? perS(s.recordsPerS) : '–');
-        setText(rate.note, s.hasRates ? `${bytes(s.bytesPerS)}/s to disk` : 'measuring…');
+        setText(rate.note, !s.hasRates ? 'measuring…' : s.totalBytes < 0 ? '' : `${bytes(s.bytesPerS)}/s to disk`);
         const own = [...s.topics.values()].filter((t) => !isInternal(t.name));
         setText(topics.value, count(own.length));
         setText(topics.note, counted(own.reduce((all, t) => all + t.partitions, 0), 'partition'));

@@ -83,7 +83,8 @@ function topicsPage({ root, query, signal, title }) {
     /** @type {Map<string, number>} */
     let inBucket = new Map();
     function show() {
-        marks = marksByTopic(samples.last?.metadata.topics ?? [], subjects, samples.last, inBucket);
+        if (!samples.last) return; // the table would say that there is no topic
+        marks = marksByTopic(samples.last.metadata.topics, subjects, samples.last, inBucket);
         const wanted = filter.value.trim().toLowerCase();
         topics.update(known.filter((t) => (internal.checked || !isInternal(t.name)) && t.name.toLowerCase().includes(wanted)));
     }

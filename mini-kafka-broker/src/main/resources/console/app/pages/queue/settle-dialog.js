@@ -39,7 +39,7 @@ export function settleDialog(groupId, action, letter) {
     const { dialog, update } = formDialog({
         title: letter ? `${action} a dead letter` : 'Redrive the dead letters',
         fields: [
-            letter && h('pre', { tabindex: '0', 'aria-label': 'Dead letter' },
+            letter && h('pre', { tabindex: '0', role: 'group', 'aria-label': 'Dead letter' },
                 `Key: ${preview(letter.key, 60, letter.decodedKey)}\nValue: ${preview(letter.value, 200, letter.decodedValue)}\n`
                 + `Reason: ${header(letter, 'message')}`),
             effect,

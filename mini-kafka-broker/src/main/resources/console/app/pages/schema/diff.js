@@ -28,7 +28,7 @@ export function diffView(before, after) {
             shown.push(h('i', {}, `… ${counted(i - start, 'equal line')}\n`));
         }
     }
-    return h('pre', { class: 'diff', tabindex: '0', 'aria-label': 'Differences' }, shown);
+    return h('pre', { class: 'diff', tabindex: '0', role: 'group', 'aria-label': 'Differences' }, shown);
 }
 
 /**

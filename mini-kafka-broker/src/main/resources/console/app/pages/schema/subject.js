@@ -87,7 +87,7 @@ function textPanel(shown, choice, remove) {
         shown.unusable
             ? h('div', { class: 'error' }, `This version is unusable, so its records cannot be decoded, written or validated: ${shown.unusable}`)
             : shown.violations && h('div', { class: 'error' }, `This version would be refused as a new schema: ${shown.violations.join('; ')}`),
-        h('pre', { tabindex: '0', 'aria-label': 'Text of the schema' }, code(textOf(shown), schemaType === 'PROTOBUF' ? 'protobuf' : 'json')),
+        h('pre', { tabindex: '0', role: 'group', 'aria-label': 'Text of the schema' }, code(textOf(shown), schemaType === 'PROTOBUF' ? 'protobuf' : 'json')),
         h('p', { class: 'note' }, `Guid ${guid}`)).root;
 }
 

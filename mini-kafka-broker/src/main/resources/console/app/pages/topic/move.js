@@ -108,6 +108,7 @@ function moveDialog(topic, partitions, brokers, minIsr) {
         ],
         key: (move) => String(move.partition.partition),
         empty: '',
+        cards: true,
     });
     /** @type {Move[]} */
     let moves = [];
@@ -179,7 +180,8 @@ function risksOf(moves, chosen, minIsr) {
 function cancelDialog(topic, moving) {
     formDialog({
         title: `Cancel the moves of ${topic}`,
-        fields: h('p', {}, `This keeps the old replicas of ${counted(moving.length, 'partition')}, and deletes the new copies.`),
+        fields: h('p', {}, `This keeps the old replicas of ${counted(moving.length, 'partition')}, and deletes the new copies. `
+            + 'The order of the replicas may change, and with it the preferred leader.'),
         submit: 'Stop moving',
         calls: () => reassignment(topic, moving.map(({ partition }) => [partition, []])),
         run: (request) => send(request, 'The moves are cancelled.'),

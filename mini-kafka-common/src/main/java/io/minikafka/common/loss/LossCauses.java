@@ -66,12 +66,14 @@ final class LossCauses {
                 : Optional.empty();
     }
 
-    /** The age at which records are deleted after the change; empty if there is none. */
-    OptionalLong retentionMs() {
-        long limit = limit(after, "retention.ms");
-        return limit < Long.MAX_VALUE && list(after, "cleanup.policy").contains("delete")
-                ? OptionalLong.of(limit)
-                : OptionalLong.empty();
+    /** The value of {@code retention.ms} or {@code retention.bytes}, if it deletes more after the change than before. */
+    OptionalLong tightened(String name) {
+        long limit = retention(after, name);
+        return limit < retention(before, name) ? OptionalLong.of(limit) : OptionalLong.empty();
+    }
+
+    private static long retention(Map<String, String> configs, String name) {
+        return list(configs, "cleanup.policy").contains("delete") ? limit(configs, name) : Long.MAX_VALUE;
     }
 
     private List<String> lowered(String... names) {

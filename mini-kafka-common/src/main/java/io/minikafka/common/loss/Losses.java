@@ -47,11 +47,12 @@ public final class Losses {
         LossCauses change = new LossCauses(before, after);
         return change.ofTopic().map(cause -> {
             OptionalLong records = records(topic);
-            String expired = change.retentionMs().isPresent()
-                    ? expired(topic, change.retentionMs().getAsLong())
-                    : "";
-            return ofTopic(
-                    topic, records, Losses::all, cause, "the topic has " + Counts.of(records, "record") + expired);
+            StringBuilder size = new StringBuilder("the topic has " + Counts.of(records, "record"));
+            change.tightened("retention.ms").ifPresent(ms -> size.append(expired(topic, ms)));
+            change.tightened("retention.bytes")
+                    .ifPresent(bytes ->
+                            size.append(", and each partition may keep only its newest " + Counts.of(bytes, "byte")));
+            return ofTopic(topic, records, Losses::all, cause, size.toString());
         });
     }
 

@@ -53,6 +53,17 @@ final class LossWarningsTest extends CliTestBase {
     }
 
     @Test
+    void aSizeLimitIsNotExplainedByTheAgeOfRecords() {
+        create("sized", 1);
+        produce("sized", "a\nb\n");
+
+        assertThat(effects("{'topics':[{'name':'sized','set':{'retention.bytes':'1000'}}]}"))
+                .containsExactly(
+                        "the new retention.bytes can delete records",
+                        "the topic has 2 records, and each partition may keep only its newest 1,000 bytes");
+    }
+
+    @Test
     void aScriptIsWarnedAndNotAsked() {
         fill("state");
 

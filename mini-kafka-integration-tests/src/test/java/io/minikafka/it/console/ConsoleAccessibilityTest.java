@@ -53,6 +53,11 @@ final class ConsoleAccessibilityTest extends ConsoleTestBase {
         check("record", "tr.details pre");
         browser.clickText("tr.details", "Send again");
         check("send", "dialog");
+        rpc.createWith("blank", List.of(""));
+        open("topics/blank");
+        browser.click("button.expand");
+        check("empty-record", "tr.details .bytes");
+
         open("topics/bookings");
         browser.click("#delete-topic");
         check("delete", "#dangers li");

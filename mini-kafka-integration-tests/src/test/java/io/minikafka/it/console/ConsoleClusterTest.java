@@ -175,7 +175,7 @@ final class ConsoleClusterTest {
         }
     }
 
-    /** The last one, because it stops a broker. */
+    /** The last one, because it stops brokers. */
     @Test
     @Order(Integer.MAX_VALUE)
     void itShowsWhoLeadsWhatAndWhatABrokerThatStoppedLeavesBehind() {
@@ -217,6 +217,11 @@ final class ConsoleClusterTest {
         eachPageNamesWhatIsDown();
         browser.assertNoComplaints();
         recordsOfTheOtherPartitionsAreShown();
+
+        cluster.stop(1);
+        open(2, "topics");
+        browser.awaitText("#outage", "Some groups and queues are missing");
+        browser.awaitText("tr[data-key=copied]", "copied");
     }
 
     private void eachPageNamesWhatIsDown() {
@@ -226,6 +231,7 @@ final class ConsoleClusterTest {
             browser.awaitText("#outage", "cannot be read or written: ");
             browser.awaitText("#outage", "single-");
             browser.awaitText("#outage", "Broker 3 is not running.");
+            browser.awaitText("#outage", "min.insync.replicas");
         }
         open(2, "topics");
         browser.awaitText("tr[data-key=single] .badge", "2 offline");

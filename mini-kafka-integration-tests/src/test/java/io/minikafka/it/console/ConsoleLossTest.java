@@ -51,6 +51,21 @@ final class ConsoleLossTest extends ConsoleTestBase {
     }
 
     @Test
+    void aMistypedUnitNamesTheUnitsAndEndsTheLastWarning() {
+        createRead("mistyped");
+        open("topics/mistyped/settings");
+        browser.click("button[aria-label='Change retention.ms']");
+        browser.type("dialog [name=value]", "30" + Keys.ENTER);
+        browser.awaitText("#dangers", "500 records");
+
+        browser.type("dialog [name=value]", "1.5d" + Keys.ENTER);
+
+        browser.awaitText(
+                "dialog .error", "retention.ms is 1.5d; allowed: a whole number, alone or with d, h, m, s, ms");
+        assertThat(browser.all("#dangers li")).isEmpty();
+    }
+
+    @Test
     void deletingRecordsOrATopicNamesTheCountAndTheGroups() {
         createRead("trimmed");
         open("topics/trimmed/partitions");

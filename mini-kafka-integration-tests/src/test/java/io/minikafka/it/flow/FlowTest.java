@@ -105,6 +105,18 @@ final class FlowTest {
     }
 
     @Test
+    void aBrowserIsNotNamedByItsWholeUserAgent() throws IOException {
+        new FlowCalls(broker, "Mozilla/5.0 (X11; Linux x86_64) AppleWebKit/537.36 (KHTML, like Gecko)")
+                .write("jobs", 0, 1);
+        new FlowCalls(broker, "Mozilla/5.0 (X11; Linux x86_64; rv:140.0) Gecko/20100101 Firefox/140.0")
+                .write("jobs", 0, 1);
+        takeSample();
+
+        assertThat(shop.links("writers", "topic", "name", "perMinute"))
+                .containsExactlyInAnyOrder("jobs browser 24", "jobs shop 36", "orders shop 120");
+    }
+
+    @Test
     void theCommandPrintsTheSameAndEscapesNames() throws IOException {
         new FlowCalls(broker, "a\\u202eb").write("orders", 0, 1);
         takeSample();

@@ -74,6 +74,9 @@ final class WriterFlows {
     }
 
     private static String clientId(String name) {
+        if (name.startsWith("Mozilla/")) { // the User-Agent of every browser, which has over 100 characters
+            return "browser";
+        }
         Matcher parts = SOFTWARE_AND_ID.matcher(name);
         return parts.matches() ? parts.group(1) : name;
     }
