@@ -52,6 +52,7 @@ final class CodeNamesTest {
     @ParameterizedTest
     @ValueSource(
             strings = {
+                "docs/life-of-a-record.md",
                 "docs/internals/architecture.md",
                 "docs/internals/how-it-is-tested.md",
                 "docs/internals/overload.md",
