@@ -18,7 +18,6 @@ import io.minikafka.broker.topic.Topics;
 import io.minikafka.common.TopicName;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.acl.AclOperation;
-import io.minikafka.common.acl.ResourceType;
 import io.minikafka.common.api.ApiMethod;
 import io.minikafka.common.api.Metadata;
 import io.minikafka.common.error.BrokerException;
@@ -142,8 +141,7 @@ public final class MetadataHandler implements HandlerSet {
     private boolean changesDefaultsOfHiddenTopics(Access access) {
         return !access.isUnrestricted()
                 && access.allowsCluster(AclOperation.ALTER_CONFIGS)
-                && metadata.image().topics().keySet().stream()
-                        .anyMatch(name -> !access.allows(AclOperation.DESCRIBE, ResourceType.TOPIC, name));
+                && metadata.hidesTopicsFrom(access);
     }
 
     /** Clients send changes to the controller, and any broker takes them. So one stands in if they are not told of it. */

@@ -49,6 +49,12 @@ public interface MetadataStore {
                 .toList();
     }
 
+    /** Whether {@link #topics} omits a topic for this client. */
+    default boolean hidesTopicsFrom(Access access) {
+        return image().topics().keySet().stream()
+                .anyMatch(name -> !access.allows(AclOperation.DESCRIBE, ResourceType.TOPIC, name));
+    }
+
     /** The number of all partitions, for the decision where to describe them. It is not for clients. */
     default int totalPartitions() {
         return image().partitionCount();
