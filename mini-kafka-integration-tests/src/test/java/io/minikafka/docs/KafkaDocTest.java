@@ -36,7 +36,8 @@ final class KafkaDocTest {
     }
 
     private String table() throws IOException {
-        StringBuilder table = new StringBuilder("| key | API | versions here | in Apache Kafka |\n|---|---|---|---|\n");
+        StringBuilder table =
+                new StringBuilder("| key | API | versions, and Kafka's if they differ |\n|---|---|---|\n");
         try (Broker broker = TestBroker.start(folder);
                 Socket socket = new Socket(
                         broker.address().getAddress(), broker.address().getPort())) {
@@ -44,8 +45,10 @@ final class KafkaDocTest {
             int count = offer.readInt();
             for (int i = 0; i < count; i++) {
                 ApiKeys api = ApiKeys.forId(offer.readShort());
-                table.append("| " + api.id + " | " + api.name + " | " + range(offer.readShort(), offer.readShort())
-                        + " | " + range(api.oldestVersion(), api.latestVersion()) + " |\n");
+                String ours = range(offer.readShort(), offer.readShort());
+                String kafkas = range(api.oldestVersion(), api.latestVersion());
+                String versions = ours.equals(kafkas) ? ours : ours + " (Kafka: " + kafkas + ")";
+                table.append("| " + api.id + " | " + api.name + " | " + versions + " |\n");
             }
         }
         return table.toString();
