@@ -57,7 +57,9 @@ final class AccessStart {
                                 : new WithoutUsers())
                 .with(new QuotaHandlers(this::image, this::store))
                 .with(new AccessChangeHandler(
-                        new Lockouts(acls, hasExternalUsers || !configured.isEmpty()), this::image));
+                        new Lockouts(acls, hasExternalUsers || !configured.isEmpty()),
+                        this::image,
+                        context.connections));
         context.config.security().superUsers().stream()
                 .filter(principal -> principal.startsWith(Acl.USER))
                 .forEach(this::checkSuperUser);

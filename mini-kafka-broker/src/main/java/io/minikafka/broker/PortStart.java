@@ -61,6 +61,7 @@ final class PortStart {
         this.logins = logins;
         this.memory = new MemoryBudget(context.config.network().maxQueuedBytes());
         this.connections = new OpenConnections(context.clock, memory);
+        context.connections = connections;
     }
 
     /** Fails as {@link #open} would if another program listens at one of the ports. */

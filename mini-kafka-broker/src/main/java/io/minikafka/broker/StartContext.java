@@ -3,6 +3,7 @@ package io.minikafka.broker;
 import io.minikafka.broker.clock.BrokerClock;
 import io.minikafka.broker.cluster.retention.ClusterClock;
 import io.minikafka.broker.config.BrokerConfig;
+import io.minikafka.broker.connection.OpenConnections;
 import io.minikafka.broker.feature.bucket.restore.StartRestore;
 import io.minikafka.broker.health.PeriodicTasks;
 import io.minikafka.broker.log.SteadyClock;
@@ -68,6 +69,9 @@ final class StartContext {
 
     /** See {@link Broker#awaitReady}. */
     Runnable awaitReady = () -> {};
+
+    /** Set with the port, before any handler is added. */
+    OpenConnections connections;
 
     private EventExecutor auth; // null unless there are TLS or logins
     private ClusterKey clusterKey; // null until it is needed, or if there is none

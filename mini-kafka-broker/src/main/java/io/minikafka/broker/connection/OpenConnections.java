@@ -1,5 +1,6 @@
 package io.minikafka.broker.connection;
 
+import io.minikafka.broker.security.Access;
 import io.minikafka.broker.stats.ConnectionStats;
 import io.minikafka.common.api.DescribeBroker;
 import java.net.SocketAddress;
@@ -51,6 +52,15 @@ public final class OpenConnections {
         return open.stream()
                 .map(Peer::described)
                 .sorted(Comparator.comparingLong(connection -> connection.id))
+                .toList();
+    }
+
+    /** What each client may do, without other brokers and those who have yet to log in. */
+    public List<Access> ofClients() {
+        return open.stream()
+                .filter(peer ->
+                        !peer.isBroker() && !(peer.mayLogIn() && peer.access().isAnonymous()))
+                .map(Peer::access)
                 .toList();
     }
 

@@ -117,6 +117,11 @@ public final class Peer {
         current = access;
     }
 
+    /** What it may do now. */
+    Access access() {
+        return current;
+    }
+
     /** Whether nobody has logged in yet. */
     public boolean isStranger() {
         return mustLogIn && current.principal().equals(initial.principal()) && protocol != Protocol.RAFT;

@@ -37,6 +37,9 @@ public final class RequestChecks {
     public static void membership(Access access, String groupId) {
         access.require(AclOperation.READ, ResourceType.GROUP, groupId);
         named(groupId);
+        if (groupId.length() <= MAX_ID_CHARS) {
+            access.actsIn(groupId);
+        }
     }
 
     static void named(String groupId) {

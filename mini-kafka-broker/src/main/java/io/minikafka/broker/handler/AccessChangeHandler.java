@@ -1,10 +1,15 @@
 package io.minikafka.broker.handler;
 
+import io.minikafka.broker.connection.Cost;
+import io.minikafka.broker.connection.OpenConnections;
 import io.minikafka.broker.request.Client;
 import io.minikafka.broker.request.Dispatcher;
-import io.minikafka.broker.request.Exchange;
+import io.minikafka.broker.request.Handler;
 import io.minikafka.broker.request.HandlerSet;
+import io.minikafka.broker.security.Access;
+import io.minikafka.broker.security.AccessLosses;
 import io.minikafka.broker.security.AclCheck;
+import io.minikafka.broker.security.AffectedUsers;
 import io.minikafka.broker.security.Lockouts;
 import io.minikafka.broker.security.Login;
 import io.minikafka.broker.security.SecurityImage;
@@ -16,31 +21,42 @@ import io.minikafka.common.api.ApiMethod;
 import io.minikafka.common.api.CheckAccessChange;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
-/** The method {@code checkAccessChange}. */
+/** The method {@code checkAccessChange}, with the connections of this broker. */
 public final class AccessChangeHandler implements HandlerSet {
     private final Lockouts lockouts;
     private final Supplier<SecurityImage> image;
+    private final OpenConnections connections;
 
-    public AccessChangeHandler(Lockouts lockouts, Supplier<SecurityImage> image) {
+    public AccessChangeHandler(Lockouts lockouts, Supplier<SecurityImage> image, OpenConnections connections) {
+        this.connections = connections;
         this.lockouts = lockouts;
         this.image = image;
     }
 
     @Override
     public void addTo(Dispatcher dispatcher) {
-        dispatcher.with(ApiMethod.CHECK_ACCESS_CHANGE, this::check);
+        Handler<CheckAccessChange.Request, CheckAccessChange.Result> handler = (request, exchange) -> {
+            Predicate<SecurityImage> isLoggedIn = isLoggedIn(exchange.client());
+            Access caller = exchange.client().access();
+            dispatcher.offload().run(exchange, Cost.HIGH, () -> exchange.reply(check(request, caller, isLoggedIn)));
+        };
+        dispatcher.with(ApiMethod.CHECK_ACCESS_CHANGE, handler);
     }
 
-    private void check(CheckAccessChange.Request request, Exchange<CheckAccessChange.Result> exchange) {
-        Client client = exchange.client();
+    private CheckAccessChange.Result check(
+            CheckAccessChange.Request request, Access caller, Predicate<SecurityImage> isLoggedIn) {
         SecurityImage before = image.get();
-        exchange.reply(new CheckAccessChange.Result(
-                lockouts.of(client.access(), isLoggedIn(client), before, changed(before, request))));
+        SecurityImage after = changed(before, request);
+        return AffectedUsers.result(
+                lockouts.of(caller, isLoggedIn, before, after),
+                new AccessLosses(lockouts.acls(), before, after).of(connections.ofClients(), caller),
+                List.of());
     }
 
     /** A request over HTTP does not keep its login, so it is taken to be that of the stored user with its name. */

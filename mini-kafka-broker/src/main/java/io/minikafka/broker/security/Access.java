@@ -33,6 +33,8 @@ public final class Access {
 
     private static final int MAX_TOPIC_CHARS = 249;
 
+    private static final int MAX_MEMBERSHIPS = 100;
+
     /** How messages name operations and types. Made once, because one request may be refused thousands of names. */
     private static final Map<Enum<?>, String> TEXTS = Stream.<Enum<?>[]>of(AclOperation.values(), ResourceType.values())
             .flatMap(Arrays::stream)
@@ -46,6 +48,8 @@ public final class Access {
     private final String host;
     private final Authorizer authorizer;
     private volatile Decisions known; // null until it is asked for a topic
+    private volatile List<String> memberships =
+            List.of(); // of two threads that add at once, one does so again with the next heartbeat
 
     /** @param allowed by topic; each bit stands for the operation with this code. Refusals are not remembered: anybody can cause them */
     private record Decisions(long version, Map<String, Integer> allowed) {}
@@ -66,6 +70,11 @@ public final class Access {
     /** Whether this is a broker, which may do everything. */
     public boolean isBroker() {
         return this == BROKER;
+    }
+
+    /** Whether the client has shown neither a login nor a certificate. */
+    public boolean isAnonymous() {
+        return principal.equals(Acl.principal(LoginPolicy.ANONYMOUS));
     }
 
     /** Whether the client may read and write every topic, whatever ACLs there are. */
@@ -116,6 +125,19 @@ public final class Access {
     /** The IP address from which the client comes. */
     public String host() {
         return host;
+    }
+
+    /** The client acts as a member of this consumer group or queue. */
+    public void actsIn(String groupId) {
+        List<String> before = memberships;
+        if (!isBroker() && before.size() < MAX_MEMBERSHIPS && !before.contains(groupId)) {
+            memberships = Stream.concat(before.stream(), Stream.of(groupId)).toList();
+        }
+    }
+
+    /** The groups of {@link #actsIn}, to tell whom a change of access would disturb. */
+    List<String> memberships() {
+        return memberships;
     }
 
     /** Rises when the permissions change: then what was allowed has to be asked again. */

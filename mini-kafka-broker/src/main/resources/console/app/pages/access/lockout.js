@@ -5,12 +5,12 @@ import { call } from '../../api.js';
  * Throws if the broker says that a change would lock out the user of this page.
  *
  * @param {object} change the params of `checkAccessChange`
- * @returns {Promise<string[]>} the lesser risks
+ * @returns {Promise<string[]>} the lesser risks, and the connected users who lose access
  */
 export async function refuseLockout(change) {
-    /** @type {{risks: {lockout: boolean, message: string}[]}} */
-    const { risks } = await call('checkAccessChange', change);
+    /** @type {{risks: {lockout: boolean, message: string}[], effects?: string[]}} */
+    const { risks, effects = [] } = await call('checkAccessChange', change);
     const lockout = risks.find((risk) => risk.lockout);
     if (lockout) throw new Error(`Nothing was changed, because ${lockout.message}. An administrator can make this change.`);
-    return risks.map((risk) => risk.message);
+    return [...risks.map((risk) => risk.message), ...effects];
 }

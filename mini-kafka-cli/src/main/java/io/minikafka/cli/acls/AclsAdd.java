@@ -3,6 +3,7 @@ package io.minikafka.cli.acls;
 import io.minikafka.cli.connection.CommonOptions;
 import io.minikafka.cli.connection.Session;
 import io.minikafka.cli.failure.ExitCode;
+import io.minikafka.cli.terminal.Confirmation;
 import io.minikafka.cli.terminal.Streams;
 import io.minikafka.common.acl.Acl;
 import io.minikafka.common.acl.AclPermission;
@@ -38,6 +39,11 @@ public final class AclsAdd implements Callable<Integer> {
                     "Accepts a name for a future schema subject, an unusual user name, and an ACL that locks you out.")
     private boolean force;
 
+    @Option(
+            names = {"-y", "--yes"},
+            description = "Does not ask if connected users lose access.")
+    private boolean yes;
+
     public AclsAdd(Streams streams) {
         this.streams = streams;
     }
@@ -57,7 +63,11 @@ public final class AclsAdd implements Callable<Integer> {
                 users.checkPrincipal(acl.principal);
                 new AclNames(session).check(acl);
             }
-            new LockoutGuard(session, streams, LockoutGuard.Mode.of(force, false)).beforeAdding(acl);
+            if (new LockoutGuard(session, streams, LockoutGuard.Mode.of(force, false)).beforeAdding(acl)
+                    && !yes
+                    && !force) {
+                Confirmation.askOnTerminal(streams, "Add this ACL anyway?");
+            }
             AclText.print(streams, session.call(new CreateAcls.Request(List.of(acl))).acls, common.json());
             AclNames.warn(streams, acl);
             users.warn(streams, acl.principal);

@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Asks the broker whether a change would lock out the user of this command. It refuses that, and warns of lesser risks. An older broker
- * cannot be asked.
+ * Asks the broker whether a change would lock out the user of this command. It refuses that, and warns of lesser risks and of
+ * the connected users who lose access. An older broker cannot be asked.
  */
 public record LockoutGuard(Session session, Streams streams, Mode mode) {
     /** What happens if the change is a lockout. */
@@ -28,8 +28,11 @@ public record LockoutGuard(Session session, Streams streams, Mode mode) {
         }
     }
 
-    void beforeAdding(Acl acl) {
-        check(new CheckAccessChange.Request(List.of(acl), List.of(), List.of(), List.of()));
+    /** Returns whether a connected user would lose access. */
+    boolean beforeAdding(Acl acl) {
+        return check(new CheckAccessChange.Request(List.of(acl), List.of(), List.of(), List.of()))
+                .filter(result -> !result.affected.orElse(List.of()).isEmpty())
+                .isPresent();
     }
 
     void beforeRemoving(List<Acl> acls) {
@@ -38,14 +41,15 @@ public record LockoutGuard(Session session, Streams streams, Mode mode) {
 
     /** Returns false if the broker cannot be asked. */
     public boolean beforeRemovingUser(String name) {
-        return check(new CheckAccessChange.Request(List.of(), List.of(), List.of(name), List.of()));
+        return check(new CheckAccessChange.Request(List.of(), List.of(), List.of(name), List.of()))
+                .isPresent();
     }
 
     public void beforeRemovingToken(String id) {
         check(new CheckAccessChange.Request(List.of(), List.of(), List.of(), List.of(id)));
     }
 
-    private boolean check(CheckAccessChange.Request change) {
+    private Optional<CheckAccessChange.Result> check(CheckAccessChange.Request change) {
         Optional<CheckAccessChange.Result> answer = session.getIfServed(change);
         for (CheckAccessChange.Risk risk : answer.map(result -> result.risks).orElse(List.of())) {
             if (risk.lockout && mode == Mode.REFUSE) {
@@ -57,6 +61,8 @@ public record LockoutGuard(Session session, Streams streams, Mode mode) {
             String refused = risk.lockout && mode == Mode.DRY_RUN ? "without --dry-run, this is refused: " : "";
             streams.err().println(SafeText.of("warning: " + refused + risk.message));
         }
-        return answer.isPresent();
+        answer.ifPresent(
+                result -> result.effects.forEach(effect -> streams.err().println(SafeText.of("warning: " + effect))));
+        return answer;
     }
 }

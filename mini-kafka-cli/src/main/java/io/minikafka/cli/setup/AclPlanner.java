@@ -72,6 +72,9 @@ final class AclPlanner {
         surplus.forEach(acl ->
                 plan.add(lockout.stageToDelete(acl), delete(acl, effects.of(acl, Change.Action.DELETE))));
         lockout.check(missing.keySet(), surplus);
+        if (plan.problems.isEmpty()) { // the broker would refuse a wrong ACL without its line
+            plan.warnOfAffected(List.copyOf(missing.keySet()), surplus, List.of());
+        }
     }
 
     private boolean isExempt(String principal) {

@@ -9,7 +9,9 @@ import io.minikafka.cli.failure.ExitCode;
 import io.minikafka.cli.queues.ReadyJobs;
 import io.minikafka.cli.terminal.SafeText;
 import io.minikafka.cli.terminal.Streams;
+import io.minikafka.common.acl.Acl;
 import io.minikafka.common.acl.AclOperation;
+import io.minikafka.common.api.CheckAccessChange;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import io.minikafka.common.loss.Losses;
@@ -137,6 +139,12 @@ final class Plan {
             validate(line, () -> knownUsers.check(name));
         }
         return mistake.isEmpty();
+    }
+
+    /** Names the connected users who lose access, as the other commands and the console do. */
+    void warnOfAffected(List<Acl> created, List<Acl> deleted, List<String> deletedUsers) {
+        session.getIfServed(new CheckAccessChange.Request(created, deleted, deletedUsers, List.of()))
+                .ifPresent(result -> result.effects.forEach(this::warn));
     }
 
     void warn(String text) {

@@ -30,6 +30,10 @@ final class Problems {
         found.add(new Problem(line, text));
     }
 
+    boolean isEmpty() {
+        return found.isEmpty();
+    }
+
     /** Runs a local check that throws if a value is wrong. */
     void check(int line, Runnable check) {
         try {

@@ -64,6 +64,13 @@ final class UserPlanner {
                 delete(user);
             }
         }
+        List<String> pruned = all.users.stream()
+                .filter(user -> isPruned(plan, user))
+                .map(user -> user.name)
+                .toList();
+        if (!pruned.isEmpty()) {
+            plan.warnOfAffected(List.of(), List.of(), pruned);
+        }
         missing.forEach(this::create);
         if (missing.values().stream().noneMatch(user -> user.admin().orElse(false))) {
             requireAdministrator(all.users.stream().filter(user -> user.admin).toList());

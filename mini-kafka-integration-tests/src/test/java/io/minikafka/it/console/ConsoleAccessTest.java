@@ -115,6 +115,18 @@ final class ConsoleAccessTest extends ConsoleTestBase {
             browser.awaitText("dialog .error", "Nothing was changed");
             browser.clickText("dialog", "Cancel");
             browser.awaitGone("dialog");
+            try (RawHttp open = new RawHttp(secure.address())) {
+                open.get("/session", "Authorization: " + basic);
+                browser.click("#acls button[aria-label='Remove: ann may read topic payments']");
+                browser.click(SUBMIT);
+                browser.awaitText("#dangers", "user ann loses read on topic payments, and has 1 open connection");
+                browser.clickText("dialog", "Cancel");
+                browser.awaitGone("dialog");
+                browser.click("button[aria-label='Remove: user ann']");
+                browser.awaitText("#dangers", "user ann loses the password and all tokens, and has 1 open connection");
+                browser.clickText("dialog", "Cancel");
+                browser.awaitGone("dialog");
+            }
             removeUser("ann");
             browser.awaitGone("#users [data-key=ann]");
             assertThat(status(secure, basic)).isEqualTo(401);

@@ -193,6 +193,59 @@ final class UserGroupsTest {
     }
 
     @Test
+    void aChangeNamesTheConnectedUsersWhoLoseAccessAndTheirConsumerGroups() throws IOException {
+        try (Broker broker = start();
+                RawClient root = connect(broker, "adam", "root");
+                RawClient ann = connect(broker, "ann", "payments");
+                RawClient again = connect(broker, "ann", "payments");
+                RawClient bob = connect(broker, "bob", "payments");
+                RawClient stored = new RawClient(broker.address())) {
+            letPaymentsButNoTempsUsePay(root);
+            add(root, "ALLOW", "User:bob", "ALL", "TOPIC", "pay");
+            add(root, "ALLOW", "Group:payments", "READ", "GROUP", "*");
+            add(root, "ALLOW", "Group:ops", "ALL", "CLUSTER", "kafka-cluster");
+            add(root, "ALLOW", "Group:ops", "DESCRIBE", "GROUP", "billing");
+            root.call("createUser", "{name:'app',password:'correct horse battery'}")
+                    .result();
+            stored.call("authenticate", "{user:'app',password:'correct horse battery'}")
+                    .result();
+            join(ann, "billing");
+            join(again, "secret");
+            join(bob, "billing");
+            String ofAnn = "warning: user ann loses access to topic pay, and has 2 open connections with members of ";
+            Path file = Files.writeString(folder.resolve("setup.yaml"), "acls: [{user: bob, topic: 'p*', deny: read}]");
+
+            assertThat(run(broker, "root", "acls", "remove", "Group:payments", "all", "pay", "--dry-run")
+                            .err())
+                    .isEqualTo(ofAnn + "the groups billing, secret\n");
+            assertThat(run(broker, "ops", "acls", "remove", "Group:payments", "all", "pay", "--dry-run")
+                            .err())
+                    .isEqualTo(ofAnn + "group billing\n");
+            assertThat(run(broker, "root", "users", "remove", "app", "--dry-run")
+                            .err())
+                    .contains("user app loses the password and all tokens, and has 1 open connection");
+            assertThat(run(broker, "root", "acls", "add", "Group:payments", "read", "other")
+                            .err())
+                    .isEmpty();
+            String ofBob = "user bob loses read on topic pay, and has 1 open connection with members of group billing";
+            assertThat(run(broker, "root", "apply", file.toString(), "--dry-run")
+                            .err())
+                    .contains(ofBob);
+            assertThat(run(broker, "root", "acls", "add", "bob", "read", "p*", "--deny")
+                            .err())
+                    .contains(ofBob);
+        }
+    }
+
+    private static void join(RawClient client, String group) throws IOException {
+        client.call(
+                        "consumerGroupHeartbeat",
+                        "{groupId:'" + group + "',memberId:'" + client.socket.getLocalPort()
+                                + "',memberEpoch:0,subscribedTopics:['pay']}")
+                .result();
+    }
+
+    @Test
     void wrongNamesAndTokensWithoutTheClaimAreRefused() throws IOException {
         try (Broker broker = start();
                 RawClient root = connect(broker, "eve", "root");
@@ -233,6 +286,18 @@ final class UserGroupsTest {
                 root.call("createTopics", "{topics:[{name:'pay',partitions:1,replicationFactor:1}]}")
                         .result();
                 cluster.awaitMetadata();
+            }
+            try (RawClient root = connect(cluster.broker(1), "eve", "root");
+                    RawClient here = connect(cluster.broker(1), "bob", "payments");
+                    RawClient there = connect(cluster.broker(2), "bob", "payments")) {
+                assertThat(answer(here, "fetch", FETCH) + answer(there, "fetch", FETCH))
+                        .doesNotContain("error");
+                assertThat(root.call(
+                                        "checkAccessChange",
+                                        "{createAcls:[{permission:'DENY',principal:'User:bob',operation:'READ',type:'TOPIC',name:'pay'}]}")
+                                .result()
+                                .get("effects"))
+                        .hasToString("[\"user bob loses read on topic pay, and has 2 open connections\"]");
             }
             for (int id = 1; id <= 2; id++) {
                 try (RawClient allowed = connect(cluster.broker(id), "ann", "payments");

@@ -14,20 +14,26 @@ import java.util.Optional;
 import java.util.concurrent.Executor;
 
 /**
- * Adds {@code checkLoss}, which any broker serves for its whole cluster.
+ * Adds {@code checkLoss}. Any broker serves it, and {@code checkAccessChange}, for its whole cluster.
  *
  * <p>Threads: the rules wait for other requests, so they have a thread of their own, which serves one request at a time.
  */
 public final class LossFeature implements Feature {
     private volatile Forwarder cluster; // null on a single broker; set before the first request
+    private volatile boolean allowsWithoutAcls; // set at the start
 
     @Override
     public void addRouting(Forwarder forwarder) {
         cluster = forwarder;
+        forwarder.withRouter(
+                (method, params, named) ->
+                        Optional.of(new AccessChangeOfCluster(forwarder.brokers(), params, allowsWithoutAcls)),
+                ApiMethod.CHECK_ACCESS_CHANGE);
     }
 
     @Override
     public void start(FeatureContext broker) {
+        allowsWithoutAcls = broker.config().security().allowsWithoutAcls();
         Executor thread = broker.thread("mini-kafka-loss-checks");
         broker.dispatcher().withOnDemand(() -> handlers(broker, thread), ApiMethod.CHECK_LOSS);
     }
