@@ -167,7 +167,8 @@ public final class Audit {
         boolean written = refused.write(
                 List.of(principal, host, operation, type, shown, group),
                 () -> line("access", principal, host, REFUSED, access(operation, type, shown, group)));
-        if (written && name.length() <= MAX_NAME_CHARS) { // one request may be refused thousands of names
+        // One request may be refused thousands of names. And no ACL of the user could override a group's deny.
+        if (written && name.length() <= MAX_NAME_CHARS && group.isEmpty()) {
             Acl missing = new Acl(type, PatternType.LITERAL, name, principal, Acl.ANY, operation, AclPermission.ALLOW);
             refusals.add(clock.millis(), host, missing);
         }

@@ -240,6 +240,8 @@ final class BrokerConfigTest {
                 "here,there",
                 "sasl.oauthbearer.expected.issuer",
                 "id",
+                "sasl.oauthbearer.groups.claim.name",
+                "roles",
                 "sasl.oauthbearer.sub.claim.name",
                 "name",
                 "sasl.oauthbearer.clock.skew.seconds",

@@ -31,7 +31,7 @@ public final class AclsExplain implements Callable<Integer> {
             names = "--member-of",
             paramLabel = "NAME",
             description =
-                    "A group of users to which the user belongs. Repeat it for each. Default: the groups at the user's last"
+                    "A group of users to which the user belongs. Repeat it for each, or pass '' for none. Default: the groups at the user's last"
                             + " login on this broker.")
     private List<String> memberOf;
 
@@ -49,6 +49,7 @@ public final class AclsExplain implements Callable<Integer> {
                 permission.name(),
                 Optional.ofNullable(memberOf)
                         .map(names -> names.stream()
+                                .filter(name -> !name.isEmpty())
                                 .map(name -> name.startsWith(Acl.GROUP) ? name : Acl.group(name))
                                 .toList()));
         try (Session session = new Session(common)) {

@@ -161,12 +161,19 @@ final class ClusterState {
 
     /** Whether the principal is an administrator or a super user, to whom no ACL applies. */
     boolean isExempt(String principal) {
-        return exempt.computeIfAbsent(principal, key -> {
-            ExplainAccess.Result answer = explain(principal, ResourceType.CLUSTER);
-            return answer.decidedBy.isEmpty()
-                    ? isExemptOnOlderBroker(answer)
-                    : answer.decidedBy.equals(ExplainAccess.BY_ROLE);
-        });
+        return exempt.computeIfAbsent(principal, key -> isExempt(principal, List.of()));
+    }
+
+    /** The same for the caller, whose groups are known. */
+    boolean isCallerExempt() {
+        return isExempt(caller().principal(), caller().groups());
+    }
+
+    private boolean isExempt(String principal, List<String> groups) {
+        ExplainAccess.Result answer = explain(principal, groups, ResourceType.CLUSTER);
+        return answer.decidedBy.isEmpty()
+                ? isExemptOnOlderBroker(answer)
+                : answer.decidedBy.equals(ExplainAccess.BY_ROLE);
     }
 
     private static boolean isExemptOnOlderBroker(ExplainAccess.Result answer) {
@@ -180,13 +187,14 @@ final class ClusterState {
 
     private boolean findAllowsWithoutAcls() {
         return Stream.of(ResourceType.values())
-                .map(type -> explain(Acl.EVERYBODY, type))
+                .map(type -> explain(Acl.EVERYBODY, List.of(), type))
                 .anyMatch(answer -> answer.allowed && answer.acl.isEmpty());
     }
 
-    private ExplainAccess.Result explain(String principal, ResourceType type) {
+    private ExplainAccess.Result explain(String principal, List<String> groups, ResourceType type) {
         String name = type == ResourceType.CLUSTER ? ResourceType.CLUSTER_NAME : Acl.ANY;
-        return session.call(new ExplainAccess.Request(principal, Acl.ANY, AclOperation.DESCRIBE, type, name));
+        return session.call(
+                new ExplainAccess.Request(principal, Acl.ANY, AclOperation.DESCRIBE, type, name, Optional.of(groups)));
     }
 
     /** The name of the caller, unless the caller is known to see every possible topic. */
@@ -205,7 +213,7 @@ final class ClusterState {
             }
             throw e;
         }
-        if (acls.isEmpty() || isExempt(caller().principal())) {
+        if (acls.isEmpty() || isCallerExempt()) {
             return Optional.empty();
         }
         AccessRules rules = new AccessRules(acls.get(), allowsWithoutAcls());

@@ -51,7 +51,7 @@ final class Lockout {
 
     /** To be called after all other planners. */
     void check(Collection<Acl> created, Collection<Acl> deleted) {
-        if (plan.cluster.isExempt(caller.principal())) {
+        if (plan.cluster.isCallerExempt()) {
             return;
         }
         requireCluster(created, deleted);

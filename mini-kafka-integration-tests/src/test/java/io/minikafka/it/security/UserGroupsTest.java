@@ -3,6 +3,7 @@ package io.minikafka.it.security;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
@@ -20,6 +21,7 @@ import io.minikafka.it.compatibility.IdentityProvider;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.HashMap;
@@ -135,6 +137,18 @@ final class UserGroupsTest {
             assertThat(run(broker, "root", "acls", "explain", "ann", "read", "pay")
                             .out())
                     .startsWith("no: an ACL of Group:temps forbids it; at the last login");
+            assertThat(run(broker, "root", "acls", "explain", "ann", "read", "pay", "--member-of", "")
+                            .out())
+                    .startsWith("no: no ACL allows it\n");
+            logIn(namesake, "Group:payments", "temps").result();
+            assertThat(answer(namesake, "fetch", FETCH.replace("pay", "other"))).contains(REFUSED);
+            add(root, "DENY", "Group:temps", "READ", "TOPIC", "secret");
+            assertThat(answer(namesake, "fetch", FETCH.replace("pay", "secret")))
+                    .contains(REFUSED);
+            assertThat(answer(root, "describeRefusals", "{}"))
+                    .as("what an ACL could allow")
+                    .contains("other")
+                    .doesNotContain("secret");
             assertThat(lines)
                     .anyMatch(line -> line.contains("\"groups\":[\"Group:payments\",\"Group:temps\"]"))
                     .anyMatch(
@@ -167,12 +181,18 @@ final class UserGroupsTest {
                     .contains("would lose alter on the cluster", "nothing was changed");
             assertThat(run(broker, "ops", "apply", file.toString(), "--yes").err())
                     .contains("who runs this command, would lose describe on topic pay");
+            add(root, "ALLOW", "User:adam", "READ", "TOPIC", "pay");
+            Files.writeString(file, "acls: [{user: adam, topic: pay, deny: read}]");
+            assertThat(run(broker, "ops", "apply", file.toString(), "--dry-run").out())
+                    .as("only this login of adam is exempt")
+                    .contains("adam loses read on topic pay");
         }
     }
 
     @Test
     void deadLettersStayWithTheGroupThatMayReadTheirTopic() throws IOException {
-        String naming = "{groups:[{name:'mailers',set:{'errors.deadletterqueue.topic.name':'dead'}}]}";
+        String naming =
+                "{groups:[{name:'mailers',set:{'errors.deadletterqueue.topic.name':'dead','share.auto.offset.reset':'earliest'}}]}";
         try (Broker broker = start();
                 RawClient root = connect(broker, "eve", "root");
                 RawClient ann = connect(broker, "ann", "payments", "post")) {
@@ -189,6 +209,26 @@ final class UserGroupsTest {
             add(root, "ALLOW", "Group:post", "READ", "TOPIC", "dead");
 
             assertThat(answer(ann, "alterConfigs", naming)).contains(REFUSED, "after leaving that group");
+            root.call("produce", "{partitions:[{topic:'pay',partition:0,records:[{value:'salary'}]}]}")
+                    .result();
+            JsonNode received = await().atMost(Duration.ofMinutes(1))
+                    .until(
+                            () -> root.call("receive", "{group:'mailers',topics:['pay'],maxWaitMs:1000}")
+                                    .envelope()
+                                    .at("/result/records"),
+                            records -> !records.isEmpty());
+            root.call("acknowledge", "{group:'mailers',reject:[" + received.at("/0/receipt") + "]}")
+                    .result();
+            await().atMost(Duration.ofMinutes(1))
+                    .until(() -> answer(root, "describeQueues", "{groups:['mailers']}")
+                            .contains("through the same group of users"));
+            String fetchDead = FETCH.replace("pay", "dead");
+            assertThat(answer(ann, "fetch", fetchDead)).doesNotContain("salary");
+
+            add(root, "ALLOW", "Group:post", "READ", "TOPIC", "pay");
+
+            await().atMost(Duration.ofMinutes(1))
+                    .until(() -> answer(ann, "fetch", fetchDead).contains("salary"));
         }
     }
 
@@ -212,7 +252,7 @@ final class UserGroupsTest {
             join(ann, "billing");
             join(again, "secret");
             join(bob, "billing");
-            String ofAnn = "warning: user ann loses access to topic pay, and has 2 open connections with members of ";
+            String ofAnn = "warning: user ann loses read on topic pay, and has 2 open connections with members of ";
             Path file = Files.writeString(folder.resolve("setup.yaml"), "acls: [{user: bob, topic: 'p*', deny: read}]");
 
             assertThat(run(broker, "root", "acls", "remove", "Group:payments", "all", "pay", "--dry-run")
@@ -309,11 +349,24 @@ final class UserGroupsTest {
                     assertThat(written.toString()).doesNotContain("error");
                     assertThat(answer(allowed, "fetch", FETCH)).contains("\"value\":\"x\"");
                     assertThat(answer(denied, "fetch", FETCH)).contains(REFUSED);
+                    String ofTemp = "Authorization: Bearer " + provider.tokenOf("ann", List.of("payments", "temps"));
+                    try (RawHttp refused = new RawHttp(cluster.broker(id).address())) {
+                        assertThat(refused.get("/topics/pay/stream", ofTemp).status())
+                                .isEqualTo(403);
+                    }
                     String login = "Authorization: Bearer " + provider.tokenOf("ann", List.of("payments"));
                     http.send(http.head("GET", "/topics/pay/stream?from=earliest", login) + "\r\n");
                     assertThat(http.readHead().status()).isEqualTo(200);
                     assertThat(http.readRecord().data()).contains("\"x\"");
                 }
+            }
+            try (RawClient root = connect(cluster.broker(1), "eve", "root")) {
+                cluster.stop(2);
+                String acl = "[{principal:'User:bob',operation:'READ',type:'TOPIC',name:'pay'}]}";
+                assertThat(answer(root, "checkAccessChange", "{createAcls:" + acl))
+                        .doesNotContain("effects");
+                assertThat(answer(root, "checkAccessChange", "{deleteAcls:" + acl))
+                        .contains("broker 2 does not say");
             }
         }
     }
