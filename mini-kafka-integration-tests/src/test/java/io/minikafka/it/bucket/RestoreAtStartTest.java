@@ -116,6 +116,42 @@ final class RestoreAtStartTest {
     }
 
     @Test
+    void withoutItsStoreOnlyASingleBrokerThatNeverHadABucketIsRefused() throws IOException {
+        try (BackedUpBroker broker = restoring(loseABroker())) {
+            broker.restored("restored", "--take-over");
+            broker.startWithoutBucket("other").stop();
+            Files.move(folder.resolve("mount"), folder.resolve("unmounted"));
+            Files.createFile(folder.resolve("mount"));
+
+            assertThat(broker.start("restored").read("logs")).containsExactly("0:a", "1:b");
+            assertThatThrownBy(() -> broker.start("other")).hasMessageContaining("mount");
+        }
+    }
+
+    @Test
+    @Tag("process")
+    void aClusterWithAControllerStartsAgainWithoutItsStore() throws IOException {
+        try (ClusterNodes nodes = new ClusterNodes(folder, 2)) {
+            nodes.set(1, "process.roles", "controller");
+            nodes.set(2, "process.roles", "broker");
+            nodes.start(1, 2);
+            nodes.produce(2, "orders", "a");
+            nodes.stop(2, 1);
+            nodes.setAll("bucket.restore", "1-0123456789abcdef");
+            nodes.setAll(
+                    "bucket.url",
+                    Files.createFile(folder.resolve("mount"))
+                            .resolve("bucket")
+                            .toUri()
+                            .toString());
+
+            nodes.start(1, 2);
+
+            assertThat(nodes.values(2, "orders")).containsExactly("a");
+        }
+    }
+
+    @Test
     void aSingleBrokerIsAliveDuringTheDownloadAndThenServesTheClientsThatWait() throws IOException {
         int port = FreePorts.choose(1).get(0);
         String[] settings = {

@@ -9,6 +9,7 @@ import io.minikafka.broker.feature.bucket.core.TakeOver;
 import io.minikafka.broker.storage.FileSystem;
 import io.minikafka.common.error.BrokerException;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
@@ -48,24 +49,42 @@ final class FirstStart {
     static void requireNoSkippedRestore(BrokerConfig config, FileSystem files) {
         BucketConfig settings = config.bucket().orElseThrow();
         BucketFile owner = new BucketFile(files, config.dataDir(), settings.location());
-        if (owner.hasChain()) {
+        if (owner.hasChain()
+                || config.cluster()
+                        .filter(cluster -> !cluster.role().hasPartitions())
+                        .isPresent()) {
             return;
         }
+        String named = settings.restore().orElseThrow().newestId();
+        boolean isSkipped = newestPoint(
+                        settings, config.cluster().isEmpty() && owner.tags().isEmpty())
+                .filter(newest -> !owner.tags().contains(newest.tag()))
+                .filter(newest -> config.cluster().isEmpty() || named.equals(newest.toString()))
+                .isPresent();
+        if (isSkipped) {
+            throw Failures.lasting(
+                    "bucket.restore is " + named + ", but " + config.dataDir() + " has other data than "
+                            + settings.url()
+                            + ", and a restore needs an empty directory. Move it away, in a cluster on all brokers,"
+                            + " to get the backup. To keep its data instead, remove bucket.restore and choose another bucket.url");
+        }
+    }
+
+    /** @param needsAnswer false for a directory that may have been restored: it must start while the store is down */
+    private static Optional<PointId> newestPoint(BucketConfig settings, boolean needsAnswer) {
         try (MeteredStore store = new MeteredStore(settings)) {
             Bucket bucket = new Bucket(settings.url(), store);
-            if (!isUsed(bucket)) {
-                return;
+            return (needsAnswer ? isUsed(bucket) : bucket.hasPoints())
+                    ? Optional.of(TakeOver.idOf(bucket, bucket.newestNumber()))
+                    : Optional.empty();
+        } catch (BrokerException e) {
+            if (needsAnswer) {
+                throw e;
             }
-            PointId newest = TakeOver.idOf(bucket, bucket.newestNumber());
-            String named = settings.restore().orElseThrow().newestId();
-            if (!owner.tags().contains(newest.tag())
-                    && (config.cluster().isEmpty() || named.equals(newest.toString()))) {
-                throw Failures.lasting(
-                        "bucket.restore is " + named + ", but " + config.dataDir() + " has other data than "
-                                + settings.url()
-                                + ", and a restore needs an empty directory. Move it away, in a cluster on all brokers,"
-                                + " to get the backup. To keep its data instead, remove bucket.restore and choose another bucket.url");
-            }
+            LOG.warn(
+                    "Starting with the data of this directory, although bucket.restore cannot be checked: {}",
+                    e.getMessage());
+            return Optional.empty();
         }
     }
 
