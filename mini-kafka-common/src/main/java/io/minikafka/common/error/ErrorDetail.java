@@ -5,7 +5,9 @@ public enum ErrorDetail {
     /** Who lacks the permission, such as {@code User:ann}. */
     PRINCIPAL("principal"),
     /** The parameter of the request that skips the check which could not be made, such as {@code force}. */
-    SKIPPED_BY("skippedBy");
+    SKIPPED_BY("skippedBy"),
+    /** What has no room left, such as {@code bucket}. */
+    FULL("full");
 
     private final String field;
 

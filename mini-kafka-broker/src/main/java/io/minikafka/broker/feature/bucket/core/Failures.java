@@ -2,6 +2,7 @@ package io.minikafka.broker.feature.bucket.core;
 
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
+import io.minikafka.common.error.ErrorDetail;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 
@@ -21,15 +22,19 @@ public final class Failures {
         return new BrokerException(ErrorCode.POLICY_VIOLATION, message);
     }
 
-    /** A lasting failure, which only its text tells from the others. */
+    /** A lasting failure, which a detail tells from the others. */
     static BrokerException full(String url, String cause) {
         return lasting(url + IS_FULL + cause + "). Give it more room, or delete topics or records and lower"
-                + " bucket.history.ms. What has been deleted for that long is freed while all brokers run,"
-                + " unless deletion.paused is set or a topic is being restored");
+                        + " bucket.history.ms. What has been deleted for that long is freed while all brokers run,"
+                        + " unless deletion.paused is set or a topic is being restored")
+                .with(ErrorDetail.FULL, "bucket");
     }
 
+    /** An older broker of the cluster says that only in its message. */
     public static boolean isFull(BrokerException failure) {
-        return isLasting(failure) && failure.getMessage().contains(IS_FULL);
+        return isLasting(failure)
+                && (failure.details().containsKey(ErrorDetail.FULL)
+                        || failure.getMessage().contains(IS_FULL));
     }
 
     /** An object of the bucket is missing, or does not have the expected content. */
