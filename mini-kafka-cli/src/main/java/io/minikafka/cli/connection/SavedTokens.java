@@ -8,14 +8,17 @@ import io.minikafka.common.rpc.JsonObject;
 import java.io.IOException;
 import java.io.Reader;
 import java.nio.channels.FileChannel;
+import java.nio.channels.FileLock;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Properties;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 
 /**
@@ -29,7 +32,13 @@ public final class SavedTokens {
     private static final long ASSUMED_LIFETIME_SECONDS = 60;
 
     private static final long CHECK_INTERVAL_MS = 500;
-    private static final long RETRY_MS = 5_000;
+    private static final long RETRY_MS = 15_000;
+
+    /** How long the end of the process waits for a renewal, without which a refresh token that works only once is lost. */
+    private static final long EXIT_WAIT_MS = 3_000;
+
+    /** A file lock does not exclude the threads of its own process. */
+    private static final ReentrantLock CHANGING = new ReentrantLock();
 
     private final Path accessToken;
     private final Path grant;
@@ -75,12 +84,16 @@ public final class SavedTokens {
                 "token.endpoint", given.tokenEndpoint(),
                 "command", given.command()));
         SavedLogin.createFolder(lock.getParent());
-        exclusively(() -> store(values, given.answer()));
+        exclusively(FileChannel::lock, () -> store(values, given.answer()));
     }
 
     void forget() throws IOException {
-        Files.deleteIfExists(accessToken);
-        Files.deleteIfExists(grant);
+        if (Files.exists(grant) || Files.exists(accessToken)) {
+            exclusively(FileChannel::lock, () -> {
+                Files.deleteIfExists(grant);
+                Files.deleteIfExists(accessToken);
+            });
+        }
         Files.deleteIfExists(lock);
     }
 
@@ -90,48 +103,69 @@ public final class SavedTokens {
      * @throws CliException if there is no valid token
      */
     void keepFresh(Consumer<String> warn) {
-        try {
-            renewIfDue();
-        } catch (BrokerException e) {
-            Map<String, String> values = read();
-            if (!e.retriable() || isPast(values, "expires.ms")) {
-                throw new CliException(ExitCode.FAILED, "the saved login cannot be renewed: " + e.getMessage(), "");
-            }
+        Optional<String> problem = tryToRenew();
+        if (problem.isPresent() && isPast(read(), "expires.ms")) {
+            throw new CliException(ExitCode.FAILED, problem.get(), "");
         }
-        Thread thread = new Thread(() -> renewUntilRefused(warn), "mini-kafka-token-renewal");
+        problem.ifPresent(warn);
+        Thread thread = new Thread(() -> renewForEver(problem, warn), "mini-kafka-token-renewal");
         thread.setDaemon(true);
         thread.start();
+        Runtime.getRuntime().addShutdownHook(new Thread(SavedTokens::endRenewals));
     }
 
-    /** It polls, because the clock of a timer stands still while a laptop sleeps. */
-    private void renewUntilRefused(Consumer<String> warn) {
+    /** It polls, because the clock of a timer stands still while a laptop sleeps. It goes on after a refusal, since the user may log in again. */
+    private void renewForEver(Optional<String> first, Consumer<String> warn) {
+        Optional<String> said = first;
         try {
             while (true) {
-                try {
-                    renewIfDue();
-                    Thread.sleep(CHECK_INTERVAL_MS);
-                } catch (BrokerException e) {
-                    if (!e.retriable()) {
-                        throw e;
-                    }
-                    Thread.sleep(RETRY_MS);
+                Optional<String> problem = tryToRenew();
+                if (problem.isPresent() && !problem.equals(said)) {
+                    said = problem;
+                    warn.accept(problem.get());
                 }
+                Thread.sleep(problem.isPresent() ? RETRY_MS : CHECK_INTERVAL_MS);
             }
-        } catch (BrokerException | CliException e) {
-            warn.accept("the saved login cannot be renewed: " + e.getMessage());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
     }
 
-    private void renewIfDue() {
-        if (isPast(read(), "renew.ms")) {
-            exclusively(() -> {
-                Map<String, String> values = read();
-                if (isPast(values, "renew.ms")) {
-                    store(values, refresh(values));
-                }
-            });
+    /** Keeps the lock, so that no further renewal begins. */
+    private static void endRenewals() {
+        try {
+            var unused = CHANGING.tryLock(EXIT_WAIT_MS, TimeUnit.MILLISECONDS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /** Returns the problem with its remedy. While the token is valid, it does not wait for another process that renews it. */
+    private Optional<String> tryToRenew() {
+        try {
+            Map<String, String> values = read();
+            if (isPast(values, "renew.ms")) {
+                exclusively(isPast(values, "expires.ms") ? FileChannel::lock : FileChannel::tryLock, this::renewIfDue);
+            }
+            return Optional.empty();
+        } catch (BrokerException | CliException e) {
+            String next = e instanceof CliException own ? "; " + own.next() : "";
+            return Optional.of("the saved login cannot be renewed: " + e.getMessage() + next);
+        }
+    }
+
+    private void renewIfDue() throws IOException {
+        Map<String, String> values = read();
+        if (!isPast(values, "renew.ms")) {
+            return;
+        }
+        try {
+            store(values, refresh(values));
+        } catch (BrokerException e) { // the next commands need not wait for a provider that is down
+            long retryMs = Math.min(System.currentTimeMillis() + RETRY_MS, Long.parseLong(values.get("expires.ms")));
+            values.put("renew.ms", Long.toString(retryMs));
+            SavedLogin.write(grant, values);
+            throw e;
         }
     }
 
@@ -159,10 +193,12 @@ public final class SavedTokens {
         if (answer.isString("refresh_token")) {
             values.put("refresh.token", answer.string("refresh_token"));
         }
+        values.putAll(Map.of("expires.ms", "0", "renew.ms", "0"));
+        SavedLogin.write(grant, values); // after a crash at any step, the next command has a valid token or renews it
+        SavedLogin.write(accessToken, answer.string("access_token").strip());
         values.put("expires.ms", Long.toString(nowMs + lifetimeMs));
         values.put(
                 "renew.ms", Long.toString(nowMs + (values.containsKey("refresh.token") ? lifetimeMs / 2 : lifetimeMs)));
-        SavedLogin.write(accessToken, answer.string("access_token").strip());
         SavedLogin.write(grant, values);
     }
 
@@ -191,14 +227,21 @@ public final class SavedTokens {
         void run() throws IOException;
     }
 
-    private void exclusively(Change change) {
-        synchronized (SavedTokens.class) { // a file lock does not exclude the threads of its own process
-            try (FileChannel channel = FileChannel.open(lock, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
-                channel.lock(); // until the channel is closed
+    private interface Locking {
+        /** Returns null if another process has the lock. */
+        FileLock take(FileChannel channel) throws IOException;
+    }
+
+    private void exclusively(Locking locking, Change change) {
+        CHANGING.lock();
+        try (FileChannel channel = FileChannel.open(lock, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
+            if (locking.take(channel) != null) { // until the channel is closed
                 change.run();
-            } catch (IOException e) {
-                throw unusable(e.toString());
             }
+        } catch (IOException e) {
+            throw unusable(e.toString());
+        } finally {
+            CHANGING.unlock();
         }
     }
 

@@ -136,6 +136,7 @@ final class DeviceFlow {
                     throw e;
                 }
                 problem = e.getMessage();
+                interval *= 2;
             }
         } while (System.nanoTime() - deadlineNanos < 0);
         throw new CliException(ExitCode.FAILED, problem, "nothing was saved; repeat the command for a new code");

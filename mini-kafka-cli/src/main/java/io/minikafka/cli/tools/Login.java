@@ -183,7 +183,7 @@ public final class Login implements Callable<Integer> {
             check(
                     settings,
                     trusted,
-                    "; the broker must accept OAUTHBEARER, and the tokens of this provider and client");
+                    "; the broker must accept OAUTHBEARER and the tokens of this provider, whose audience may depend on --scope");
         });
         saved.tokens().save(grant);
         settings.putAll(saved.tokens().settings());

@@ -8,8 +8,10 @@ import io.minikafka.it.TestBroker;
 import io.minikafka.it.compatibility.IdentityProvider;
 import io.minikafka.it.compatibility.PrivateAuthority;
 import java.io.IOException;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -108,6 +110,9 @@ final class DeviceLoginTest {
         assertThat(ran.err())
                 .contains("Open " + provider.url() + "/confirm in a browser", "code AB-CD")
                 .doesNotContain("\u001b", "eyJ");
+        assertThat(Duration.ofNanos(provider.pollNanos.get(3) - provider.pollNanos.get(2)))
+                .as("twice the interval after a failure, and 5 s more when asked")
+                .isGreaterThanOrEqualTo(Duration.ofSeconds(7));
         provider.isDown = true;
         assertOk(run("topics", "list"));
         assertThat(savedFiles())
@@ -141,12 +146,16 @@ final class DeviceLoginTest {
         }
     }
 
-    /** As if this part of the token's lifetime had passed. */
-    private void pass(String time) throws IOException {
-        Path grant = savedFiles().stream()
-                .filter(file -> file.toString().endsWith(".grant"))
+    private Path saved(String extension) throws IOException {
+        return savedFiles().stream()
+                .filter(file -> file.toString().endsWith(extension))
                 .findAny()
                 .orElseThrow();
+    }
+
+    /** As if this part of the token's lifetime had passed. */
+    private void pass(String time) throws IOException {
+        Path grant = saved(".grant");
         Files.writeString(grant, Files.readString(grant).replaceFirst(time + "=[0-9]+", time + "=0"));
     }
 
@@ -155,7 +164,15 @@ final class DeviceLoginTest {
         assertOk(login());
         provider.isDown = true;
         pass("renew.ms");
-        assertOk(run("topics", "list"));
+        Ran warned = run("topics", "list");
+        assertOk(warned);
+        assertThat(warned.err()).containsOnlyOnce("HTTP status 503");
+
+        pass("renew.ms");
+        try (FileChannel other = FileChannel.open(saved(".lock"), StandardOpenOption.WRITE)) {
+            other.lock();
+            assertOk(run("topics", "list"));
+        }
 
         pass("expires.ms");
         assertFails(run("topics", "list"), "cannot be renewed", "HTTP status 503");
@@ -170,6 +187,7 @@ final class DeviceLoginTest {
         provider.givesRefreshToken = false;
         assertOk(login());
         pass("renew.ms");
+        pass("expires.ms");
         assertFails(run("topics", "list"), "gave no refresh token", "offline_access");
     }
 
@@ -188,6 +206,9 @@ final class DeviceLoginTest {
         assertFails(login(provider.url(), "other"), "No such client", "check --client-id");
         provider.pollErrors.add("access_denied");
         assertFails(login(), "access_denied", "for a new code");
+        provider.codeSeconds = 1;
+        provider.pollErrors.add("authorization_pending");
+        assertFails(login(), "was not confirmed within 1 s");
         provider.token = lifetime -> keys.tokenOf("ann", "another-service");
         assertFails(login(), "another audience", "nothing was saved");
         provider.document.put("device_authorization_endpoint", "");

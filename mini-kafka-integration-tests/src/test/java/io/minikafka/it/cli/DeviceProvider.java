@@ -9,10 +9,12 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import javax.net.ssl.SSLContext;
@@ -30,6 +32,10 @@ final class DeviceProvider implements AutoCloseable {
     volatile int lifetimeSeconds = 600;
     volatile boolean givesRefreshToken = true;
     volatile boolean isDown;
+    volatile int codeSeconds = 120;
+
+    /** When each poll has come. */
+    final List<Long> pollNanos = new CopyOnWriteArrayList<>();
 
     private final HttpsServer server;
 
@@ -51,6 +57,9 @@ final class DeviceProvider implements AutoCloseable {
     private void serve(HttpExchange exchange) throws IOException {
         String form = new String(exchange.getRequestBody().readAllBytes(), UTF_8) + "&";
         String path = exchange.getRequestURI().getPath();
+        if (form.contains("device_code=")) {
+            pollNanos.add(System.nanoTime());
+        }
         if (isDown) {
             send(exchange, 503, "");
         } else if (path.equals("/staff/.well-known/openid-configuration")) {
@@ -71,7 +80,7 @@ final class DeviceProvider implements AutoCloseable {
                     exchange,
                     200,
                     "{'device_code':'d+1','user_code':'AB-CD\\u001b','verification_uri':'" + url()
-                            + "/confirm','interval':1,'expires_in':120}");
+                            + "/confirm','interval':1,'expires_in':" + codeSeconds + "}");
         } else if (form.contains("device_code=d%2B1&") && !pollErrors.isEmpty()) {
             String error = pollErrors.remove();
             send(exchange, error.equals("server_error") ? 500 : 400, "{'error':'" + error + "'}");
