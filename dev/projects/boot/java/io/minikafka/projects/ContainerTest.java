@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.github.dockerjava.api.command.InspectContainerResponse;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.logging.Logger;
 import org.apache.kafka.common.errors.SaslAuthenticationException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -59,6 +61,23 @@ class ContainerTest {
         assertThat(Clients.sendAsAnn(kafka.getBootstrapServers(), "secret")).isZero();
         assertThatThrownBy(() -> Clients.sendAsAnn(kafka.getBootstrapServers(), "guess"))
                 .hasCauseInstanceOf(SaslAuthenticationException.class);
+    }
+
+    @Test
+    void whatItIgnoresIsAWarning() {
+        List<String> warnings = new CopyOnWriteArrayList<>();
+        Logger logger = Logger.getLogger("io.minikafka.test");
+        logger.setFilter(record -> warnings.add(record.getMessage()));
+        try {
+            kafka.withCreateContainerCmdModifier(command -> command.withName("kafka"))
+                    .withEnv("KAFKA_ADVERTISED_LISTENERS", "DOCKER://kafka:29092")
+                    .start();
+        } finally {
+            logger.setFilter(null);
+        }
+
+        assertThat(warnings)
+                .anyMatch(text -> text.contains("ignores KAFKA_ADVERTISED_LISTENERS, withCreateContainerCmdModifier."));
     }
 
     @Test

@@ -30,6 +30,14 @@ final class LossCauses {
         this.after = after;
     }
 
+    /** Whether a change of these defaults can delete records of a topic whose own configs are unknown. */
+    static boolean endangerAnyTopic(Map<String, String> before, Map<String, String> after) {
+        return !list(before, "cleanup.policy").containsAll(list(after, "cleanup.policy"))
+                || !new LossCauses(before, after)
+                        .lowered(after.keySet().toArray(new String[0]))
+                        .isEmpty();
+    }
+
     Optional<String> ofTopic() {
         List<String> causes = new ArrayList<>();
         List<String> policy = list(after, "cleanup.policy");

@@ -86,10 +86,16 @@ public final class LossCheck {
     }
 
     private List<Loss> ofDefaults(AlterConfigs.Broker change) {
-        Map<String, String> defaults = newDefaults(change);
-        if (defaults.isEmpty()) {
+        List<String> changedNames = Stream.concat(change.set.keySet().stream(), change.unset.stream())
+                .filter(name -> !change.loggers && LossCauses.DEFAULTS.containsKey(name))
+                .collect(Collectors.toList());
+        if (changedNames.isEmpty()) {
             return List.of();
         }
+        DescribeConfigs.View view =
+                change.id.isPresent() ? DescribeConfigs.View.SETTINGS : DescribeConfigs.View.ALL_BROKERS;
+        List<DescribeConfigs.Entry> settings = calls.call(new DescribeConfigs.Request(List.of(), true, view)).broker;
+        Map<String, String> defaults = asTopicConfigs(changedNames, changed(settings, change.set, change.unset));
         Metadata.Result all = metadata(Optional.empty());
         List<String> names = all.topics.stream()
                 .filter(topic -> !topic.internal)
@@ -102,7 +108,8 @@ public final class LossCheck {
                 ofDefaults(topic, defaults).ifPresent(found::add);
             }
         }
-        if (all.hasHiddenTopics) {
+        if (all.hasHiddenTopics
+                && LossCauses.endangerAnyTopic(asTopicConfigs(changedNames, values(settings)), defaults)) {
             String why = "the new default may also delete records of topics that you may not describe";
             found.add(new Loss(Loss.TOPIC, "*", OptionalLong.empty(), List.of(), List.of(why)));
         }
@@ -122,19 +129,10 @@ public final class LossCheck {
         return losses.ofTopicConfigs(topic.name, values(topic.configs), changed(topic.configs, inherited, List.of()));
     }
 
-    /** By the names of the topic configs; only those that can delete records. */
-    private Map<String, String> newDefaults(AlterConfigs.Broker change) {
-        List<String> names = Stream.concat(change.set.keySet().stream(), change.unset.stream())
-                .filter(name -> !change.loggers && LossCauses.DEFAULTS.containsKey(name))
-                .collect(Collectors.toList());
+    /** These settings of a broker, by the names of the topic configs whose defaults they are. */
+    private static Map<String, String> asTopicConfigs(List<String> names, Map<String, String> settings) {
         Map<String, String> defaults = new HashMap<>();
-        if (!names.isEmpty()) {
-            DescribeConfigs.View view =
-                    change.id.isPresent() ? DescribeConfigs.View.SETTINGS : DescribeConfigs.View.ALL_BROKERS;
-            Map<String, String> after = changed(
-                    calls.call(new DescribeConfigs.Request(List.of(), true, view)).broker, change.set, change.unset);
-            names.forEach(name -> defaults.put(LossCauses.DEFAULTS.get(name), after.getOrDefault(name, "")));
-        }
+        names.forEach(name -> defaults.put(LossCauses.DEFAULTS.get(name), settings.getOrDefault(name, "")));
         return defaults;
     }
 

@@ -100,6 +100,9 @@ final class FlowTest {
                 .contains("jobs", "topics that you may not describe")
                 .doesNotContain("orders");
 
+        assertThat(shop.call("checkLoss", change.replace("3600000", "-1")).get("losses"))
+                .isEmpty();
+
         deny("alter_configs", "cluster", "kafka-cluster");
         assertThat(shop.call("metadata", "").has("hasHiddenTopics")).isFalse();
     }

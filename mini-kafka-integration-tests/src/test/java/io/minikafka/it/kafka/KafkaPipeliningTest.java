@@ -79,7 +79,9 @@ final class KafkaPipeliningTest extends KafkaTestBase {
                 RawKafka second = new RawKafka(own.address());
                 RawClient operator = new RawClient(own.address())) {
             first.call(join());
-            FutureTask<AbstractResponse> joined = new FutureTask<>(() -> second.call(join()));
+            FutureTask<AbstractResponse> joined =
+                    new FutureTask<>(() -> second.call(List.of(join(), new ApiVersionsRequest.Builder().build()))
+                            .get(0));
             new Thread(joined).start();
             await().atMost(Duration.ofSeconds(30))
                     .until(() -> operator.call("describeGroups", "{groups:['billing']}")

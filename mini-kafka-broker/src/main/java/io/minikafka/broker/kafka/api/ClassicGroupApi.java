@@ -15,7 +15,7 @@ import io.minikafka.broker.kafka.KafkaApi;
 import io.minikafka.broker.kafka.KafkaCall;
 import io.minikafka.broker.kafka.KafkaErrors;
 import io.minikafka.broker.kafka.KafkaHandlers;
-import io.minikafka.broker.request.InFlight;
+import io.minikafka.broker.request.Client;
 import io.minikafka.broker.security.Access;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
@@ -109,17 +109,22 @@ final class ClassicGroupApi {
 
     /** A request that waits for other members would delay the stop of this broker. */
     private static <T> CompletableFuture<T> untilStop(CompletableFuture<T> answer, KafkaCall<?> call) {
-        InFlight inFlight = call.client().inFlight();
         CompletableFuture<T> result = answer.copy();
+        failAtStop(result, call.client());
+        return result;
+    }
+
+    private static void failAtStop(CompletableFuture<?> result, Client client) {
         CompletableFuture<Void> wanted = new CompletableFuture<>();
         wanted.thenRun(() -> {
-            if (inFlight.isDraining()) {
+            if (client.inFlight().isDraining()) {
                 result.completeExceptionally(BrokerException.ofElement(ErrorCode.NOT_COORDINATOR, "the broker stops"));
+            } else if (client.channel().isActive()) { // a later request wants an answer now, but there is none
+                failAtStop(result, client);
             }
         });
         result.whenComplete((done, failure) -> wanted.cancel(false));
-        inFlight.waitFor(wanted);
-        return result;
+        client.inFlight().waitFor(wanted);
     }
 
     private static JoinGroupResponse joined(JoinedGroup joined, KafkaCall<?> call) {
