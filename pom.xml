@@ -20,6 +20,7 @@
         <module>mini-kafka-broker</module>
         <module>mini-kafka-quorum</module>
         <module>mini-kafka-s3</module>
+        <module>mini-kafka-oidc</module>
         <module>mini-kafka-test</module>
         <module>mini-kafka-bridges</module>
         <module>mini-kafka-producer</module>
@@ -260,6 +261,9 @@
         <ratis.thirdparty.version>1.1.0</ratis.thirdparty.version>
         <!-- The client for a bucket in S3. -->
         <aws.version>2.59.7</aws.version>
+        <!-- Single sign-on for the console. The second is as the first wants it. -->
+        <nimbus-oidc.version>11.39.1</nimbus-oidc.version>
+        <nimbus-jose.version>10.11</nimbus-jose.version>
         <!-- The formats of schemas. The validator's line 2 is the one for Jackson 2. -->
         <avro.version>1.12.2</avro.version>
         <protobuf.version>4.36.2</protobuf.version>
@@ -337,6 +341,11 @@
             <dependency>
                 <groupId>io.minikafka</groupId>
                 <artifactId>mini-kafka-s3</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.minikafka</groupId>
+                <artifactId>mini-kafka-oidc</artifactId>
                 <version>${project.version}</version>
             </dependency>
             <dependency>

@@ -13,7 +13,7 @@ COPY config/container-start.sh config/container-health.sh config/container-tools
 COPY config/broker-jvm.options config/broker-java.sh config/training.sh /opt/mini-kafka/config/
 # The training, and the brokers that commands start, get their options only from this file.
 RUN . /opt/mini-kafka/container-java.sh && printf '%s\n' $image_options >>/opt/mini-kafka/config/broker-jvm.options
-COPY lib/mini-kafka-broker.jar lib/mini-kafka-quorum.jar lib/mini-kafka-formats.jar lib/mini-kafka-s3.jar lib/mini-kafka-cli.jar /opt/mini-kafka/lib/
+COPY lib/mini-kafka-broker.jar lib/mini-kafka-quorum.jar lib/mini-kafka-formats.jar lib/mini-kafka-s3.jar lib/mini-kafka-oidc.jar lib/mini-kafka-cli.jar /opt/mini-kafka/lib/
 # Earlier images had the jars here, and commands and derived images name them so.
 RUN ln -s lib/mini-kafka-broker.jar lib/mini-kafka-quorum.jar /opt/mini-kafka/
 # Compose files and Testcontainers call the start commands and tools of other images, and read or extend Confluent's bash-config.

@@ -32,6 +32,10 @@
             <outputDirectory>lib</outputDirectory>
         </file>
         <file>
+            <source>../mini-kafka-oidc/target/mini-kafka-oidc.jar</source>
+            <outputDirectory>lib</outputDirectory>
+        </file>
+        <file>
             <source>../mini-kafka-cli/target/mini-kafka-cli.jar</source>
             <outputDirectory>lib</outputDirectory>
         </file>

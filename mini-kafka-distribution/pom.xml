@@ -33,6 +33,10 @@
         </dependency>
         <dependency>
             <groupId>io.minikafka</groupId>
+            <artifactId>mini-kafka-oidc</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>io.minikafka</groupId>
             <artifactId>mini-kafka-cli</artifactId>
         </dependency>
     </dependencies>

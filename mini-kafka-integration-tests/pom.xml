@@ -54,6 +54,11 @@
         </dependency>
         <dependency>
             <groupId>io.minikafka</groupId>
+            <artifactId>mini-kafka-oidc</artifactId>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
+            <groupId>io.minikafka</groupId>
             <artifactId>mini-kafka-serializers</artifactId>
             <scope>test</scope>
         </dependency>
@@ -552,6 +557,7 @@
                                 <!-- The metadata log of brokers in processes of their own. -->
                                 <dependency>io.minikafka:mini-kafka-quorum</dependency>
                                 <dependency>io.minikafka:mini-kafka-formats</dependency>
+                                <dependency>io.minikafka:mini-kafka-oidc</dependency>
                                 <dependency>io.minikafka:mini-kafka-distribution</dependency>
                                 <!-- Used by Kafka's authorizer, tools and log, which come without what they depend on. -->
                                 <dependency>org.apache.kafka:kafka-server-common</dependency>

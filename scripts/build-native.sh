@@ -47,9 +47,9 @@ find_builder() {
 make_input() {
     local module arguments jars=()
     read -ra arguments <<<"${MAVEN_ARGUMENTS:-}"
-    mvn -B package -Pnative -DskipTests -am -pl mini-kafka-native,mini-kafka-quorum,mini-kafka-formats,mini-kafka-s3,dev/native \
+    mvn -B package -Pnative -DskipTests -am -pl mini-kafka-native,mini-kafka-quorum,mini-kafka-formats,mini-kafka-s3,mini-kafka-oidc,dev/native \
         "${arguments[@]}"
-    for module in native broker cli quorum formats s3; do jars+=("mini-kafka-$module/target/mini-kafka-$module.jar"); done
+    for module in native broker cli quorum formats s3 oidc; do jars+=("mini-kafka-$module/target/mini-kafka-$module.jar"); done
     "$jdk/bin/java" -cp "dev/native/target/classes:$(cat dev/native/target/class-path.txt)" io.minikafka.nativeinput.Main \
         "$work/input.jar" "${jars[@]}"
     gcc -c -O2 -fPIC -msse4.2 -Wall -Werror mini-kafka-native/src/main/c/crc32c.c -o "$work/crc32c.o"

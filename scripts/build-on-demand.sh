@@ -46,7 +46,7 @@ are_fresh() (
 name_sources() {
     case $1 in
         mini-kafka-broker) sources=mini-kafka-wire ;;
-        mini-kafka-quorum | mini-kafka-s3) sources=mini-kafka-broker ;;
+        mini-kafka-quorum | mini-kafka-s3 | mini-kafka-oidc) sources=mini-kafka-broker ;;
         mini-kafka-cli) sources="mini-kafka-producer mini-kafka-consumer mini-kafka-admin" ;;
         dev/benchmarks) name_sources mini-kafka-cli && sources="$sources mini-kafka-cli mini-kafka-broker" ;;
         *) sources= ;;
@@ -66,7 +66,7 @@ provide() {
     fi
     lock
     # One build serves all commands: the next one does not have to wait again.
-    set -- mini-kafka-broker mini-kafka-cli mini-kafka-quorum mini-kafka-formats mini-kafka-s3
+    set -- mini-kafka-broker mini-kafka-cli mini-kafka-quorum mini-kafka-formats mini-kafka-s3 mini-kafka-oidc
     missing=
     for module; do
         are_fresh "$module/target" "$module" || missing=$missing${missing:+,}$module
@@ -150,7 +150,7 @@ show_modules() {
 
 # Replaces this script by the benchmarks. Only this command builds their module, which includes Apache Kafka.
 bench() {
-    provide mini-kafka-broker mini-kafka-cli mini-kafka-quorum mini-kafka-formats mini-kafka-s3
+    provide mini-kafka-broker mini-kafka-cli mini-kafka-quorum mini-kafka-formats mini-kafka-s3 mini-kafka-oidc
     for argument; do
         case $argument in --list | --report-only | -h | --help | -V | --version) training_mode=off ;; esac
     done

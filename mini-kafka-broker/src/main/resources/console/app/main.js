@@ -64,8 +64,9 @@ startRouter(main, PAGES, (name) => {
 
 /** Without logins there is no user, and no page about what users may do. */
 async function showUser() {
-    const session = await loadSession().catch(() => ({ user: '', canLogOut: false }));
+    const session = await loadSession().catch(() => ({ user: '', canLogOut: false, about: '' }));
     setText(user, session.user);
+    user.title = session.about;
     leave.hidden = !session.canLogOut;
     for (const a of links) a.hidden = a.dataset.page === 'access' && session.user === '';
 }

@@ -1,8 +1,11 @@
 // @ts-check
+import { noteLogout, noteSession } from './sign-on.js';
+
 /**
  * Who is logged in, as `GET /session` says.
  *
- * @typedef {{principal: string, cookie: boolean}} Session `cookie`: whether he logged in on the console's page
+ * @typedef {{principal: string, cookie: boolean, groups?: string[], signOnEndsMs?: number}} Session `cookie`: whether he logged
+ *   in on the console's page
  */
 
 const NOBODY = 'User:ANONYMOUS';
@@ -25,7 +28,7 @@ export async function hasLogins() {
 /**
  * Asks the broker. While it does not answer, nobody is logged in.
  *
- * @returns {Promise<{user: string, canLogOut: boolean}>}
+ * @returns {Promise<{user: string, canLogOut: boolean, about: string}>}
  */
 export function loadSession() {
     const session = readSession();
@@ -37,12 +40,18 @@ async function readSession() {
     const answer = await fetch('session');
     if (answer.status === 401) await toLogin();
     /** @type {Session} */
-    const { principal, cookie } = await answer.json();
+    const { principal, cookie, groups = [], signOnEndsMs } = await answer.json();
     user = principal === NOBODY ? '' : nameOf(principal);
-    return { user, canLogOut: cookie };
+    noteSession(signOnEndsMs !== undefined);
+    const about = [
+        groups.length > 0 ? `Groups: ${groups.map((group) => group.replace(/^Group:/, '')).join(', ')}.` : '',
+        signOnEndsMs === undefined ? '' : `The session is renewed at ${new Date(signOnEndsMs).toLocaleTimeString()}.`,
+    ];
+    return { user, canLogOut: cookie, about: about.join(' ').trim() };
 }
 
 export async function logOut() {
+    noteLogout();
     await fetch('logout', { method: 'POST' });
     await toLogin();
 }

@@ -15,16 +15,21 @@ import io.minikafka.broker.security.JsonWebTokens;
 import io.minikafka.broker.security.JwtConfig;
 import io.minikafka.broker.security.LoginPolicy;
 import io.minikafka.broker.security.Logins;
+import io.minikafka.broker.security.OidcConfig;
+import io.minikafka.broker.security.OidcProvider;
+import io.minikafka.broker.security.ProviderCalls;
 import io.minikafka.broker.security.Quotas;
 import io.minikafka.broker.security.SecurityChange;
 import io.minikafka.broker.security.SecurityConfig;
 import io.minikafka.broker.security.SecurityImage;
+import io.minikafka.broker.security.SingleSignOn;
 import io.minikafka.broker.security.Users;
 import io.minikafka.broker.security.UsersOnly;
 import io.minikafka.broker.storage.DataFolder;
 import io.minikafka.broker.tls.ClusterKey;
 import io.minikafka.broker.tls.TlsConfig;
 import io.minikafka.common.api.ConfiguredUser;
+import io.minikafka.common.formats.SiblingJar;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -93,8 +98,9 @@ final class SecurityStart {
     /** Whether certificates or an identity provider can name users. */
     private boolean hasExternalUsers() {
         return context.config.listeners().all().stream()
-                .anyMatch(
-                        listener -> listener.sasl().provider().isPresent() || ListenerCertificates.areLogins(listener));
+                .anyMatch(listener -> listener.sasl().provider().isPresent()
+                        || listener.sasl().signOn().isPresent()
+                        || ListenerCertificates.areLogins(listener));
     }
 
     private static CompletableFuture<?> store(MetadataStore metadata, SecurityChange change) {
@@ -113,6 +119,10 @@ final class SecurityStart {
                 .flatMap(listener -> listener.sasl().provider().stream())
                 .distinct()
                 .forEach(provider -> started.with(provider, tokensOf(provider)));
+        context.config.listeners().all().stream()
+                .flatMap(listener -> listener.sasl().signOn().stream())
+                .distinct()
+                .forEach(provider -> started.add(provider, signOnAt(provider, started, metadata)));
         follow(metadata, started::changed);
         return started;
     }
@@ -128,6 +138,23 @@ final class SecurityStart {
                 .schedule("refresh the keys for tokens", tokens::refresh, context.auth(), interval, interval);
         context.securityProblems.add(tokens::problems);
         return tokens;
+    }
+
+    /** As with tokens, each provider has a thread that the watchdog does not watch. */
+    private SingleSignOn signOnAt(OidcConfig provider, Logins logins, MetadataStore metadata) {
+        OidcProvider.Opener opener = SiblingJar.services(
+                        OidcProvider.Opener.class, "mini-kafka-oidc.jar", OidcConfig.ISSUER.name())
+                .get(0);
+        ProviderCalls calls =
+                new ProviderCalls(provider, opener.open(provider), context.threads.start("mini-kafka-oidc"));
+        calls.check();
+        Duration interval = ProviderCalls.CHECK_INTERVAL;
+        context.threads
+                .periodic()
+                .schedule("check the provider of single sign-on", calls::check, context.auth(), interval, interval);
+        context.securityProblems.add(calls::problems);
+        return new SingleSignOn(
+                provider, calls, () -> metadata.image().security(), logins, context.audit(), context.clock);
     }
 
     /** Calls {@code listener} with the users, permissions and quotas of now, and after each change of them. */

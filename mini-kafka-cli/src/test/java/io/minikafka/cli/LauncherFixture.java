@@ -40,7 +40,7 @@ abstract class LauncherFixture {
     static final String BUILDS = """
             #!/bin/sh
             echo "$*" >>mvn-calls
-            for m in broker quorum formats s3 cli; do
+            for m in broker quorum formats s3 oidc cli; do
                 mkdir -p mini-kafka-$m/target
                 echo jar >mini-kafka-$m/target/mini-kafka-$m.jar
             done

@@ -102,7 +102,7 @@ final class LauncherTest extends LauncherFixture {
                 .content()
                 .hasLineCount(1)
                 .contains(
-                        "-pl mini-kafka-broker,mini-kafka-cli,mini-kafka-quorum,mini-kafka-formats,mini-kafka-s3 -Dlint.skip -am package");
+                        "-pl mini-kafka-broker,mini-kafka-cli,mini-kafka-quorum,mini-kafka-formats,mini-kafka-s3,mini-kafka-oidc -Dlint.skip -am package");
         assertThat(home.resolve(".build/mini-kafka-cli.jar"))
                 .as("the first command after the broker needs no second build")
                 .exists();
@@ -129,7 +129,7 @@ final class LauncherTest extends LauncherFixture {
         assertThat(home.resolve("mvn-calls"))
                 .content()
                 .contains(
-                        "-pl mini-kafka-broker,mini-kafka-cli,mini-kafka-quorum,mini-kafka-formats,mini-kafka-s3 -Dlint.skip -am");
+                        "-pl mini-kafka-broker,mini-kafka-cli,mini-kafka-quorum,mini-kafka-formats,mini-kafka-s3,mini-kafka-oidc -Dlint.skip -am");
         assertThat(home.resolve(".build/holder")).doesNotExist();
     }
 
@@ -143,6 +143,7 @@ final class LauncherTest extends LauncherFixture {
         assertThat(home.resolve(".build/mini-kafka-quorum.jar")).exists();
         assertThat(home.resolve(".build/mini-kafka-formats.jar")).exists();
         assertThat(home.resolve(".build/mini-kafka-s3.jar")).exists();
+        assertThat(home.resolve(".build/mini-kafka-oidc.jar")).exists();
     }
 
     @Test
@@ -451,7 +452,7 @@ final class LauncherTest extends LauncherFixture {
         assertThat(home.resolve("mvn-calls"))
                 .content()
                 .contains(
-                        "-pl mini-kafka-broker,mini-kafka-cli,mini-kafka-quorum,mini-kafka-formats,mini-kafka-s3 -Dlint.skip -am");
+                        "-pl mini-kafka-broker,mini-kafka-cli,mini-kafka-quorum,mini-kafka-formats,mini-kafka-s3,mini-kafka-oidc -Dlint.skip -am");
     }
 
     @Test

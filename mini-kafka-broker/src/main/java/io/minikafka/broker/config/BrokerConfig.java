@@ -11,6 +11,7 @@ import io.minikafka.broker.metadata.TopicNames;
 import io.minikafka.broker.network.NetworkConfig;
 import io.minikafka.broker.overload.ThreadCounts;
 import io.minikafka.broker.security.JwtConfig;
+import io.minikafka.broker.security.OidcConfig;
 import io.minikafka.broker.security.SecurityConfig;
 import io.minikafka.broker.tls.TlsConfig;
 import io.minikafka.broker.topic.InitialTopics;
@@ -295,6 +296,7 @@ public record BrokerConfig(
                     TlsConfig.KEYS,
                     SecurityConfig.KEYS,
                     JwtConfig.KEYS,
+                    OidcConfig.KEYS,
                     TransactionSettings.KEYS,
                     List.of(SCHEMAS_MAX_BYTES),
                     BucketKeys.KEYS,

@@ -4,6 +4,7 @@ import io.minikafka.broker.config.kafka.KafkaTable;
 import io.minikafka.broker.security.JaasFile;
 import io.minikafka.broker.security.JaasLine;
 import io.minikafka.broker.security.JwtConfig;
+import io.minikafka.broker.security.OidcConfig;
 import io.minikafka.common.config.ConfigException;
 import io.minikafka.common.config.Key;
 import io.minikafka.common.config.Settings;
@@ -15,6 +16,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * Finds the identity provider of one listener. As in Kafka, a setting after {@code listener.name.NAME.oauthbearer.} overrides one
@@ -37,6 +39,7 @@ final class ListenerProvider {
     private final String listener;
     private final Map<String, String> own;
     private final Consumer<String> warnings;
+    private Map<String, String> tlsOptions; // null until they are needed; reading them may warn
 
     /** @param own the settings of the listener, without their prefix */
     ListenerProvider(String listener, Map<String, String> own, Consumer<String> warnings) {
@@ -48,6 +51,11 @@ final class ListenerProvider {
     /** Whether this class reads a setting of a listener, given without its prefix. */
     static boolean reads(String name) {
         return name.equals(JAAS) || name.equals(HANDLER) || isKey(bare(name)) || isIgnored(bare(name));
+    }
+
+    /** The same for the settings of single sign-on. */
+    static boolean readsForSignOn(String name) {
+        return OidcConfig.KEYS.stream().map(Key::name).anyMatch(name::equals);
     }
 
     private static String bare(String name) {
@@ -73,16 +81,33 @@ final class ListenerProvider {
     Optional<JwtConfig> config(Map<String, String> ofBroker) {
         checkHandler();
         checkIgnored();
+        Map<String, String> settings = select(JwtConfig.KEYS, ofBroker);
+        boolean hasUrl = !settings.getOrDefault(JwtConfig.KEYS_URL.name(), "").isBlank();
+        return JwtConfig.of(Settings.parse(JwtConfig.KEYS, settings), hasUrl ? tlsOptions() : Map.of());
+    }
+
+    /** The same for the console's single sign-on. */
+    Optional<OidcConfig> signOn(Map<String, String> ofBroker) {
+        if (select(OidcConfig.KEYS, ofBroker)
+                .getOrDefault(OidcConfig.ISSUER.name(), "")
+                .isBlank()) {
+            return Optional.empty();
+        }
+        List<Key<?>> keys =
+                Stream.concat(OidcConfig.KEYS.stream(), JwtConfig.KEYS.stream()).toList();
+        return Optional.of(OidcConfig.of(Settings.parse(keys, select(keys, ofBroker)), tlsOptions()));
+    }
+
+    private Map<String, String> select(List<Key<?>> keys, Map<String, String> ofBroker) {
         Map<String, String> settings = new HashMap<>();
-        for (Key<?> key : JwtConfig.KEYS) {
+        for (Key<?> key : keys) {
             String name = key.name();
             String value = own.getOrDefault(MECHANISM + name, own.getOrDefault(name, ofBroker.get(name)));
             if (value != null) {
                 settings.put(name, value);
             }
         }
-        boolean hasUrl = !settings.getOrDefault(JwtConfig.KEYS_URL.name(), "").isBlank();
-        return JwtConfig.of(Settings.parse(JwtConfig.KEYS, settings), hasUrl ? tlsOptions() : Map.of());
+        return settings;
     }
 
     private void checkHandler() {
@@ -108,6 +133,13 @@ final class ListenerProvider {
 
     /** The options of OAuthBearerLoginModule that say how to connect to the provider. */
     private Map<String, String> tlsOptions() {
+        if (tlsOptions == null) {
+            tlsOptions = readTlsOptions();
+        }
+        return tlsOptions;
+    }
+
+    private Map<String, String> readTlsOptions() {
         Map<String, String> options = new HashMap<>(moduleOptions());
         Set<String> ignored = new TreeSet<>(options.keySet());
         ignored.removeIf(name -> ProviderTls.reads(name) || name.matches(OWN_LOGIN));

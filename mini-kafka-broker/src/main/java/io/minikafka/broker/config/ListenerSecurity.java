@@ -2,6 +2,7 @@ package io.minikafka.broker.config;
 
 import io.minikafka.broker.network.SecurityProtocol;
 import io.minikafka.broker.security.JwtConfig;
+import io.minikafka.broker.security.OidcConfig;
 import io.minikafka.broker.security.SaslConfig;
 import io.minikafka.broker.security.SecurityConfig;
 import io.minikafka.broker.tls.TlsConfig;
@@ -17,6 +18,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 
@@ -83,7 +85,20 @@ final class ListenerSecurity {
             warnings.accept(JwtConfig.KEYS_URL.name() + " has no effect, because " + ListenerKeys.MECHANISMS.name()
                     + " lacks OAUTHBEARER on every listener");
         }
+        if (all.stream().allMatch(listener -> listener.sasl().signOn().isEmpty())) {
+            warnOfUnusedSignOn();
+        }
         return List.copyOf(all);
+    }
+
+    private void warnOfUnusedSignOn() {
+        Map<String, String> unused = new TreeMap<>(select(OidcConfig.KEYS, given));
+        unused.values().removeIf(String::isBlank);
+        if (!unused.isEmpty()) {
+            warnings.accept("The console has no single sign-on, because no listener has both logins and "
+                    + OidcConfig.ISSUER.name() + ". These settings have no effect: "
+                    + String.join(", ", unused.keySet()));
+        }
     }
 
     /** The start goes on, because TLS 1.3 is no weaker than what the settings allow, and a cluster cannot do without it. */
@@ -129,7 +144,9 @@ final class ListenerSecurity {
             unused.stream()
                     .filter(name -> name.startsWith(prefix))
                     .map(name -> name.substring(prefix.length()))
-                    .filter(name -> ListenerLogins.reads(name) || ListenerProvider.reads(name))
+                    .filter(name -> ListenerLogins.reads(name)
+                            || ListenerProvider.reads(name)
+                            || ListenerProvider.readsForSignOn(name))
                     .forEach(allowed::add);
         }
         for (String name : allowed) {
@@ -277,19 +294,21 @@ final class ListenerSecurity {
                         : s)
                 .get(ListenerKeys.MECHANISMS);
         boolean isNamed = mechanisms.contains(SaslConfig.OAUTHBEARER);
-        Optional<JwtConfig> provider = isNamed || mechanisms.isEmpty()
-                ? new ListenerProvider(listener, own, warnings).config(given)
-                : Optional.empty();
+        ListenerProvider providers = new ListenerProvider(listener, own, warnings);
+        Optional<OidcConfig> signOn = providers.signOn(given);
+        Optional<JwtConfig> provider = isNamed || mechanisms.isEmpty() ? providers.config(given) : Optional.empty();
         hasProvider |= provider.isPresent();
         if (isNamed && provider.isEmpty()) {
             throw new ConfigException(ListenerKeys.MECHANISMS.name() + " has OAUTHBEARER, which needs "
                     + JwtConfig.KEYS_URL.name() + ". The broker accepts no unsigned tokens");
         }
-        if (provider.isEmpty() && own.keySet().stream().anyMatch(ListenerProvider::reads)) {
+        if (provider.isEmpty() && signOn.isEmpty() && own.keySet().stream().anyMatch(ListenerProvider::reads)) {
             warnings.accept("The settings of OAUTHBEARER have no effect on the listener " + listener + ", which lacks "
                     + (mechanisms.isEmpty() ? JwtConfig.KEYS_URL.name() : "that mechanism"));
         }
-        return ListenerLogins.of(listener, mechanisms, own, shared, s.get(ListenerKeys.MAX_REAUTH_MS), provider);
+        SaslConfig sasl =
+                ListenerLogins.of(listener, mechanisms, own, shared, s.get(ListenerKeys.MAX_REAUTH_MS), provider);
+        return signOn.map(sasl::withSignOn).orElse(sasl);
     }
 
     private boolean isGiven(String name, String value) {

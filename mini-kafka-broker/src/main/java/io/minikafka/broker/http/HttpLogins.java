@@ -6,6 +6,7 @@ import io.minikafka.broker.security.Access;
 import io.minikafka.broker.security.Login;
 import io.minikafka.broker.security.Logins;
 import io.minikafka.broker.security.SaslConfig;
+import io.minikafka.broker.security.SingleSignOn;
 import io.minikafka.common.config.Secret;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
@@ -16,9 +17,11 @@ import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.cookie.Cookie;
 import io.netty.handler.codec.http.cookie.ServerCookieDecoder;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.Base64;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -32,6 +35,9 @@ public final class HttpLogins {
 
     /** For whom a broker asks another one. From anybody else, it has no meaning. */
     public static final String FORWARDED_USER = "Mini-Kafka-User";
+
+    /** Follows the name of the session's cookie in that of {@link #browserId}. */
+    private static final String BROWSER = "-oidc";
 
     private static final String HOW =
             "log in with the header Authorization: Basic with user and password (curl -u USER), or Bearer with a token";
@@ -58,13 +64,30 @@ public final class HttpLogins {
         if (authorization.isPresent()) {
             return authorized(call, authorization.get()).thenApply(login -> sender(login, false));
         }
-        Login login = cookie(call)
-                .flatMap(value -> logins.withCookie(call.sasl(), value, host(call)))
-                .orElseThrow(() -> isForPage(call) && call.sasl().takesPasswords()
+        boolean hasPage = call.sasl().hasLoginPage();
+        return CompletableFuture.completedFuture(cookie(call)
+                .flatMap(value -> ofSession(call, value))
+                .orElseThrow(() -> isForPage(call) && hasPage
                         ? new HttpRefusal(
                                 HttpResponseStatus.SEE_OTHER, HOW, Map.of(HttpHeaderNames.LOCATION, pageFrom(call)))
-                        : unauthorized(call, call.sasl().takesPasswords() ? HOW : SaslConfig.ONLY_JWTS));
-        return CompletableFuture.completedFuture(sender(login, true));
+                        : unauthorized(call, call.sasl().takesPasswords() ? HOW : SaslConfig.ONLY_JWTS)));
+    }
+
+    private Optional<Sender> ofSession(HttpCall call, String cookie) {
+        return logins.withCookie(call.sasl(), cookie, host(call))
+                .map(login -> sender(login, true))
+                .or(() -> signOn(call)
+                        .flatMap(signOn -> signOn.withCookie(cookie, host(call)))
+                        .map(login -> new Sender(
+                                login.access(),
+                                true,
+                                OptionalLong.of(login.expiresMs()),
+                                () -> logins.isValid(login))));
+    }
+
+    /** Empty if the listener has no single sign-on. */
+    Optional<SingleSignOn> signOn(HttpCall call) {
+        return logins.signOn(call.sasl());
     }
 
     /** A relative address, because a proxy may serve the console below a path. */
@@ -85,7 +108,7 @@ public final class HttpLogins {
     }
 
     private Sender sender(Login login, boolean hasCookie) {
-        return new Sender(login.access(), hasCookie, () -> logins.isValid(login));
+        return new Sender(login.access(), hasCookie, OptionalLong.empty(), () -> logins.isValid(login));
     }
 
     /** @throws HttpRefusal if others could read what the client sends, and the listener does not allow that for SASL either */
@@ -121,7 +144,15 @@ public final class HttpLogins {
     }
 
     private Optional<String> cookie(HttpCall call) {
-        String name = logins.cookieName();
+        return cookie(call, logins.cookieName());
+    }
+
+    /** The secret by which single sign-on recognises the browser when it comes back from the provider. */
+    Optional<String> browserId(HttpCall call) {
+        return cookie(call, logins.cookieName() + BROWSER);
+    }
+
+    private static Optional<String> cookie(HttpCall call, String name) {
         return call.header(HttpHeaderNames.COOKIE)
                 .flatMap(header -> ServerCookieDecoder.STRICT.decode(header).stream()
                         .filter(cookie -> cookie.name().equals(name))
@@ -129,7 +160,7 @@ public final class HttpLogins {
                         .findFirst());
     }
 
-    private static String host(HttpCall call) {
+    static String host(HttpCall call) {
         return ClientKey.hostOf(call.channel().remoteAddress());
     }
 
@@ -168,16 +199,26 @@ public final class HttpLogins {
     CompletableFuture<String> newCookie(HttpCall call, String user, Secret password) {
         requirePrivate(call.channel(), call.sasl());
         return logins.newCookie(call.sasl(), user, password.value(), host(call))
-                .thenApply(value -> cookie(call, value, logins.cookieLifetime().toSeconds()));
+                .thenApply(value -> sessionCookie(call, value, logins.cookieLifetime()));
     }
 
     /** The header with which a browser forgets its cookie. */
     String noCookie(HttpCall call) {
-        return cookie(call, "", 0);
+        return sessionCookie(call, "", Duration.ZERO);
     }
 
-    private String cookie(HttpCall call, String value, long maxAgeSeconds) {
-        return logins.cookieName() + "=" + value + "; Path=/; Max-Age=" + maxAgeSeconds + "; HttpOnly; SameSite=Strict"
+    /** The header that gives the browser a session. */
+    String sessionCookie(HttpCall call, String value, Duration lifetime) {
+        return cookie(call, logins.cookieName(), value, lifetime);
+    }
+
+    /** The header that gives the browser its {@link #browserId}. */
+    String browserCookie(HttpCall call, String id) {
+        return cookie(call, logins.cookieName() + BROWSER, id, logins.cookieLifetime());
+    }
+
+    private static String cookie(HttpCall call, String name, String value, Duration lifetime) {
+        return name + "=" + value + "; Path=/; Max-Age=" + lifetime.toSeconds() + "; HttpOnly; SameSite=Strict"
                 + (usesHttps(call) ? "; Secure" : "");
     }
 

@@ -140,6 +140,10 @@ public final class HttpServer implements ProtocolService {
                 Route.get("/topics/{topic}/stream", sameOrigin, streams),
                 Route.get(HttpLogins.PAGE, sameOrigin, login::page).withoutLogin(),
                 Route.post(HttpLogins.PAGE, sameOrigin, login).withoutLogin(),
+                Route.get("/login/methods", sameOrigin, login::methods).withoutLogin(),
+                Route.post("/login/oidc/start", sameOrigin, login::startSignOn).withoutLogin(),
+                Route.post("/login/oidc/finish", sameOrigin, login::finishSignOn)
+                        .withoutLogin(),
                 Route.post("/logout", sameOrigin, login::logOut).withoutLogin(),
                 Route.get("/session", sameOrigin, login::session),
                 Route.get("/time", sameOrigin, call -> TimeRoute.answer(call, clock)),

@@ -2,6 +2,7 @@ package io.minikafka.broker.http;
 
 import io.minikafka.broker.security.Access;
 import io.minikafka.broker.security.SaslConfig;
+import io.minikafka.broker.security.SingleSignOn;
 import io.minikafka.common.config.Secret;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.rpc.Json;
@@ -11,6 +12,7 @@ import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /** {@code POST /login}: gives a browser a cookie for a password. With it come the other routes about logins. */
 final class LoginRoute implements RouteHandler {
@@ -32,11 +34,35 @@ final class LoginRoute implements RouteHandler {
     /** {@code GET /login}: nobody shall type a password that others can read on its way. */
     void page(HttpCall call) {
         logins(call);
-        if (!call.sasl().takesPasswords()) {
+        if (!call.sasl().hasLoginPage()) {
             throw new HttpRefusal(HttpResponseStatus.FORBIDDEN, SaslConfig.ONLY_JWTS);
         }
         HttpLogins.requirePrivate(call.channel(), call.sasl());
         console.serve(call, "login.html");
+    }
+
+    /** {@code GET /login/methods}: what that page offers. */
+    void methods(HttpCall call) {
+        JsonObject methods = JsonObject.EMPTY
+                .with("password", call.sasl().takesPasswords())
+                .with("oidc", logins(call).signOn(call).isPresent());
+        call.answer(HttpAnswer.json(HttpResponseStatus.OK, methods));
+    }
+
+    void startSignOn(HttpCall call) {
+        signOn(call).start();
+    }
+
+    void finishSignOn(HttpCall call) {
+        signOn(call).finish();
+    }
+
+    private SignOnCall signOn(HttpCall call) {
+        HttpLogins with = logins(call);
+        SingleSignOn signOn = with.signOn(call).orElseThrow(() -> HttpRefusal.notFound(call.path()));
+        SameOrigin.requireJson(call);
+        HttpLogins.requirePrivate(call.channel(), call.sasl());
+        return new SignOnCall(call, with, signOn);
     }
 
     @Override
@@ -73,10 +99,21 @@ final class LoginRoute implements RouteHandler {
         Access access = call.newClient().access();
         List<Boolean> may = PermissionQuestions.answer(call.query().getOrDefault("may", List.of()), access);
         boolean hasCookie = call.sender().filter(Sender::hasCookie).isPresent();
+        OptionalLong signOnEndsMs = call.sender().map(Sender::signOnEndsMs).orElseGet(OptionalLong::empty);
         call.answer(HttpAnswer.json(HttpResponseStatus.OK, out -> {
             out.writeStartObject();
             out.writeStringField("principal", access.principal());
             out.writeBooleanField("cookie", hasCookie);
+            if (!access.identity().groups().isEmpty()) {
+                out.writeArrayFieldStart("groups");
+                for (String group : access.identity().groups()) {
+                    out.writeString(group);
+                }
+                out.writeEndArray();
+            }
+            if (signOnEndsMs.isPresent()) {
+                out.writeNumberField("signOnEndsMs", signOnEndsMs.getAsLong());
+            }
             if (!may.isEmpty()) {
                 out.writeBooleanField("unrestricted", access.isUnrestricted());
                 out.writeArrayFieldStart("may");

@@ -35,7 +35,7 @@ public final class Logins {
     private static final String OAUTHBEARER = SaslConfig.OAUTHBEARER;
     private static final String PASSWORD = "password";
     private static final String TOKEN = "token";
-    private static final String COOKIE = "cookie";
+    static final String COOKIE = "cookie";
     private static final int NONCE_BYTES = 24;
 
     private final Supplier<SecurityImage> image;
@@ -48,6 +48,7 @@ public final class Logins {
     private final OpenLogins open;
     private final SecureRandom random = new SecureRandom();
     private final Map<JwtConfig, JsonWebTokens> providers = new ConcurrentHashMap<>(); // filled at startup
+    private final Map<OidcConfig, SingleSignOn> signOns = new ConcurrentHashMap<>(); // the same
 
     /**
      * @param image the users of this moment
@@ -74,6 +75,16 @@ public final class Logins {
     public Logins with(JwtConfig provider, JsonWebTokens checked) {
         providers.put(provider, checked);
         return this;
+    }
+
+    /** The same for the console's single sign-on. */
+    public void add(OidcConfig provider, SingleSignOn signOn) {
+        signOns.put(provider, signOn);
+    }
+
+    /** Empty if the listener has no single sign-on. */
+    public Optional<SingleSignOn> signOn(SaslConfig sasl) {
+        return sasl.signOn().map(signOns::get);
     }
 
     /**

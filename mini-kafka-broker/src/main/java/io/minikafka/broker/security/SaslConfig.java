@@ -15,6 +15,7 @@ import java.util.Optional;
  * @param scramUsers the keys of those among them who can log in with SCRAM, too
  * @param maxReauthMs for each mechanism, how long a login is valid in Kafka's protocol; 0 or no entry for no limit
  * @param provider whose JSON web tokens are logins here; empty also if the mechanisms leave out OAUTHBEARER
+ * @param signOn at which users of the console can sign in, whatever the mechanisms are
  */
 public record SaslConfig(
         String listener,
@@ -22,7 +23,8 @@ public record SaslConfig(
         Map<String, Secret> plainUsers,
         Map<String, Map<ScramMechanism, ScramCredential>> scramUsers,
         Map<String, Long> maxReauthMs,
-        Optional<JwtConfig> provider) {
+        Optional<JwtConfig> provider,
+        Optional<OidcConfig> signOn) {
     public static final String PLAIN = "PLAIN";
     public static final String OAUTHBEARER = "OAUTHBEARER";
 
@@ -33,6 +35,26 @@ public record SaslConfig(
 
     public static final SaslConfig DEFAULT =
             new SaslConfig("", List.of(), Map.of(), Map.of(), Map.of(), Optional.empty());
+
+    /** Without single sign-on. */
+    public SaslConfig(
+            String listener,
+            List<String> mechanisms,
+            Map<String, Secret> plainUsers,
+            Map<String, Map<ScramMechanism, ScramCredential>> scramUsers,
+            Map<String, Long> maxReauthMs,
+            Optional<JwtConfig> provider) {
+        this(listener, mechanisms, plainUsers, scramUsers, maxReauthMs, provider, Optional.empty());
+    }
+
+    public SaslConfig withSignOn(OidcConfig config) {
+        return new SaslConfig(listener, mechanisms, plainUsers, scramUsers, maxReauthMs, provider, Optional.of(config));
+    }
+
+    /** Whether a browser can get a session here. */
+    public boolean hasLoginPage() {
+        return takesPasswords() || signOn.isPresent();
+    }
 
     /** Whether passwords are logins here in any protocol, and with them the API tokens and cookies that stand in for one. */
     public boolean takesPasswords() {

@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /** Serves one route on an embedded channel. */
 public final class TestRoute {
@@ -50,7 +51,7 @@ public final class TestRoute {
 
     /** Gives the call a sender whose login is no longer valid. */
     public static void expireLogin(HttpCall call) {
-        call.endLogin(new Sender(LoginPolicy.OPEN.anonymous(""), false, () -> false));
+        call.endLogin(new Sender(LoginPolicy.OPEN.anonymous(""), false, OptionalLong.empty(), () -> false));
     }
 
     /** A router without the REST APIs of features. */

@@ -129,7 +129,7 @@ final class ArchiveTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"broker", "cli", "quorum", "formats", "s3"})
+    @ValueSource(strings = {"broker", "cli", "quorum", "formats", "s3", "oidc"})
     void eachJarNamesItsCommitAndItsLibraries(String module) throws IOException {
         String notice = Files.readString(home.resolve("NOTICE"));
         List<String> packages = Stream.concat(
@@ -144,7 +144,11 @@ final class ArchiveTest {
             assertThat(jar.getInputStream(jar.getEntry("META-INF/NOTICE")))
                     .asString(StandardCharsets.UTF_8)
                     .startsWith(notice)
-                    .containsAnyOf("Jackson JSON processor", "Apache Ratis Server");
+                    .satisfiesAnyOf(
+                            text -> assertThat(text).containsAnyOf("Jackson JSON processor", "Apache Ratis Server"),
+                            text -> assertThat(module)
+                                    .as("its libraries have no notices")
+                                    .isEqualTo("oidc"));
             assertThat(jar.stream().map(JarEntry::getName).filter(name -> name.endsWith(".class")))
                     .map(name ->
                             name.replaceFirst("^META-INF/versions/\\d+/", "").replace('/', '.'))

@@ -97,6 +97,9 @@ final class ReleaseTest {
         for (String module : List.of("broker", "cli", "formats", "s3")) {
             contained.addAll(librariesIn(home.resolve("lib/mini-kafka-" + module + ".jar")));
         }
+        librariesIn(home.resolve("lib/mini-kafka-oidc.jar")).stream()
+                .filter(library -> !library.startsWith("gson:")) // a part of nimbus-jose-jwt
+                .forEach(contained::add);
         contained.removeIf(library -> library.startsWith("jctools-")); // a part of netty-common
 
         assertThat(sbom.required("bomFormat").asText()).isEqualTo("CycloneDX");

@@ -42,7 +42,10 @@ final class LazyLoadingTest {
             "io.minikafka.broker.tls.Certificates",
             "io.minikafka.common.sasl.",
             "io.netty.handler.ssl.Ssl",
-            "org.jose4j.");
+            "org.jose4j.",
+            "io.minikafka.broker.security.SingleSignOn",
+            "io.minikafka.oidc.",
+            "com.nimbusds.");
 
     private static final List<String> QUEUES =
             List.of("io.minikafka.broker.feature.queue.", "io.minikafka.broker.topic.config.Share");
