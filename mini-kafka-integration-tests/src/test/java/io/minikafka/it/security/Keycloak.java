@@ -25,7 +25,8 @@ import java.util.Optional;
  * its directory. It starts slowly, so share one among the tests of a class, and give each test a realm.
  */
 public final class Keycloak implements AutoCloseable {
-    private static final String PASSWORD = "password-of-the-test";
+    /** Of the user admin in the realm master. */
+    public static final String PASSWORD = "password-of-the-test";
 
     private final Process process;
     private final String url;
@@ -86,6 +87,10 @@ public final class Keycloak implements AutoCloseable {
         } catch (IOException e) {
             return false;
         }
+    }
+
+    public String url() {
+        return url;
     }
 
     public String issuer(String realm) {
