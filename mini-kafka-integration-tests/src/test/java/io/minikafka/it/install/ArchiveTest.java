@@ -212,6 +212,9 @@ final class ArchiveTest {
             Path file = home.resolve(page);
             Matcher link = LINK.matcher(Files.readString(file));
             while (link.find()) {
+                if (page.endsWith("life-of-a-record.md") && link.group(1).contains("/src/main/java/")) {
+                    continue; // the page says that these work only in a clone, where LinksTest checks them
+                }
                 assertThat(file.resolveSibling(link.group(1)))
                         .as("link %s in %s", link.group(), page)
                         .exists();
