@@ -176,7 +176,7 @@ final class ConsoleSignOnTest {
 
     @Test
     void itWorksBehindTheManualsProxyAlsoWithTheLargestCookie() throws Exception {
-        provider.groups = IntStream.range(0, 105)
+        provider.groups = IntStream.range(0, 112)
                 .mapToObj(i -> UUID.nameUUIDFromBytes(new byte[] {(byte) i}).toString())
                 .toList();
         try (Nginx nginx = Nginx.start(folder, broker.address().getPort(), UnaryOperator.identity())) {

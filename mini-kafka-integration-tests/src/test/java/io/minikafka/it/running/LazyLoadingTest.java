@@ -35,6 +35,7 @@ final class LazyLoadingTest {
     private static final List<String> SECURITY = List.of(
             "io.minikafka.broker.security.Acl",
             "io.minikafka.broker.security.Audit",
+            "io.minikafka.broker.security.Groups",
             "io.minikafka.broker.security.Logins",
             "io.minikafka.broker.security.Users",
             "io.minikafka.broker.request.ClientLogin",
