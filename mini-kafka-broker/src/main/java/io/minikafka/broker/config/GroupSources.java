@@ -1,34 +1,42 @@
 package io.minikafka.broker.config;
 
+import io.minikafka.broker.security.IdentityClaims;
 import io.minikafka.broker.security.JwtConfig;
+import io.minikafka.broker.security.OidcConfig;
+import io.minikafka.broker.security.SaslConfig;
 import io.minikafka.broker.security.SecurityImage;
 import io.minikafka.common.acl.AclPermission;
 import io.minikafka.common.api.DescribeBroker.SecurityProblem;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * Whether the users of this broker have groups.
  *
  * @param hasGroups whether a setting names the claim with groups, for any listener
- * @param listenersWithout those that accept JSON web tokens, and ignore their groups
+ * @param listenersWithout those that accept JSON web tokens or single sign-on, and ignore their groups
  */
 public record GroupSources(boolean hasGroups, List<String> listenersWithout) {
     public static GroupSources of(BrokerConfig config) {
         return new GroupSources(
                 config.listeners().all().stream()
-                                .flatMap(listener -> listener.sasl().provider().stream())
-                                .anyMatch(provider -> provider.groupsClaim().isPresent())
+                                .flatMap(listener -> claimsAt(listener.sasl()))
+                                .anyMatch(claims -> claims.groupsClaim().isPresent())
                         || !config.settings()
                                 .given()
                                 .getOrDefault(JwtConfig.GROUPS_CLAIM.name(), "")
                                 .isBlank(),
                 config.listeners().all().stream()
                         .map(ListenerConfig::sasl)
-                        .filter(sasl -> sasl.provider()
-                                .filter(one -> one.groupsClaim().isEmpty())
-                                .isPresent())
+                        .filter(sasl -> claimsAt(sasl)
+                                .anyMatch(claims -> claims.groupsClaim().isEmpty()))
                         .map(sasl -> sasl.listener())
                         .toList());
+    }
+
+    private static Stream<IdentityClaims> claimsAt(SaslConfig sasl) {
+        return Stream.concat(
+                sasl.provider().map(JwtConfig::claims).stream(), sasl.signOn().map(OidcConfig::claims).stream());
     }
 
     /** For a broker whose ACLs or super users name groups: says where that has no effect. */

@@ -300,6 +300,9 @@ final class BrokerConfigTest {
         properties.putAll(Map.of("bucket.region", "moon-1", "bucket.interval.ms", "560", "bucket.history.ms", "5700"));
         properties.putAll(Map.of("bucket.verify.interval.ms", "5800", "bucket.verify.bytes.per.second", "59"));
         properties.put("bucket.restore", "60-00000000000000ab --at 1h");
+        properties.putAll(Map.of("console.oidc.issuer", "https://id.example", "console.oidc.session.ms", "61000"));
+        properties.putAll(Map.of("console.oidc.client.id", "console", "console.oidc.client.secret", "secret"));
+        properties.put("console.oidc.scope", "email");
         properties.put("delete.topic.enable", "false");
         properties.put("group.streams.max.size", "55");
         properties.put("group.coordinator.rebalance.protocols", "classic, share");
@@ -322,6 +325,19 @@ final class BrokerConfigTest {
                         "ClusterConfig[name=orders, tag=green, rack=here, role=BROKER, brokers=[a/<unresolved>:1, b/<unresolved>:2], "
                                 + "sessionTimeout=PT1.043S, partitions=4, replicationFactor=2, replicaLagMax=PT1.044S, replicaFetchers=3, moveBytesPerSecond=1045, "
                                 + "elections=ElectionConfig[unclean=true, preferred=false], controlledShutdown=false, removalFile=Optional[removed]]");
+        Map<String, String> withLogins = new HashMap<>(properties);
+        withLogins.put("authentication", "required");
+        assertThat(BrokerConfig.of(withLogins)
+                        .listeners()
+                        .first()
+                        .sasl()
+                        .signOn()
+                        .orElseThrow())
+                .hasFieldOrPropertyWithValue("issuer.host", "id.example")
+                .hasFieldOrPropertyWithValue("client.id", "console")
+                .hasFieldOrPropertyWithValue("client.secret", "secret")
+                .hasFieldOrPropertyWithValue("client.scope", "email")
+                .hasFieldOrPropertyWithValue("lifetime.seconds", 61L);
         assertThat(config.batchingPauseMs()).isEqualTo(12);
         assertThat(config.network().toString())
                 .isEqualTo("NetworkConfig[host=::1, port=0, threads=5, maxRequestBytes=2048, maxQueuedBytes=4096, "
@@ -335,7 +351,8 @@ final class BrokerConfigTest {
         assertThat(config.security().superUsers()).containsExactlyInAnyOrder("User:ann", "User:bob");
         assertThat(config.security().allowsWithoutAcls()).isTrue();
         assertThat(config.security().adminPassword().orElseThrow().value()).isEqualTo("secret");
-        assertThat(config.toString()).doesNotContain("secret");
+        assertThat((config + " " + BrokerConfig.of(withLogins)).replace("console.oidc.client.secret", "a name"))
+                .doesNotContain("secret");
         assertThat(config.advertised()).isEqualTo(new AdvertisedAddress("broker.example", 37));
         assertThat(config.http().toString())
                 .isEqualTo("HttpConfig[maxHeaderBytes=300, maxBodyBytes=1025, requestTimeout=PT0.034S, maxStreams=35, "

@@ -9,6 +9,7 @@ import io.minikafka.broker.TestCluster;
 import io.minikafka.broker.clock.TestClock;
 import io.minikafka.broker.cluster.FreePorts;
 import io.minikafka.broker.config.BrokerConfig;
+import io.minikafka.broker.config.GroupSources;
 import io.minikafka.broker.storage.FileSystem;
 import io.minikafka.broker.tls.ClusterKey;
 import io.minikafka.common.config.ConfigException;
@@ -392,6 +393,19 @@ final class SingleSignOnTest {
                         .listeners()
                         .warnings())
                 .anyMatch(line -> line.matches("The console has no single sign-on.*console.oidc.client.id.*"));
+    }
+
+    @Test
+    void doctorKnowsTheListenersWhoseSignOnHasNoGroups() {
+        BrokerConfig config = BrokerConfig.of(asMap(settings(
+                "broker.id=1",
+                "listeners=WITH://127.0.0.1:1,WITHOUT://127.0.0.1:2",
+                "listener.security.protocol.map=WITH:SASL_PLAINTEXT,WITHOUT:SASL_PLAINTEXT",
+                "inter.broker.listener.name=WITH",
+                "sasl.oauthbearer.groups.claim.name=",
+                "listener.name.with.sasl.oauthbearer.groups.claim.name=groups")));
+
+        assertThat(GroupSources.of(config)).isEqualTo(new GroupSources(true, List.of("WITHOUT")));
     }
 
     @Test
