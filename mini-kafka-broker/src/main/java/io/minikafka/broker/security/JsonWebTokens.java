@@ -95,15 +95,19 @@ public final class JsonWebTokens {
         config.issuer().ifPresent(rules::setExpectedIssuer);
         try {
             JwtClaims claims = rules.build().processToClaims(token);
-            return new Owner(
-                    config.claims().read(claims.getClaimsMap()),
-                    claims.getExpirationTime().getValueInMillis());
+            return new Owner(userOf(claims), claims.getExpirationTime().getValueInMillis());
         } catch (InvalidJwtException e) {
             throw refusals.of(e);
         } catch (MalformedClaimException e) {
             throw refusals.of("its exp is no number");
+        }
+    }
+
+    private Identity userOf(JwtClaims claims) {
+        try {
+            return config.claims().read(claims.getClaimsMap());
         } catch (BrokerException e) {
-            throw refusals.of(e.getMessage());
+            throw refusals.ofOwner(e.getMessage(), claims.getClaimNames());
         }
     }
 }

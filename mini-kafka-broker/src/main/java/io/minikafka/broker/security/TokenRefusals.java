@@ -4,6 +4,7 @@ import io.minikafka.broker.health.OncePerMinute;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import io.minikafka.common.rpc.Json;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -33,6 +34,11 @@ final class TokenRefusals {
     TokenRefusals(JwtConfig config, List<String> algorithms) {
         this.config = config;
         this.algorithms = algorithms;
+    }
+
+    /** The token is valid, but does not say enough about its owner. The names of its claims help to correct a setting. */
+    BrokerException ofOwner(String reason, Collection<String> claims) {
+        return of(reason, "its claims are " + shown(String.join(" ", claims)));
     }
 
     /** @param reason contains nothing of the token */

@@ -146,6 +146,20 @@ final class JsonWebTokensTest {
         assertRefused("a.b.c", "it is no signed JSON web token", "refused");
     }
 
+    @Test
+    void theLogNamesTheClaimsOfATokenWithoutTheExpectedGroups() throws JoseException {
+        JwtClaims withRoles = claims();
+        withRoles.setStringListClaim("roles", "payments");
+        String token = signed(withRoles, FIRST);
+        settings.put("sasl.oauthbearer.groups.claim.name", "groups");
+        tokens = tokens(Runnable::run);
+
+        try (CapturedLog log = new CapturedLog()) {
+            assertThatThrownBy(() -> owner(token)).hasMessageContaining("it has no claim groups");
+            assertThat(log.warnings()).singleElement().asString().contains("its claims are \"sub aud iss exp roles\"");
+        }
+    }
+
     /** The client gets the reason each time, and the log once. */
     private void assertRefused(String token, String reason, String detail) {
         tokens = tokens(Runnable::run);
