@@ -34,7 +34,7 @@ final class ReadmeFigures {
             new Figure(Headline.REPLICATED, "The same, replicated on three brokers instead"),
             new Figure(Headline.QUEUE, "Draining a queue with Kafka's clients"),
             new Figure(Headline.DRAINED, "Draining a queue with Kafka's clients"),
-            new Figure(Headline.REPLAY, "p99 latency during a replay from disk"),
+            new Figure(Headline.REPLAY, "p99 latency during a replay from a slow disk"),
             new Figure(Headline.START, "Startup to the first acknowledged record"),
             new Figure(Headline.START, EXECUTABLE, KAFKA, "The same, with the native executable"),
             new Figure(Headline.MEMORY, "Idle memory"),

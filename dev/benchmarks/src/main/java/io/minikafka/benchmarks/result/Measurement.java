@@ -27,6 +27,9 @@ public record Measurement(
     /** It is among the peers, but no factor is about it. */
     public static final String EXECUTABLE = "Mini Kafka, native";
 
+    /** One of two equal systems wins all of three pairs in a quarter of all measurements, but all of five in a sixteenth. */
+    private static final int ENOUGH_PAIRS = 5;
+
     public Measurement(Metric metric, List<Double> ours, Map<String, List<Double>> peers) {
         this(metric, ours, peers, List.of());
     }
@@ -49,11 +52,14 @@ public record Measurement(
         return best().map(this::factor).orElse(Double.NaN);
     }
 
-    /** Whether neither Mini Kafka nor the best peer has won every pair of runs. */
+    /** Whether neither Mini Kafka nor the best peer has won every pair of runs, or the pairs are few and the ranges overlap. */
     @JsonIgnore
     public boolean isUndecided() {
-        return best().map(this::factorsOfPairs)
-                .filter(factors -> factors.min() <= 1 && 1 <= factors.max())
+        return best().filter(peer -> {
+                    Spread factors = factorsOfPairs(peer);
+                    return (factors.min() <= 1 && 1 <= factors.max())
+                            || (peer.size() < ENOUGH_PAIRS && Spread.of(ours).overlaps(Spread.of(peer)));
+                })
                 .isPresent();
     }
 

@@ -14,4 +14,8 @@ public record Spread(double min, double median, double max) {
         double median = sorted.length % 2 == 1 ? sorted[middle] : (sorted[middle - 1] + sorted[middle]) / 2;
         return new Spread(sorted[0], median, sorted[sorted.length - 1]);
     }
+
+    boolean overlaps(Spread other) {
+        return other.min <= max && min <= other.max;
+    }
 }

@@ -23,8 +23,19 @@ final class RowTest {
     void aFactorNeedsTheSameWinnerInEveryPair() {
         assertThat(beside("Kafka", 900.0, 320.0, 950.0).factor()).isEqualTo("undecided");
         assertThat(beside("Kafka", 250.0, 110.0, 100.0).factor()).isEqualTo("undecided");
-        assertThat(beside("Kafka", 275.0, 363.0, 330.0).factor()).isEqualTo("1.1 x");
-        assertThat(beside("Kafka", 125.0, 165.0, 290.0).factor()).isEqualTo("0.5 x");
+        assertThat(beside("Kafka", 750.0, 990.0, 331.0).factor()).isEqualTo("3 x");
+        assertThat(beside("Kafka", 125.0, 165.0, 240.0).factor()).isEqualTo("0.5 x");
+    }
+
+    @Test
+    void rangesMayOverlapOnlyIfThereAreFivePairs() {
+        List<Double> ours = List.of(100.0, 300.0, 200.0, 500.0, 400.0);
+        List<Double> kafka = ours.stream().map(run -> run * 1.1).toList();
+
+        assertThat(new Row(new Measurement(LATENCY, ours, Map.of("Kafka", kafka))).factor())
+                .isEqualTo("1.1 x");
+        assertThat(new Row(new Measurement(LATENCY, ours.subList(0, 4), Map.of("Kafka", kafka.subList(0, 4)))).factor())
+                .isEqualTo("undecided");
     }
 
     @Test
