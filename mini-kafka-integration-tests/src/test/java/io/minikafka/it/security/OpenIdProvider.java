@@ -36,8 +36,9 @@ import org.jose4j.keys.EllipticCurves;
 import org.jose4j.lang.JoseException;
 
 /**
- * A provider of OpenID Connect on loopback, whose answers a test can change. It has one user, ann. It insists on the
- * client's secret, on PKCE and on the redirect URI, and accepts each code once. For browsers, it is another site than 127.0.0.1.
+ * A provider of OpenID Connect on loopback, whose answers a test can change. All its tokens are for the user ann, also those for the
+ * client's credentials. It insists on the client's secret, on PKCE and on the redirect URI, and accepts each code once. For browsers,
+ * it is another site than 127.0.0.1.
  */
 public final class OpenIdProvider implements AutoCloseable {
     static final String CLIENT = "console";
@@ -208,6 +209,10 @@ public final class OpenIdProvider implements AutoCloseable {
             send(exchange, 401, "{\"error\":\"invalid_client\",\"error_description\":\"Wrong secret\"}");
             return;
         }
+        if (form.get("grant_type").equals("client_credentials")) {
+            send(exchange, 200, "{\"token_type\":\"Bearer\",\"access_token\":\"" + token("") + "\"}");
+            return;
+        }
         Map<String, String> request = requests.remove(form.get("code"));
         byte[] challenge = MessageDigest.getInstance("SHA-256")
                 .digest(form.get("code_verifier").getBytes(StandardCharsets.US_ASCII));
@@ -219,7 +224,7 @@ public final class OpenIdProvider implements AutoCloseable {
             return;
         }
         String access = UUID.randomUUID().toString();
-        String id = idToken(request.get("nonce"));
+        String id = token(request.get("nonce"));
         issued.addAll(List.of(access, id.split("\\.", -1)[1], form.get("code_verifier")));
         String tokens = "{\"token_type\":\"Bearer\",\"access_token\":\"%s\",\"id_token\":\"%s\"}".formatted(access, id);
         send(exchange, 200, changeTokens.apply(tokens));
@@ -235,7 +240,7 @@ public final class OpenIdProvider implements AutoCloseable {
         return ("Basic " + basic).equals(exchange.getRequestHeaders().getFirst("Authorization"));
     }
 
-    private String idToken(String nonce) throws JoseException {
+    private String token(String nonce) throws JoseException {
         JwtClaims claims = new JwtClaims();
         claims.setIssuer(issuer());
         claims.setSubject("4711");
