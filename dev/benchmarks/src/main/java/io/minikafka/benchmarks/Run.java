@@ -1,10 +1,10 @@
 package io.minikafka.benchmarks;
 
-import io.minikafka.benchmarks.scenario.Benchmark;
 import io.minikafka.benchmarks.scenario.Stand;
 import io.minikafka.benchmarks.system.CpuTimes;
 import java.time.Duration;
 import java.util.Map;
+import java.util.concurrent.Callable;
 
 /**
  * One run of one system.
@@ -14,11 +14,11 @@ import java.util.Map;
  * @param brokerCompilerShare the same for the brokers alone
  */
 record Run(Map<String, Double> figures, Duration took, double compilerShare, double brokerCompilerShare) {
-    static Run of(Benchmark benchmark, Stand stand) throws Exception {
+    static Run of(Stand stand, Callable<Map<String, Double>> load) throws Exception {
         CpuTimes all = stand.timesOfAll();
         CpuTimes brokers = stand.timesOfBrokers();
         long startNanos = System.nanoTime();
-        Map<String, Double> figures = benchmark.run(stand);
+        Map<String, Double> figures = load.call();
         return new Run(
                 figures,
                 Duration.ofNanos(System.nanoTime() - startNanos),

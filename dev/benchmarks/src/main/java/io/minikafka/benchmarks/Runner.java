@@ -78,7 +78,9 @@ final class Runner {
     private void warmUp(Benchmark benchmark, Stand stand) throws Exception {
         List<Run> done = new ArrayList<>();
         while (!WarmUp.isOver(done, longestWarmUp)) {
-            done.add(runAndPrint("warm-up", benchmark, stand));
+            Run run = Run.of(stand, () -> benchmark.warmUpRun(stand));
+            print("warm-up", benchmark, stand, run);
+            done.add(run);
         }
     }
 
@@ -88,15 +90,16 @@ final class Runner {
         for (int i = 1; i <= runs; i++) {
             for (Stand stand : stands) {
                 HotMemory.prepare(benchmark.filledBytes() * seconds / 10);
+                Run run = Run.of(stand, () -> benchmark.run(stand));
+                print("run " + i, benchmark, stand, run);
                 measured.computeIfAbsent(stand.system().name(), name -> new ArrayList<>())
-                        .add(runAndPrint("run " + i, benchmark, stand));
+                        .add(run);
             }
         }
         return measured;
     }
 
-    private static Run runAndPrint(String title, Benchmark benchmark, Stand stand) throws Exception {
-        Run run = Run.of(benchmark, stand);
+    private static void print(String title, Benchmark benchmark, Stand stand, Run run) {
         String compilers = benchmark.warmsUp()
                 ? String.format(
                         ", compilers %.0f %%, in the broker %.0f %%",
@@ -105,7 +108,6 @@ final class Runner {
         System.out.printf(
                 "  %s of %s (%d s%s): %s%n",
                 title, stand.system().name(), run.took().toSeconds(), compilers, run.figures());
-        return run;
     }
 
     private static Measurement measurement(Benchmark benchmark, Metric metric, Map<String, List<Run>> measured) {

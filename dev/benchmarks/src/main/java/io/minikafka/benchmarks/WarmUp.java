@@ -18,10 +18,11 @@ final class WarmUp {
     /** For the page. It is stored with the figures, which may outlive it. */
     static final String RULE =
             "A warm broker and its clients first repeat the load until Java's compilers take at most "
-                    + WARM_PERCENT + " % of their CPU time, or until the time for the warm-up is over."
-                    + " A figure has settled if the median of that share in the measured runs is at most "
+                    + WARM_PERCENT + " % of their CPU time and " + SETTLED_PERCENT
+                    + " % of the broker's, or until the time for the warm-up is over."
+                    + " A figure has settled if the median of the first share in the measured runs is at most "
                     + SETTLED_PERCENT
-                    + " %. For the broker's CPU time, this must also hold for the broker alone.";
+                    + " %. For the broker's CPU time, this must also hold for the second.";
 
     private WarmUp() {}
 
@@ -32,7 +33,9 @@ final class WarmUp {
         }
         Run last = runs.get(runs.size() - 1);
         Duration withAnother = runs.stream().map(Run::took).reduce(last.took(), Duration::plus);
-        return (runs.size() > 1 && last.compilerShare() <= WARM_PERCENT / 100.0) || withAnother.compareTo(limit) > 0;
+        boolean isWarm =
+                last.compilerShare() <= WARM_PERCENT / 100.0 && last.brokerCompilerShare() <= SETTLED_PERCENT / 100.0;
+        return (runs.size() > 1 && isWarm) || withAnother.compareTo(limit) > 0;
     }
 
     static boolean hasSettled(Metric metric, List<Run> measured) {

@@ -44,6 +44,7 @@ final class WarmUpTest {
     void busyClientsDoNotHideTheCompilersInTheBrokersCpuTime() {
         List<Run> runs = List.of(run(0.03, 0.3));
 
+        assertThat(WarmUp.isOver(List.of(run(0.5, 0.5), run(0.03, 0.3)), LIMIT)).isFalse();
         assertThat(WarmUp.hasSettled(RATE, runs)).isTrue();
         assertThat(WarmUp.hasSettled(CPU, runs)).isFalse();
         assertThat(WarmUp.hasSettled(CPU, List.of(run(0.03, 0.1)))).isTrue();

@@ -63,4 +63,9 @@ public interface Benchmark {
      * @return the values by the names of {@link #metrics()}, without those that the system does not support
      */
     Map<String, Double> run(Stand stand) throws Exception;
+
+    /** A run of the warm-up. It may leave out what only the measurement needs. */
+    default Map<String, Double> warmUpRun(Stand stand) throws Exception {
+        return run(stand);
+    }
 }

@@ -123,9 +123,18 @@ record EverydayBenchmark(String name, String what, Load load, Goal cpuGoal) impl
 
     @Override
     public Map<String, Double> run(Stand stand) throws IOException, InterruptedException {
+        return run(stand, stand.ours() ? CHECKPOINT_SECONDS + 2 : 0);
+    }
+
+    @Override
+    public Map<String, Double> warmUpRun(Stand stand) throws IOException, InterruptedException {
+        return run(stand, 0);
+    }
+
+    private Map<String, Double> run(Stand stand, int secondsForCheckpoint) throws IOException, InterruptedException {
         double cpuBefore = stand.brokerCpuSeconds();
         Map<String, Double> answer = writesMuch()
-                ? runAndSync(stand, Math.max(stand.seconds(), CHECKPOINT_SECONDS + 1))
+                ? runAndSync(stand, secondsForCheckpoint)
                 : Work.call(stand, load.task, TOPIC, load.parameters);
         double cpu = (stand.brokerCpuSeconds() - cpuBefore) / answer.get("records") * 1e6;
         return hasFixedRate()
@@ -134,13 +143,12 @@ record EverydayBenchmark(String name, String what, Load load, Goal cpuGoal) impl
     }
 
     /** Returns when the records are on disk, so that writing them does not slow down the other system's run. */
-    private Map<String, Double> runAndSync(Stand stand, int seconds) throws IOException, InterruptedException {
+    private Map<String, Double> runAndSync(Stand stand, int secondsForCheckpoint)
+            throws IOException, InterruptedException {
         Map<String, Object> parameters = Work.with(stand, TOPIC, load.parameters);
-        parameters.put("seconds", seconds);
+        parameters.put("seconds", Math.max(stand.seconds(), CHECKPOINT_SECONDS + 1));
         Map<String, Double> answer = stand.worker().call(load.task, parameters);
-        if (stand.ours()) {
-            Pause.millis((CHECKPOINT_SECONDS + 2) * 1000L);
-        }
+        Pause.millis(secondsForCheckpoint * 1000L);
         Folders.syncAll();
         return answer;
     }
