@@ -1,6 +1,6 @@
 // @ts-check
 import { setText } from './dom.js';
-import { hasLoggedOut, keepPage, takePage, takeRenewal } from './sign-on.js';
+import { keepPage, takePage, takeRenewal } from './sign-on.js';
 
 /** The page on which users log in. It keeps the part of the address after #, and so leads to the page that they wanted. */
 
@@ -53,8 +53,7 @@ async function post(path, body) {
 }
 
 async function startSignOn() {
-    // After a logout, the provider may still know the user, and must not let the next person in without asking.
-    const answer = await post('login/oidc/start', { redirectUri, prompt: hasLoggedOut() });
+    const answer = await post('login/oidc/start', { redirectUri });
     keepPage(location.hash);
     location.assign((await answer.json()).url);
 }
@@ -69,13 +68,13 @@ async function finishSignOn(response) {
 async function showMethods() {
     const isResponse = /[?&](state|code|error)=/.test(location.search);
     if (isResponse) attempt(signOn, () => finishSignOn(location.search.slice(1)));
-    /** @type {{password: boolean, oidc: boolean}} */
+    /** @type {{password: boolean, oidc: boolean, loggedOut: boolean}} */
     const methods = await (await fetch('login/methods')).json();
     if (!methods.oidc) return;
     signOn.hidden = false;
     form.hidden = !methods.password;
     button.classList.remove('primary');
-    if (!isResponse && takeRenewal()) await attempt(signOn, startSignOn);
+    if (!isResponse && takeRenewal() && !methods.loggedOut) await attempt(signOn, startSignOn);
 }
 
 showMethods().catch(() => {}); // the form remains, and says what is wrong when it is sent

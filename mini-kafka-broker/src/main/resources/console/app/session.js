@@ -1,5 +1,5 @@
 // @ts-check
-import { noteLogout, noteSession } from './sign-on.js';
+import { noteSession } from './sign-on.js';
 
 /**
  * Who is logged in, as `GET /session` says.
@@ -51,7 +51,6 @@ async function readSession() {
 }
 
 export async function logOut() {
-    noteLogout();
     await fetch('logout', { method: 'POST' });
     await toLogin();
 }

@@ -1,13 +1,11 @@
 // @ts-check
 /**
- * What the browser remembers about single sign-on, while it is away at the identity provider and between sessions. It is no secret.
+ * What a tab remembers about single sign-on, while it is away at the identity provider and between sessions. It is no secret.
  * If the browser refuses storage, users have to click for each session, and begin at the overview.
  */
 
 const PAGE = 'minikafka.signOn.page';
 const RENEW = 'minikafka.signOn.renew';
-/** Shared by all tabs, so that none renews a session that another has ended. Consoles of one host differ in their paths. */
-const LOGGED_OUT = `minikafka.signOn.loggedOut ${new URL('.', location.href).pathname}`;
 
 /** @param {() => string | null | void} action */
 function stored(action) {
@@ -37,21 +35,11 @@ export function takePage() {
 
 /** @param {boolean} isSignOn whether the console's session is one of single sign-on */
 export function noteSession(isSignOn) {
-    take(RENEW);
-    if (!isSignOn) return;
-    stored(() => sessionStorage.setItem(RENEW, 'yes'));
-    stored(() => localStorage.removeItem(LOGGED_OUT));
+    if (isSignOn) stored(() => sessionStorage.setItem(RENEW, 'yes'));
+    else take(RENEW);
 }
 
-export function noteLogout() {
-    stored(() => localStorage.setItem(LOGGED_OUT, 'yes'));
-}
-
-export function hasLoggedOut() {
-    return stored(() => localStorage.getItem(LOGGED_OUT)) !== '';
-}
-
-/** Whether this tab's session has expired, and may be renewed without a click. It is true only once, so a failure causes no loop. */
+/** Whether this tab has had a session of single sign-on. It is true only once, so that a renewal that fails causes no loop. */
 export function takeRenewal() {
-    return take(RENEW) !== '' && !hasLoggedOut();
+    return take(RENEW) !== '';
 }

@@ -6,14 +6,17 @@ import io.minikafka.broker.security.OidcConfig;
 import io.minikafka.broker.security.OidcProvider.Failure;
 import io.minikafka.common.config.ConfigException;
 import io.minikafka.common.tls.ProviderTls;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.HttpURLConnection;
+import java.net.SocketTimeoutException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.cert.CertificateException;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /** Sends Nimbus's requests with the broker's trust in the provider. It limits each answer, and follows no redirect. */
@@ -96,13 +99,26 @@ record ProviderHttp(ProviderTls tls) {
         response.setHeader("Content-Type", "application/json"); // whatever it claims, the parsers find out
         try (InputStream in =
                 status >= HTTPResponse.SC_BAD_REQUEST ? connection.getErrorStream() : connection.getInputStream()) {
-            byte[] body = in == null ? new byte[0] : in.readNBytes(MAX_BYTES + 1);
-            if (body.length > MAX_BYTES) {
-                throw Failure.refusal("the provider's answer has more than " + MAX_BYTES + " bytes", CHECK_ISSUER);
-            }
-            response.setBody(new String(body, StandardCharsets.UTF_8));
+            response.setBody(in == null ? "" : read(in));
         }
         return response;
+    }
+
+    /** The timeout of the connection applies to each read, so it would not end an answer that trickles. */
+    private static String read(InputStream in) throws IOException, Failure {
+        long deadlineNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(TIMEOUT_MS);
+        ByteArrayOutputStream body = new ByteArrayOutputStream();
+        byte[] part = new byte[8192];
+        for (int length = in.read(part); length >= 0; length = in.read(part)) {
+            body.write(part, 0, length);
+            if (body.size() > MAX_BYTES) {
+                throw Failure.refusal("the provider's answer has more than " + MAX_BYTES + " bytes", CHECK_ISSUER);
+            }
+            if (System.nanoTime() - deadlineNanos > 0) {
+                throw new SocketTimeoutException("its answer takes more than " + TIMEOUT_MS + " ms");
+            }
+        }
+        return body.toString(StandardCharsets.UTF_8);
     }
 
     private static Failure explained(IOException e) {

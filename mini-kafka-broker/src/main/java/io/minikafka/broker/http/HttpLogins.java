@@ -39,6 +39,9 @@ public final class HttpLogins {
     /** Follows the name of the session's cookie in that of {@link #browserId}. */
     private static final String BROWSER = "-oidc";
 
+    private static final String LOGGED_OUT = "logged-out";
+    private static final Duration LOGGED_OUT_LIFETIME = Duration.ofDays(90);
+
     private static final String HOW =
             "log in with the header Authorization: Basic with user and password (curl -u USER), or Bearer with a token";
 
@@ -104,7 +107,7 @@ public final class HttpLogins {
     /** Whether the call says who sends it, be it true or not. */
     boolean isNamedIn(HttpCall call) {
         return call.header(HttpHeaderNames.AUTHORIZATION).isPresent()
-                || cookie(call).isPresent();
+                || (cookie(call).isPresent() && !hasLoggedOut(call));
     }
 
     private Sender sender(Login login, boolean hasCookie) {
@@ -180,7 +183,8 @@ public final class HttpLogins {
 
     /** The answer to a call that had to wait, and whose sender could not log in any more. */
     public static HttpRefusal ended(HttpCall call) {
-        return unauthorized(call, "the login has ended: the user has another password, or is not there any more");
+        return unauthorized(
+                call, "the login has ended: it has expired, or the user has another password or is not there any more");
     }
 
     /** Browsers would ask for a password themselves if the answer to a script offered Basic. */
@@ -202,9 +206,18 @@ public final class HttpLogins {
                 .thenApply(value -> sessionCookie(call, value, logins.cookieLifetime()));
     }
 
-    /** The header with which a browser forgets its cookie. */
+    /**
+     * The header with which a browser forgets its session. With single sign-on, a mark takes its place, because the provider may
+     * still know the user. So no other tab renews the session, and the next person is asked to sign in.
+     */
     String noCookie(HttpCall call) {
-        return sessionCookie(call, "", Duration.ZERO);
+        return signOn(call).isPresent()
+                ? sessionCookie(call, LOGGED_OUT, LOGGED_OUT_LIFETIME)
+                : sessionCookie(call, "", Duration.ZERO);
+    }
+
+    boolean hasLoggedOut(HttpCall call) {
+        return cookie(call).filter(LOGGED_OUT::equals).isPresent();
     }
 
     /** The header that gives the browser a session. */

@@ -45,7 +45,8 @@ final class LoginRoute implements RouteHandler {
     void methods(HttpCall call) {
         JsonObject methods = JsonObject.EMPTY
                 .with("password", call.sasl().takesPasswords())
-                .with("oidc", logins(call).signOn(call).isPresent());
+                .with("oidc", logins(call).signOn(call).isPresent())
+                .with("loggedOut", logins(call).hasLoggedOut(call));
         call.answer(HttpAnswer.json(HttpResponseStatus.OK, methods));
     }
 

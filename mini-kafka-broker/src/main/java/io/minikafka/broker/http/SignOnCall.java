@@ -25,7 +25,7 @@ record SignOnCall(HttpCall call, HttpLogins logins, SingleSignOn signOn) {
     /** {@code POST /login/oidc/start}: says where the browser signs in. */
     void start() {
         URI redirect = redirect();
-        Prompt prompt = field(body -> body.bool("prompt", false)) ? Prompt.ALWAYS : Prompt.IF_NEEDED;
+        Prompt prompt = logins.hasLoggedOut(call) ? Prompt.ALWAYS : Prompt.IF_NEEDED;
         String id = browserId().orElseGet(signOn::newBrowserId); // several tabs may sign in at once
         String cookie = logins.browserCookie(call, id);
         answer(

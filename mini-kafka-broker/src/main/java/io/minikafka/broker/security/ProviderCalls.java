@@ -2,6 +2,7 @@ package io.minikafka.broker.security;
 
 import io.minikafka.broker.health.OncePerMinute;
 import io.minikafka.broker.overload.ClientKey;
+import io.minikafka.broker.overload.TokenBucket;
 import io.minikafka.broker.overload.TwoLevelExecutor;
 import io.minikafka.broker.security.OidcProvider.Failure;
 import io.minikafka.common.api.DescribeBroker.SecurityProblem;
@@ -31,6 +32,9 @@ public final class ProviderCalls {
     /** Of one address; further ones are refused. */
     private static final int MAX_WAITING = 100;
 
+    /** Anybody can cause a call, and a provider may refuse all users if the broker asks it too often. */
+    private static final int CALLS_PER_SECOND = 20;
+
     /** How long a browser waits for its turn and for the provider. */
     private static final Duration PATIENCE = Duration.ofSeconds(30);
 
@@ -39,6 +43,7 @@ public final class ProviderCalls {
     private final String subject;
     private final OidcProvider provider;
     private final TwoLevelExecutor<ClientKey> thread;
+    private final TokenBucket rate = new TokenBucket(CALLS_PER_SECOND, System.nanoTime());
     private final AtomicBoolean isChecking = new AtomicBoolean();
     private final Map<String, OncePerMinute> logged = new ConcurrentHashMap<>(); // by remedy, of which there are few
     private volatile List<SecurityProblem> problems = List.of(); // written by the thread
@@ -110,9 +115,13 @@ public final class ProviderCalls {
             return; // the browser waits no longer
         }
         try {
+            TimeUnit.NANOSECONDS.sleep(rate.take(1, System.nanoTime()));
             result.complete(call.with(provider));
         } catch (Failure e) {
             result.completeExceptionally(reported(e));
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            result.completeExceptionally(LoginAttempts.busy("the broker stops"));
         } catch (Throwable t) { // or the browser would wait in vain
             result.completeExceptionally(t);
         }
@@ -126,7 +135,7 @@ public final class ProviderCalls {
                         failure.found(),
                         failure.todo,
                         OncePerMinute.more(unsaid, "more")));
-        String message = "single sign-on fails: " + failure.getMessage() + "; " + failure.todo;
+        String message = "Single sign-on failed: " + failure.getMessage() + ". To solve this, " + failure.todo + ".";
         return failure.mayPass
                 ? LoginAttempts.busy(message)
                 : BrokerException.ofElement(ErrorCode.SASL_AUTHENTICATION_FAILED, message);

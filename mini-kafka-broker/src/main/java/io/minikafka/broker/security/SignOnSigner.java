@@ -9,7 +9,7 @@ import java.util.function.Supplier;
 
 /**
  * Signs what a browser keeps for single sign-on, with the key that all brokers of a cluster have. So any broker can continue what
- * another one has begun, and none remembers anything. A signature is valid only for the same provider, client and claims.
+ * another one has begun, and none remembers anything. A signature is valid only for the same provider, client, claims and lifetime.
  *
  * <p>Threads: any.
  */
@@ -24,7 +24,8 @@ final class SignOnSigner {
                 "oidc",
                 config.issuer().toString(),
                 config.client().id(),
-                config.claims().toString());
+                config.claims().toString(),
+                config.lifetime().toString());
     }
 
     /** 43 characters that only a broker can compute. */

@@ -1,6 +1,5 @@
 package io.minikafka.broker.security;
 
-import io.minikafka.broker.security.OidcProvider.Attempt;
 import io.minikafka.broker.security.OidcProvider.Failure;
 import io.minikafka.common.error.BrokerException;
 import java.net.URI;
@@ -74,19 +73,21 @@ public final class SingleSignOn {
      */
     public CompletableFuture<String> finish(Browser browser, Map<String, List<String>> response) {
         return calls.run(browser.host, provider -> {
+            String user = ""; // until the provider has vouched for a name
             try {
-                Attempt attempt = attempts.resume(browser, response);
-                return newCookie(provider.claims(attempt, response), browser.host);
+                Map<String, Object> claims = provider.claims(attempts.resume(browser, response), response);
+                user = claims.get(config.claims().userClaim()) instanceof String name ? name : "";
+                return newCookie(identityIn(claims, user), browser.host);
             } catch (Failure e) {
-                audit.loginFailed("", browser.host, MECHANISM);
+                audit.loginFailed(user, browser.host, MECHANISM);
                 throw e;
             }
         });
     }
 
-    private String newCookie(Map<String, Object> claims, String host) throws Failure {
+    private String newCookie(Identity identity, String host) throws Failure {
         SignOnCookie cookie =
-                new SignOnCookie(identityIn(claims), clock.millis() + lifetime().toMillis());
+                new SignOnCookie(identity, clock.millis() + lifetime().toMillis());
         String value = cookie.signed(signer);
         if (value.length() > SignOnCookie.MAX_CHARS) {
             throw Failure.refusal(
@@ -98,13 +99,17 @@ public final class SingleSignOn {
         return value;
     }
 
-    private Identity identityIn(Map<String, Object> claims) throws Failure {
+    private Identity identityIn(Map<String, Object> claims, String user) throws Failure {
         try {
             return config.claims().read(claims);
         } catch (BrokerException e) {
+            String[] reasonAndRemedy = e.getMessage().split("; ", 2);
             throw Failure.refusal(
-                    "the ID token is refused: " + e.getMessage(),
-                    "check that the provider puts the claims for name and groups into ID tokens, too");
+                    "the ID token" + (user.isEmpty() ? "" : " of " + TokenRefusals.shown(user)) + " is refused: "
+                            + reasonAndRemedy[0],
+                    reasonAndRemedy.length == 2
+                            ? reasonAndRemedy[1]
+                            : "check " + JwtConfig.USER_CLAIM.name() + ", and that ID tokens have this claim");
         }
     }
 

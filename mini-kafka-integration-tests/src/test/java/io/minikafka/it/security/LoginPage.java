@@ -49,6 +49,10 @@ final class LoginPage {
         return send("POST", path, RawClient.JSON.writeValueAsString(body));
     }
 
+    String cookieHeader() {
+        return cookies.entrySet().stream().map(Object::toString).collect(Collectors.joining("; ", "Cookie: ", ""));
+    }
+
     private RawHttp.Response send(String method, String path, String body) throws IOException {
         try (RawHttp http = new RawHttp(broker)) {
             String head = http.head(
@@ -58,9 +62,7 @@ final class LoginPage {
                     "Origin: " + ORIGIN,
                     "Content-Type: application/json",
                     "Content-Length: " + body.getBytes(StandardCharsets.UTF_8).length,
-                    cookies.entrySet().stream()
-                            .map(Object::toString)
-                            .collect(Collectors.joining("; ", "Cookie: ", "")));
+                    cookieHeader());
             http.send(head + "\r\n" + body);
             RawHttp.Response response = http.read();
             if (!response.header("Set-Cookie").isEmpty()) {

@@ -12,9 +12,13 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
+import java.security.KeyFactory;
 import java.security.MessageDigest;
+import java.security.cert.X509Certificate;
+import java.security.spec.PKCS8EncodedKeySpec;
 import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
@@ -23,6 +27,8 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import org.jose4j.jwk.EcJwkGenerator;
@@ -33,6 +39,7 @@ import org.jose4j.jwk.RsaJwkGenerator;
 import org.jose4j.jws.JsonWebSignature;
 import org.jose4j.jwt.JwtClaims;
 import org.jose4j.keys.EllipticCurves;
+import org.jose4j.keys.X509Util;
 import org.jose4j.lang.JoseException;
 
 /**
@@ -69,7 +76,24 @@ public final class OpenIdProvider implements AutoCloseable {
         PrivateAuthority authority = new PrivateAuthority(folder.resolve("provider"));
         HttpsServer server = HttpsServer.create(ANY_PORT, 0);
         server.setHttpsConfigurator(new HttpsConfigurator(authority.context(Optional.of(authority.issue("/CN=id")))));
-        return new OpenIdProvider(server, authority.certificate().toString());
+        OpenIdProvider provider =
+                new OpenIdProvider(server, authority.certificate().toString());
+        provider.key = keyWithCertificate(authority.issue("/CN=tokens"));
+        return provider;
+    }
+
+    /** Keycloak and Entra ID publish their keys in this form. */
+    private static PublicJsonWebKey keyWithCertificate(Path pem)
+            throws IOException, GeneralSecurityException, JoseException {
+        String[] parts = Files.readString(pem).split("-----[A-Z ]+-----", -1);
+        X509Certificate certificate = new X509Util().fromBase64Der(parts[3].replace("\n", ""));
+        PublicJsonWebKey made = PublicJsonWebKey.Factory.newPublicJwk(certificate.getPublicKey());
+        made.setPrivateKey(KeyFactory.getInstance("EC")
+                .generatePrivate(new PKCS8EncodedKeySpec(Base64.getMimeDecoder().decode(parts[1]))));
+        made.setCertificateChain(certificate);
+        made.setKeyId("certified");
+        made.setAlgorithm("ES256");
+        return made;
     }
 
     static OpenIdProvider withoutTls() throws IOException, JoseException {
@@ -158,6 +182,7 @@ public final class OpenIdProvider implements AutoCloseable {
     private void serve(HttpExchange exchange) throws IOException, JoseException, GeneralSecurityException {
         switch (exchange.getRequestURI().getPath()) {
             case "/staff/.well-known/openid-configuration" -> send(exchange, 200, discovery());
+            case "/endless" -> trickle(exchange);
             case "/keys" -> send(exchange, 200, new JsonWebKeySet(key).toJson(OutputControlLevel.PUBLIC_ONLY));
             case "/authorize" -> authorize(exchange);
             case "/token" -> redeem(exchange);
@@ -249,6 +274,7 @@ public final class OpenIdProvider implements AutoCloseable {
         claims.setExpirationTimeMinutesInTheFuture(5);
         claims.setClaim("nonce", nonce);
         claims.setClaim("preferred_username", "ann");
+        claims.setClaim("email_verified", true);
         claims.setClaim("groups", groups);
         claims.setClaim("realm_access", Map.of("roles", List.of("reader")));
         changeClaims.accept(claims);
@@ -259,6 +285,15 @@ public final class OpenIdProvider implements AutoCloseable {
         token.setAlgorithmHeaderValue(key.getAlgorithm());
         changeSignature.accept(token);
         return token.getCompactSerialization();
+    }
+
+    private static void trickle(HttpExchange exchange) throws IOException {
+        exchange.sendResponseHeaders(200, 0);
+        while (true) { // until the client disconnects
+            exchange.getResponseBody().write(' ');
+            exchange.getResponseBody().flush();
+            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(200));
+        }
     }
 
     private static void send(HttpExchange exchange, int status, String body) throws IOException {

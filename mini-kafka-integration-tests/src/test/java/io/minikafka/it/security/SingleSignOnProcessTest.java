@@ -64,12 +64,29 @@ final class SingleSignOnProcessTest {
                             .message())
                     .contains("invalid_grant");
 
+            provider.changeClaims = claims -> claims.setClaim("preferred_username", "ned");
+            provider.groups = null;
+            assertThat(page.signIn(provider).status()).isEqualTo(401);
+
             broker.terminate();
             assertThat(broker.out() + broker.err())
+                    .contains("the ID token of \"ned\" is refused", "\"principal\":\"User:ned\"")
                     .contains("audience: [other]", "\"mechanism\":\"oidc\"")
                     .doesNotContain(provider.issued)
                     .doesNotContain(page.cookies.values())
                     .doesNotContain(OpenIdProvider.SECRET);
+        }
+    }
+
+    @Test
+    void anAnswerThatNeverEndsIsGivenUp() throws Exception {
+        try (OpenIdProvider provider = OpenIdProvider.withoutTls();
+                BrokerProcess broker = start(provider)) {
+            provider.changeDiscovery =
+                    document -> document.put("jwks_uri", provider.issuer().replace("staff", "endless"));
+
+            assertThat(new LoginPage(broker.address()).signIn(provider).message())
+                    .contains("does not answer");
         }
     }
 

@@ -38,6 +38,7 @@ import org.jose4j.keys.HmacKey;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -46,7 +47,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The console's single sign-on at the level of HTTP: each check of a response, and the messages for wrong settings. */
+/**
+ * The console's single sign-on at the level of HTTP: each check of a response, and the messages for wrong settings. The longer tests
+ * are in the suite for identity providers, although they use the mock.
+ */
 final class SingleSignOnTest {
     private static final String PASSWORD = "admins password";
 
@@ -155,8 +159,8 @@ final class SingleSignOnTest {
             &iss=.*      | ''                            | issuer of the response is missing
             code=[^&]*   | other=1                       | has no code
             code=        | code=1                        | invalid_grant
-            code=[^&]*   | error=access_denied&error_description=Not+assigned | access_denied (Not assigned); ask the provider's
-            code=[^&]*   | error=invalid_scope           | invalid_scope; check console.oidc.scope
+            code=[^&]*   | error=access_denied&error_description=Not+assigned | (Not assigned). To solve this, ask the provider's
+            code=[^&]*   | error=invalid_scope           | invalid_scope. To solve this, check console.oidc.scope
             """)
     void aChangedResponseIsRefused(String pattern, String replacement, String message) throws IOException {
         String response = provider.respondTo(page.authorizationUrl());
@@ -240,7 +244,7 @@ final class SingleSignOnTest {
     void anIdTokenWithAWrongClaimIsRefused(String name, Consumer<JwtClaims> change, String message) throws IOException {
         provider.changeClaims = change;
 
-        assertRefused(page.signIn(provider), "the ID token is refused", message);
+        assertRefused(page.signIn(provider), "the ID token", "is refused", message);
     }
 
     @Test
@@ -321,16 +325,63 @@ final class SingleSignOnTest {
     @Test
     void sessionsAndUnfinishedSignInsExpire() throws IOException {
         TestClock clock = TestClock.standing();
-        try (Broker own = TestBroker.start(FileSystem.local(), clock, folder.resolve("clock"), settings())) {
+        try (Broker own = TestBroker.start(
+                        FileSystem.local(),
+                        clock,
+                        folder.resolve("clock"),
+                        settings("super.users=User:ann", "create.topics=orders:1:1", "http.stream.heartbeat.ms=10"));
+                RawHttp stream = new RawHttp(own.address())) {
             page = new LoginPage(own.address());
             String late = provider.respondTo(page.authorizationUrl());
             page.signIn(provider);
+            stream.send(stream.head("GET", "/topics/orders/stream", page.cookieHeader()) + "\r\n");
+            assertThat(stream.readHead().status()).isEqualTo(200);
 
             clock.moveWallClock(Duration.ofMinutes(15).minusMillis(1));
             assertThat(page.get("/session").status()).isEqualTo(200);
             clock.moveWallClock(Duration.ofMillis(1));
             assertRefused(page.finish(late), "more than 15 minutes");
+            assertThatThrownBy(stream::readRecord).hasMessage("the answer ends");
         }
+    }
+
+    @Test
+    @Tag("keycloak")
+    void aShorterLifetimeEndsTheLongerSessions() throws IOException {
+        try (Broker before = start("lifetime")) {
+            page = new LoginPage(before.address());
+            assertThat(page.signIn(provider).status()).isEqualTo(204);
+        }
+        try (Broker after = start("lifetime", "console.oidc.session.ms=60000")) {
+            page.broker = after.address();
+
+            assertThat(page.get("/session").status()).isEqualTo(401);
+        }
+    }
+
+    @Test
+    void afterALogoutTheProviderMustAskUntilSomebodyHasSignedIn() throws IOException {
+        page.signIn(provider);
+        page.post("/logout", Map.of());
+
+        assertThat(page.get("/session").status()).isEqualTo(401);
+        assertThat(page.get("/login/methods").body()).contains("\"loggedOut\":true");
+        assertThat(page.authorizationUrl()).contains("prompt=login");
+        page.signIn(provider);
+        assertThat(page.authorizationUrl()).doesNotContain("prompt");
+    }
+
+    @Test
+    @Tag("keycloak")
+    void strangersCannotMakeTheBrokerAskTheProviderWithoutLimit() throws IOException {
+        long beginNanos = System.nanoTime();
+        for (int i = 0; i < 30; i++) {
+            page.authorizationUrl();
+        }
+
+        assertThat(Duration.ofNanos(System.nanoTime() - beginNanos))
+                .as("20 at once, and 20 in each further second")
+                .isGreaterThanOrEqualTo(Duration.ofMillis(500));
     }
 
     @Test
@@ -430,7 +481,8 @@ final class SingleSignOnTest {
                 "listener.name.apps.console.oidc.issuer=")) {
             page = new LoginPage(own.address());
             assertThat(page.get("/login").status()).isEqualTo(200);
-            assertThat(page.get("/login/methods").body()).isEqualTo("{\"password\":false,\"oidc\":true}");
+            assertThat(page.get("/login/methods").body())
+                    .isEqualTo("{\"password\":false,\"oidc\":true,\"loggedOut\":false}");
             assertThat(logInAsAdmin().status()).isEqualTo(401);
             page.signIn(provider);
             assertThat(page.get("/session").body()).contains("Group:payments");
@@ -442,12 +494,14 @@ final class SingleSignOnTest {
 
             page.broker = at.get(2);
             assertThat(page.get("/session").status()).isEqualTo(401);
-            assertThat(page.get("/login/methods").body()).isEqualTo("{\"password\":true,\"oidc\":false}");
+            assertThat(page.get("/login/methods").body())
+                    .isEqualTo("{\"password\":true,\"oidc\":false,\"loggedOut\":false}");
             assertThat(page.start().status()).isEqualTo(404);
         }
     }
 
     @Test
+    @Tag("keycloak")
     void anyBrokerOfAClusterFinishesASignInAndAcceptsItsSession() throws IOException {
         Path key = folder.resolve("cluster.p12");
         ClusterKey.make(key, folder.resolve("cluster.pem"));
