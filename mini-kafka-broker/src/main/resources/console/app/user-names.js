@@ -8,7 +8,7 @@ const MISTAKES = [
     [/^$/, 'the name is empty'],
     [/^User:/, 'User: is a part of the name itself'],
     [/^Group:/, 'only ACLs and super.users can name a group, as Group:NAME'],
-    [/^(user|group):[^:/]*$/i, 'only User: or Group: with this spelling may stand before a name'],
+    [/^(user|group):[^:/]*$|^group:\//i, 'only User: or Group: with this spelling may stand before a name'],
     [/[,;\s](User|Group):/, 'a name is no list of users'],
     [/.\*|\*./, 'a * within a name is no wildcard'],
     [/^\s|\s$/, 'the name begins or ends with a space'],

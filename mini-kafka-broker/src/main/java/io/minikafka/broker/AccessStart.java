@@ -72,7 +72,9 @@ final class AccessStart {
         SecurityImage now = image();
         boolean namesGroups = now.hasGroupAcls()
                 || context.config.security().superUsers().stream().anyMatch(one -> one.startsWith(Acl.GROUP));
-        return namesGroups ? GroupSources.of(context.config).problems(now) : List.of();
+        return namesGroups
+                ? GroupSources.of(context.config).problems(now, context.audit().recentGroups())
+                : List.of();
     }
 
     /** Such an entry grants nothing, so the broker is safe with it, and starts. */

@@ -5,9 +5,11 @@ import io.minikafka.broker.security.JwtConfig;
 import io.minikafka.broker.security.OidcConfig;
 import io.minikafka.broker.security.SaslConfig;
 import io.minikafka.broker.security.SecurityImage;
+import io.minikafka.common.acl.Acl;
 import io.minikafka.common.acl.AclPermission;
 import io.minikafka.common.api.DescribeBroker.SecurityProblem;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -39,8 +41,33 @@ public record GroupSources(boolean hasGroups, List<String> listenersWithout) {
                 sasl.provider().map(JwtConfig::claims).stream(), sasl.signOn().map(OidcConfig::claims).stream());
     }
 
-    /** For a broker whose ACLs or super users name groups: says where that has no effect. */
-    public List<SecurityProblem> problems(SecurityImage image) {
+    /**
+     * For a broker whose ACLs or super users name groups: says where that has no effect.
+     *
+     * @param seen the groups of recent logins
+     */
+    public List<SecurityProblem> problems(SecurityImage image, Set<String> seen) {
+        Stream<SecurityProblem> misspelt = image.acls().stream()
+                .filter(acl -> acl.isForGroup() && !seen.contains(acl.principal))
+                .map(acl -> acl.principal)
+                .distinct()
+                .sorted()
+                .filter(group -> seen.contains(withOtherSlash(group)))
+                .map(group -> new SecurityProblem(
+                        "groups",
+                        "an ACL names " + group + ", but tokens have " + withOtherSlash(group),
+                        "name the group as the tokens do",
+                        true));
+        return Stream.concat(problemsOfSettings(image).stream(), misspelt).toList();
+    }
+
+    /** Keycloak sends either paths or names. */
+    private static String withOtherSlash(String group) {
+        String name = group.substring(Acl.GROUP.length());
+        return Acl.group(name.startsWith("/") ? name.substring(1) : "/" + name);
+    }
+
+    private List<SecurityProblem> problemsOfSettings(SecurityImage image) {
         String remedy = "set " + JwtConfig.GROUPS_CLAIM.name() + " to the claim with the groups, on each broker";
         if (!hasGroups) {
             return List.of(new SecurityProblem(

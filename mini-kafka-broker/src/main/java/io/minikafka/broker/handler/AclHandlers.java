@@ -19,6 +19,7 @@ import io.minikafka.common.api.DeleteAcls;
 import io.minikafka.common.api.DescribeAcls;
 import io.minikafka.common.api.DescribeRefusals;
 import io.minikafka.common.api.ExplainAccess;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -82,9 +83,16 @@ public final class AclHandlers implements HandlerSet {
 
     private void explain(ExplainAccess.Request request, Exchange<ExplainAccess.Result> exchange) {
         List<String> groups = request.groups.orElseGet(() -> audit.groupsOf(request.principal));
-        groups.forEach(AclCheck::requireGroup);
+        List<String> all = new ArrayList<>(groups);
+        if (request.principal.startsWith(Acl.GROUP)) {
+            all.add(request.principal);
+        }
         ExplainAccess.Result why = authorizer.explain(
-                new Identity(request.principal, groups), request.host, request.operation, request.type, request.name);
+                new Identity(request.principal, all.isEmpty() ? all : AclCheck.checkedGroups(all)),
+                request.host,
+                request.operation,
+                request.type,
+                request.name);
         String reason = why.reason + (request.groups.isPresent() ? "" : assumption(request, groups, why));
         exchange.reply(new ExplainAccess.Result(why.allowed, reason, why.acl, why.decidedBy, why.group));
     }

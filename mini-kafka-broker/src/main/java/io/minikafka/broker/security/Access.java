@@ -252,8 +252,12 @@ public final class Access {
     public BrokerException refusal(AclOperation operation, ResourceType type, String name) {
         authorizer.refused(principal, host, operation, type, name);
         String shown = name.length() <= MAX_TOPIC_CHARS ? name : name.substring(0, MAX_TOPIC_CHARS) + "…";
-        return BrokerException.ofElement(
-                        code(type), principal + " has no permission to " + action(operation, text(type) + " " + shown))
+        // Other words for a group's deny, or the commands would advise an ACL for the user, which cannot override it.
+        String who = authorizer
+                .denyingGroup(principal, host, operation, type, name)
+                .map(group -> "a deny ACL of " + group + " forbids " + principal + " to ")
+                .orElse(principal + " has no permission to ");
+        return BrokerException.ofElement(code(type), who + action(operation, text(type) + " " + shown))
                 .with(ErrorDetail.PRINCIPAL, principal);
     }
 

@@ -8,6 +8,8 @@ import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import io.netty.util.NetUtil;
 import java.net.InetAddress;
+import java.util.ArrayList;
+import java.util.List;
 
 /** Refuses ACLs that could never match anything: who adds one believes that it works. */
 public final class AclCheck {
@@ -38,11 +40,25 @@ public final class AclCheck {
                 && !principal.equals(Acl.GROUP + Acl.ANY);
     }
 
-    /** Throws {@link ErrorCode#INVALID_PARAMS} unless the principal is a group. */
-    public static void requireGroup(String principal) {
-        if (!principal.startsWith(Acl.GROUP)) {
-            throw wrong("a group", principal, "Group:NAME");
+    /**
+     * Returns the principals of groups as a login would have them, with their parents.
+     *
+     * @throws BrokerException {@link ErrorCode#INVALID_PARAMS}
+     */
+    public static List<String> checkedGroups(List<String> principals) {
+        List<String> names = new ArrayList<>();
+        for (String principal : principals) {
+            if (!principal.startsWith(Acl.GROUP)) {
+                throw wrong("a group", principal, "Group:NAME");
+            }
+            names.add(principal.substring(Acl.GROUP.length()));
         }
+        return GroupsClaim.withParents(names)
+                .orElseThrow(() -> BrokerException.ofElement(
+                        ErrorCode.INVALID_PARAMS, "groups is too large; allowed: " + GroupsClaim.LIMITS))
+                .stream()
+                .map(Acl::group)
+                .toList();
     }
 
     /** Returns the filter with its host as connections show theirs. */

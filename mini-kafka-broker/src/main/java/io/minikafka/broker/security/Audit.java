@@ -16,6 +16,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongSupplier;
@@ -83,6 +84,12 @@ public final class Audit {
                         out.writeArray(groups.toArray(String[]::new), 0, groups.size());
                     }
                 }));
+    }
+
+    /** The groups of all users at their last logins on this broker. */
+    public Set<String> recentGroups() {
+        RecentGroups recent = recentGroups.get();
+        return recent == null ? Set.of() : recent.all();
     }
 
     /** The groups of the user at the last login on this broker, if it remembers that. */

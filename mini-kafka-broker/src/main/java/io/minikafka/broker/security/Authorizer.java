@@ -3,6 +3,7 @@ package io.minikafka.broker.security;
 import io.minikafka.common.acl.AclOperation;
 import io.minikafka.common.acl.ResourceType;
 import java.util.List;
+import java.util.Optional;
 
 /** Decides who may do what. Any thread may ask. */
 public interface Authorizer {
@@ -59,6 +60,12 @@ public interface Authorizer {
      */
     default Authorizer withGroups(List<String> groups) {
         return this;
+    }
+
+    /** The group of the user whose ACL denies this, if there is one. */
+    default Optional<String> denyingGroup(
+            String principal, String host, AclOperation operation, ResourceType type, String name) {
+        return Optional.empty();
     }
 
     /** Lets the audit log name the group that has allowed a change. To be called only for users with groups. */

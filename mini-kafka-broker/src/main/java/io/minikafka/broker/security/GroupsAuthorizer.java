@@ -68,8 +68,14 @@ record GroupsAuthorizer(AclAuthorizer users, List<String> groups, Audit audit) i
 
     @Override
     public void refused(String principal, String host, AclOperation operation, ResourceType type, String name) {
+        audit.refused(principal, host, operation, type, name, denyingGroup(principal, host, operation, type, name));
+    }
+
+    @Override
+    public Optional<String> denyingGroup(
+            String principal, String host, AclOperation operation, ResourceType type, String name) {
         ExplainAccess.Result why = explain(principal, host, operation, type, name);
-        audit.refused(principal, host, operation, type, name, why.group.filter(group -> !why.allowed));
+        return why.allowed ? Optional.empty() : why.group;
     }
 
     @Override

@@ -4,17 +4,21 @@ import static io.minikafka.broker.security.IdentityClaims.refusal;
 
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 
 /**
  * Reads a user's groups from a token. It refuses a token that may not have all of them, because an ACL that denies could be missed.
  *
  * @param name of the claim; a dot may lead into a nested object
  */
-record GroupsClaim(String name) {
+public record GroupsClaim(String name) {
     static final int MAX_GROUPS = 1000;
     static final int MAX_BYTES = 16 << 10;
+    public static final String LIMITS = MAX_GROUPS + " groups whose names have " + MAX_BYTES + " bytes in all";
 
     private static final String FEWER = "let the identity provider send only the groups that ACLs name";
 
@@ -30,20 +34,42 @@ record GroupsClaim(String name) {
                     + " because providers omit an empty claim");
         }
         List<String> groups = new ArrayList<>();
-        int bytes = 0;
         for (Object element : claim instanceof List<?> list ? list : List.of(claim)) {
             if (!(element instanceof String group)) {
                 throw refusal("its claim " + name + " is neither a text nor a list of texts; correct "
                         + JwtConfig.GROUPS_CLAIM.name() + ", with a dot before the name of a nested claim");
             }
             groups.add(group);
-            bytes += group.getBytes(StandardCharsets.UTF_8).length;
         }
-        if (groups.size() > MAX_GROUPS || bytes > MAX_BYTES) {
-            throw refusal("its claim " + name + " is too large; allowed: " + MAX_GROUPS + " groups whose names have "
-                    + MAX_BYTES + " bytes in all; " + FEWER);
+        return withParents(groups)
+                .orElseThrow(() -> refusal("its claim " + name + " is too large; allowed: " + LIMITS + "; " + FEWER));
+    }
+
+    /**
+     * Adds the parents of each path such as {@code /contractors/agency}. Keycloak lists only the subgroup, and a deny for
+     * {@code /contractors} would miss its members. Empty if the result would exceed the {@link #LIMITS}.
+     */
+    public static Optional<List<String>> withParents(List<String> names) {
+        Set<String> all = new LinkedHashSet<>();
+        int bytes = 0;
+        for (String name : names) {
+            for (String group = name; group != null && all.add(group); group = parentOf(group)) {
+                bytes += group.getBytes(StandardCharsets.UTF_8).length;
+                if (all.size() > MAX_GROUPS || bytes > MAX_BYTES) {
+                    return Optional.empty();
+                }
+            }
         }
-        return groups;
+        return Optional.of(List.copyOf(all));
+    }
+
+    /** Null if it has none. Keycloak can write a slash within a name as {@code ~/}. */
+    private static String parentOf(String group) {
+        int slash = group.startsWith("/") ? group.lastIndexOf('/') : 0;
+        while (slash > 0 && group.charAt(slash - 1) == '~') {
+            slash = group.lastIndexOf('/', slash - 1);
+        }
+        return slash > 0 ? group.substring(0, slash) : null;
     }
 
     /** Whether the token refers to another source (OpenID Connect Core, 5.6.2), or only says that there are groups. */

@@ -107,7 +107,7 @@ public final class JsonWebTokens {
         try {
             return config.claims().read(claims.getClaimsMap());
         } catch (BrokerException e) {
-            throw refusals.ofOwner(e.getMessage(), claims.getClaimNames());
+            throw refusals.ofOwner(e.getMessage(), claims.getClaimsMap());
         }
     }
 }

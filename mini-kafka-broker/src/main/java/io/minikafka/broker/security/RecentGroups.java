@@ -3,6 +3,8 @@ package io.minikafka.broker.security;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * The groups that users had at their last login on this broker. They explain decisions, and never make one.
@@ -32,6 +34,12 @@ final class RecentGroups {
     private void remove(String principal) {
         List<String> removed = byPrincipal.remove(principal);
         groups -= removed == null ? 0 : removed.size();
+    }
+
+    Set<String> all() {
+        synchronized (lock) {
+            return byPrincipal.values().stream().flatMap(List::stream).collect(Collectors.toSet());
+        }
     }
 
     List<String> of(String principal) {

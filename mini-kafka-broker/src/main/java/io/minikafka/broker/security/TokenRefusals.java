@@ -4,7 +4,6 @@ import io.minikafka.broker.health.OncePerMinute;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import io.minikafka.common.rpc.Json;
-import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -37,8 +36,11 @@ final class TokenRefusals {
     }
 
     /** The token is valid, but does not say enough about its owner. The names of its claims help to correct a setting. */
-    BrokerException ofOwner(String reason, Collection<String> claims) {
-        return of(reason, "its claims are " + shown(String.join(" ", claims)));
+    BrokerException ofOwner(String reason, Map<String, Object> claims) {
+        return of(
+                reason,
+                config.userClaim() + " is " + shown(claims.get(config.userClaim())) + ", and its claims are "
+                        + shown(String.join(" ", claims.keySet())));
     }
 
     /** @param reason contains nothing of the token */

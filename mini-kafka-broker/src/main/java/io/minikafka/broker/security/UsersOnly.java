@@ -3,6 +3,7 @@ package io.minikafka.broker.security;
 import io.minikafka.common.acl.AclOperation;
 import io.minikafka.common.acl.ResourceType;
 import java.util.List;
+import java.util.Optional;
 
 /** In a cluster whose brokers have a key: no user can act as one of them, not even who may do everything else. */
 public record UsersOnly(Authorizer users) implements Authorizer {
@@ -29,6 +30,12 @@ public record UsersOnly(Authorizer users) implements Authorizer {
     @Override
     public Authorizer withGroups(List<String> groups) {
         return new UsersOnly(users.withGroups(groups));
+    }
+
+    @Override
+    public Optional<String> denyingGroup(
+            String principal, String host, AclOperation operation, ResourceType type, String name) {
+        return users.denyingGroup(principal, host, operation, type, name);
     }
 
     @Override

@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.jose4j.json.JsonUtil;
 import org.jose4j.lang.JoseException;
 import org.junit.jupiter.api.Test;
@@ -26,6 +26,8 @@ final class IdentityClaimsTest {
     @CsvSource(delimiter = '|', textBlock = """
             groups                    | "groups":["b","a","b"]                             | [Group:a, Group:b]
             groups                    | "groups":"a b"                                     | [Group:a b]
+            groups                    | "groups":["/a/b/c","/a"]                           | [Group:/a, Group:/a/b, Group:/a/b/c]
+            groups                    | "groups":["a/b","/c~/d/e"]                         | [Group:/c~/d, Group:/c~/d/e, Group:a/b]
             groups                    | "groups":[]                                        | []
             groups                    | "groups":["User:root"]                             | [Group:User:root]
             realm_access.roles        | "realm_access":{"roles":["a"]}                     | [Group:a]
@@ -58,15 +60,19 @@ final class IdentityClaimsTest {
                 .matches(e -> BrokerException.of(e).code() == ErrorCode.SASL_AUTHENTICATION_FAILED);
     }
 
+    private static List<String> numbers(int count) {
+        return IntStream.range(0, count).mapToObj(Integer::toString).toList();
+    }
+
     @Test
     void theGroupsHaveLimitsAndAreNeverCut() {
         GroupsClaim claim = new GroupsClaim("g");
         String longest = "é".repeat(GroupsClaim.MAX_BYTES / 2);
 
-        assertThat(claim.read(Map.of("g", Collections.nCopies(GroupsClaim.MAX_GROUPS, "a"))))
-                .hasSize(GroupsClaim.MAX_GROUPS);
+        assertThat(claim.read(Map.of("g", numbers(GroupsClaim.MAX_GROUPS)))).hasSize(GroupsClaim.MAX_GROUPS);
         assertThat(claim.read(Map.of("g", longest))).containsExactly(longest);
-        for (List<String> more : List.of(Collections.nCopies(GroupsClaim.MAX_GROUPS + 1, "a"), List.of(longest, "a"))) {
+        for (List<String> more :
+                List.of(numbers(GroupsClaim.MAX_GROUPS + 1), List.of("/a".repeat(200)), List.of(longest, "a"))) {
             assertThatThrownBy(() -> claim.read(Map.of("g", more))).hasMessageContaining("allowed: 1000 groups");
         }
     }

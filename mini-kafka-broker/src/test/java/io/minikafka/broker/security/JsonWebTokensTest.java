@@ -156,7 +156,10 @@ final class JsonWebTokensTest {
 
         try (CapturedLog log = new CapturedLog()) {
             assertThatThrownBy(() -> owner(token)).hasMessageContaining("it has no claim groups");
-            assertThat(log.warnings()).singleElement().asString().contains("its claims are \"sub aud iss exp roles\"");
+            assertThat(log.warnings())
+                    .singleElement()
+                    .asString()
+                    .contains("sub is \"ann\", and its claims are \"sub aud iss exp roles\"");
         }
     }
 

@@ -121,7 +121,7 @@ public final class KnownUsers {
                 .ifPresent(text -> streams.err().println(SafeText.of(text)));
     }
 
-    /** Says so if the broker has ACLs for groups, but does not read the groups of all tokens. */
+    /** Says so if the broker has ACLs for groups, but some cannot match. */
     private Optional<String> ignoredGroups() {
         return session.getIfServed(new DescribeBroker.Request()).stream()
                 .flatMap(broker -> broker.securityProblems.stream())

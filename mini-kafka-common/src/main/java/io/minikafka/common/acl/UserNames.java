@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
  */
 public final class UserNames {
     private static final Pattern MISSPELT_TYPE =
-            Pattern.compile("(?i)(user|group):[^:/]*"); // providers have names such as user:default/ann
+            Pattern.compile("(?i)(user|group):[^:/]*|group:/.*"); // providers have names such as user:default/ann
     private static final Pattern LIST = Pattern.compile("[,;\\s](User|Group):");
 
     /** As {@code keytool} and {@code openssl} print a subject: with a space after a comma, or before an equals sign. */

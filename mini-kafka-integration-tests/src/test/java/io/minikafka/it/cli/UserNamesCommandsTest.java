@@ -215,6 +215,7 @@ final class UserNamesCommandsTest {
             Group:a,Group:b | no list
             Group: eng      | a space
             group:eng       | this spelling
+            group:/eng      | this spelling
             """)
     void aMisleadingGroupIsRefused(String group, String reason) throws IOException {
         assertThat(run("acls add '" + group + "' read pay --deny").err()).contains(reason);

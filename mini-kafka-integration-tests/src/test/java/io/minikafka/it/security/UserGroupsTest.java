@@ -167,6 +167,30 @@ final class UserGroupsTest {
     }
 
     @Test
+    void theAclsOfAGroupApplyToItsSubgroups() throws IOException {
+        try (Broker broker = start();
+                RawClient root = connect(broker, "adam", "root");
+                RawClient cal = connect(broker, "cal", "/contractors/agency")) {
+            root.call("createTopics", "{topics:[{name:'pay',partitions:1}]}").result();
+            add(root, "ALLOW", "User:*", "READ", "TOPIC", "pay");
+            assertThat(run(broker, "root", "acls", "add", "Group:contractors", "all", "pay", "--deny")
+                            .err())
+                    .contains("an ACL names Group:contractors, but tokens have Group:/contractors");
+
+            add(root, "DENY", "Group:/contractors", "ALL", "TOPIC", "pay");
+
+            assertThat(answer(cal, "fetch", FETCH)).contains(REFUSED);
+            assertThat(run(broker, "/contractors/agency", "topics", "describe", "pay")
+                            .err())
+                    .contains("a deny ACL of Group:/contractors forbids User:eve to describe topic pay")
+                    .doesNotContain("acls add");
+            assertThat(run(broker, "root", "acls", "explain", "Group:/contractors/agency", "read", "pay")
+                            .out())
+                    .startsWith("no: an ACL of Group:/contractors forbids it");
+        }
+    }
+
+    @Test
     void aCallerCannotLockOutTheGroupThroughWhichItManagesTheCluster() throws IOException {
         try (Broker broker = start();
                 RawClient root = connect(broker, "adam", "root")) {
