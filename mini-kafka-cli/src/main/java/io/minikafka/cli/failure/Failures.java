@@ -33,7 +33,8 @@ public final class Failures {
             "mini-kafka login --user USER --mechanism NAME saves a login with an allowed"
                     + " mechanism; a user of a listener's JAAS line or file needs PLAIN";
     private static final String TOKEN =
-            "get a valid token; sasl.oauthbearer.token.endpoint.url in --command-config FILE names its file";
+            "get a valid token with mini-kafka login --issuer URL, or name its file or provider in"
+                    + " sasl.oauthbearer.token.endpoint.url of --command-config FILE";
     private static final String RENEW =
             "the broker's certificate has expired or is not valid yet: renew it, or correct this machine's clock";
     private static final Map<Class<?>, String> FILE_REASONS = Map.of(
@@ -157,6 +158,9 @@ public final class Failures {
         }
         if (line(failure).contains("the token does not count here")) {
             return TOKEN;
+        }
+        if (line(failure).contains(": the identity provider at ")) { // the client's own message, which has the remedy
+            return "";
         }
         if (line(failure).contains("the keys of the identity provider")) {
             return "an administrator finds the cause with mini-kafka doctor";

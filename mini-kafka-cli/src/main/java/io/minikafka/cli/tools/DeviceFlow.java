@@ -9,13 +9,17 @@ import io.minikafka.cli.terminal.SafeText;
 import io.minikafka.cli.terminal.Streams;
 import io.minikafka.common.client.TokenEndpoint;
 import io.minikafka.common.error.BrokerException;
+import io.minikafka.common.rpc.Json;
 import io.minikafka.common.rpc.JsonObject;
+import java.io.ByteArrayInputStream;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParseResult;
 
@@ -140,6 +144,22 @@ final class DeviceFlow {
             }
         } while (System.nanoTime() - deadlineNanos < 0);
         throw new CliException(ExitCode.FAILED, problem, "nothing was saved; repeat the command for a new code");
+    }
+
+    /** The browser may be signed in as somebody else. Which claim the broker uses is not known here. */
+    static String ownerOf(String token) {
+        String unknown = "an unnamed user";
+        try {
+            byte[] payload = Base64.getUrlDecoder().decode(token.replaceFirst("(?s)[^.]*\\.([^.]*).*", "$1"));
+            JsonObject claims = Json.readObject("token", new ByteArrayInputStream(payload));
+            return Stream.of("preferred_username", "email", "sub")
+                    .filter(claims::isString)
+                    .map(claims::string)
+                    .findFirst()
+                    .orElse(unknown);
+        } catch (IllegalArgumentException | BrokerException notReadable) {
+            return unknown;
+        }
     }
 
     private String command() {

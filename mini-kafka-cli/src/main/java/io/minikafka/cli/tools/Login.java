@@ -136,8 +136,9 @@ public final class Login implements Callable<Integer> {
         if (caFile != null || refusal.get() != ErrorCode.ILLEGAL_SASL_STATE) {
             settings.put("security.protocol", "SASL_SSL");
         }
+        String who = "as " + user;
         if (hasIssuer) {
-            addTokens(saved, settings, trusted);
+            who = "with the token of " + addTokens(saved, settings, trusted);
         } else {
             addPassword(firstPassword.isPresent() ? firstPassword.get() : password(), settings, trusted);
         }
@@ -146,9 +147,7 @@ public final class Login implements Callable<Integer> {
             settings.put("ssl.truststore.location", saved.certificate().toString());
         }
         saved.save(settings);
-        streams.err()
-                .println("Commands for " + SafeText.of(common.bootstrap()) + " now log in "
-                        + (hasIssuer ? "with your token" : "as " + SafeText.of(user)));
+        streams.err().println("Commands for " + SafeText.of(common.bootstrap()) + " now log in " + SafeText.of(who));
         return ExitCode.OK;
     }
 
@@ -166,7 +165,8 @@ public final class Login implements Callable<Integer> {
         check(settings, trusted, advice);
     }
 
-    private void addTokens(SavedLogin saved, Map<String, String> settings, Optional<String> trusted)
+    /** Returns their owner. */
+    private String addTokens(SavedLogin saved, Map<String, String> settings, Optional<String> trusted)
             throws IOException, GeneralSecurityException, InterruptedException {
         String arguments = " --bootstrap-server " + ShellWord.of(common.bootstrap())
                 + (caFile == null
@@ -183,10 +183,11 @@ public final class Login implements Callable<Integer> {
             check(
                     settings,
                     trusted,
-                    "; the broker must accept OAUTHBEARER and the tokens of this provider, whose audience may depend on --scope");
+                    "; the broker's log has the details. A token's claims depend on the provider's mappers for the client, and on --scope");
         });
         saved.tokens().save(grant);
         settings.putAll(saved.tokens().settings());
+        return DeviceFlow.ownerOf(grant.answer().string("access_token"));
     }
 
     static String authority(String option, Path file) throws GeneralSecurityException {

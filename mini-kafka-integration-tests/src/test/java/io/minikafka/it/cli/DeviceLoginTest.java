@@ -108,7 +108,7 @@ final class DeviceLoginTest {
 
         assertOk(ran);
         assertThat(ran.err())
-                .contains("Open " + provider.url() + "/confirm in a browser", "code AB-CD")
+                .contains("Open " + provider.url() + "/confirm in a browser", "code AB-CD", "with the token of ann")
                 .doesNotContain("\u001b", "eyJ");
         assertThat(Duration.ofNanos(provider.pollNanos.get(3) - provider.pollNanos.get(2)))
                 .as("twice the interval after a failure, and 5 s more when asked")
@@ -189,6 +189,25 @@ final class DeviceLoginTest {
         pass("renew.ms");
         pass("expires.ms");
         assertFails(run("topics", "list"), "gave no refresh token", "offline_access");
+    }
+
+    @Test
+    void aProvidersRefusalOfClientCredentialsGetsNoHintAboutPasswords() throws Exception {
+        Path file = Files.writeString(
+                folder.resolve("client.properties"),
+                String.join(
+                        "\n",
+                        "security.protocol=SASL_SSL",
+                        "ssl.truststore.location=" + folder.resolve("data/tls/broker.pem"),
+                        "sasl.mechanism=OAUTHBEARER",
+                        "sasl.oauthbearer.token.endpoint.url=" + provider.url() + "/token",
+                        "sasl.oauthbearer.client.credentials.client.id=billing",
+                        "sasl.oauthbearer.client.credentials.client.secret=wrong"));
+
+        Ran ran = run("topics", "list", "--command-config", file.toString());
+
+        assertFails(ran, "has a certificate that is not accepted", "ssl.truststore.location");
+        assertThat(ran.err()).doesNotContain("mini-kafka login");
     }
 
     @Test
