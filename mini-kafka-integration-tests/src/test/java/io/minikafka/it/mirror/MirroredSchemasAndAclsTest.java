@@ -160,10 +160,10 @@ final class MirroredSchemasAndAclsTest {
         List<String> withGroups = new ArrayList<>(new IdentityProvider(folder).brokerSettings());
         withGroups.addAll(List.of(secure));
         withGroups.add("sasl.oauthbearer.groups.claim.name=groups");
-        try (Broker primary = TestBroker.start(folder.resolve("primary"), secure);
+        try (Broker primary = TestBroker.start(folder.resolve("primary-with-groups"), secure);
                 MiniKafkaAdmin there = admin(TestBroker.addressOf(primary))) {
             there.createAcls(List.of(READS, denial)).get();
-            try (Broker standby = TestBroker.start(folder.resolve("standby"), secure);
+            try (Broker standby = TestBroker.start(folder.resolve("standby-with-groups"), secure);
                     MiniKafkaAdmin here = admin(TestBroker.addressOf(standby))) {
                 here.createMirror(new NewMirror("standby", TestBroker.addressOf(primary))
                                 .withSourceConfig(LOGIN)
@@ -175,7 +175,8 @@ final class MirroredSchemasAndAclsTest {
                 assertThat(here.listAcls(AclFilter.ALL).get()).doesNotContain(denial);
             }
 
-            try (Broker standby = TestBroker.start(folder.resolve("standby"), withGroups.toArray(String[]::new));
+            try (Broker standby =
+                            TestBroker.start(folder.resolve("standby-with-groups"), withGroups.toArray(String[]::new));
                     MiniKafkaAdmin here = admin(TestBroker.addressOf(standby))) {
                 eventually(
                         () -> assertThat(here.listAcls(AclFilter.ALL).get()).containsExactlyInAnyOrder(READS, denial));
