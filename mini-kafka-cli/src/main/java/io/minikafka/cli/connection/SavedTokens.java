@@ -5,8 +5,8 @@ import io.minikafka.cli.failure.ExitCode;
 import io.minikafka.common.client.TokenEndpoint;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.rpc.JsonObject;
+import io.minikafka.common.text.UserText;
 import java.io.IOException;
-import java.io.Reader;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
 import java.nio.file.Files;
@@ -207,10 +207,10 @@ public final class SavedTokens {
     }
 
     private Map<String, String> read() {
-        Properties properties = new Properties();
-        try (Reader in = Files.newBufferedReader(grant)) {
-            properties.load(in);
-        } catch (IOException | IllegalArgumentException e) {
+        Properties properties;
+        try {
+            properties = UserText.readSettings(grant);
+        } catch (IOException e) {
             throw unusable(e.toString());
         }
         Map<String, String> values = new HashMap<>();
