@@ -5,7 +5,7 @@ set -euo pipefail
 usage='Usage: scripts/build-native.sh [FILE | --check]
 
 Builds the broker and all commands into one executable for Linux on x86-64.
-The default of FILE is .build/native/mini-kafka. A build needs 10 GB of memory and half an hour of processor time.
+The default of FILE is .build/native/mini-kafka. docs/install.md says how much memory and time a build needs.
 
 It uses the command native-image of GraalVM 25, from GRAALVM_HOME or the PATH. Without that, it assembles the builder on Debian
 from a JDK 25 with lib/src.zip, which JDK25_HOME may name. Both ways need Maven, gcc and the static zlib (zlib1g-dev).
