@@ -79,9 +79,9 @@ export function queuePage({ root, path: [groupId], signal, title }) {
         panel('Partitions', { id: 'partitions', calls: () => describe }, partitions.root).root,
         panel('Workers', { id: 'workers', calls: () => describe }, workers.root).root,
         letters.root,
-        settings);
-    fill(root, h('p', { class: 'crumbs' }, h('a', { href: '#/queues' }, 'Queues')), heading([name, ' ', badge], actions.root), failure, content,
+        settings,
         throughputPanel({ groupId }, signal));
+    fill(root, h('p', { class: 'crumbs' }, h('a', { href: '#/queues' }, 'Queues')), heading([name, ' ', badge], actions.root), failure, content);
 
     const backlog = figures[FIGURES.findIndex(([, counts]) => !counts)].value;
     onSamples(signal, (s) => setText(backlog, waitingLetters(s.queues.find((q) => q.groupId === groupId))));

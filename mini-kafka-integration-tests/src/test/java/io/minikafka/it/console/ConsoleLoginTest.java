@@ -7,6 +7,7 @@ import io.minikafka.admin.MiniKafkaAdmin;
 import io.minikafka.admin.OffsetSpec;
 import io.minikafka.broker.Broker;
 import io.minikafka.common.TopicPartition;
+import io.minikafka.doubles.RawClient;
 import io.minikafka.it.TestBroker;
 import io.netty.util.LeakPresenceDetector;
 import java.io.IOException;
@@ -208,7 +209,7 @@ final class ConsoleLoginTest {
     }
 
     @Test
-    void whatAUserMayNotSeeIsSaidAndAnAdministratorCanAllowIt() {
+    void whatAUserMayNotSeeIsSaidAndAnAdministratorCanAllowIt() throws IOException {
         open("overview");
         logIn("ann", ANNS);
         browser.awaitText("#user", "ann");
@@ -242,7 +243,13 @@ final class ConsoleLoginTest {
         browser.clickText("dialog", "Allow");
         browser.awaitText("#acls", "describe topic salaries");
         browser.awaitText("#refusals", "allowed now");
-        browser.click("button[aria-label='Remove: ann may describe topic salaries']");
+        try (RawClient ann = new RawClient(broker.address())) {
+            ann.call("authenticate", "{user:'ann',password:'" + ANNS + "'}").result();
+            browser.click("button[aria-label='Remove: ann may describe topic salaries']");
+            browser.clickText("dialog", "Remove");
+            browser.awaitText("#dangers", "user ann loses describe on topic salaries");
+        }
+        browser.click("dialog [name=force]");
         browser.clickText("dialog", "Remove");
         browser.awaitGone("button[aria-label='Remove: ann may describe topic salaries']");
         browser.assertNoComplaints();
