@@ -7,22 +7,14 @@ import static org.junit.jupiter.params.provider.Arguments.arguments;
 import io.minikafka.broker.Broker;
 import io.minikafka.broker.TestCluster;
 import io.minikafka.broker.clock.TestClock;
-import io.minikafka.broker.cluster.FreePorts;
-import io.minikafka.broker.config.BrokerConfig;
-import io.minikafka.broker.config.GroupSources;
 import io.minikafka.broker.storage.FileSystem;
 import io.minikafka.broker.tls.ClusterKey;
-import io.minikafka.common.config.ConfigException;
 import io.minikafka.doubles.RawHttp;
 import io.minikafka.it.TestBroker;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -35,12 +27,8 @@ import org.jose4j.jwa.AlgorithmConstraints;
 import org.jose4j.jwk.PublicJsonWebKey;
 import org.jose4j.jwt.JwtClaims;
 import org.jose4j.keys.HmacKey;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -48,72 +36,10 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * The console's single sign-on at the level of HTTP: each check of a response, and the messages for wrong settings. The longer tests
- * are in the suite for identity providers, although they use the mock.
+ * The console's single sign-on at the level of HTTP: each check of a response, and the sessions. The longer tests are in the suite for
+ * identity providers, although they use the mock.
  */
-final class SingleSignOnTest {
-    private static final String PASSWORD = "admins password";
-
-    @TempDir
-    static Path folder;
-
-    private static OpenIdProvider provider;
-    private static Broker broker;
-
-    private LoginPage page;
-
-    @BeforeAll
-    static void startBoth() throws Exception {
-        provider = OpenIdProvider.withoutTls();
-        broker = start("shared");
-    }
-
-    @AfterAll
-    static void stopBoth() {
-        broker.close();
-        provider.close();
-    }
-
-    @BeforeEach
-    void openPage() {
-        provider.reset();
-        page = new LoginPage(broker.address());
-    }
-
-    private static String[] settings(String... more) {
-        List<String> all = new ArrayList<>(provider.brokerSettings());
-        all.addAll(List.of(
-                "authentication=required",
-                "authorization=acl",
-                "admin.password=" + PASSWORD,
-                "offsets.topic.num.partitions=1"));
-        all.addAll(List.of(more));
-        return all.toArray(String[]::new);
-    }
-
-    private static Map<String, String> asMap(String... settings) {
-        Map<String, String> all = new HashMap<>();
-        Stream.of(settings).map(setting -> setting.split("=", 2)).forEach(pair -> all.put(pair[0], pair[1]));
-        return all;
-    }
-
-    private static Broker start(String name, String... more) throws IOException {
-        return TestBroker.start(folder.resolve(name), settings(more));
-    }
-
-    private void assertRefused(RawHttp.Response response, String... words) throws IOException {
-        assertThat(response.status()).as(response.body()).isEqualTo(401);
-        assertThat(response.message())
-                .contains(words)
-                .doesNotContain(provider.issued)
-                .doesNotContain(OpenIdProvider.SECRET);
-        assertThat(page.get("/session").status()).isEqualTo(401);
-    }
-
-    private RawHttp.Response logInAsAdmin() throws IOException {
-        return page.post("/login", Map.of("user", "admin", "password", PASSWORD));
-    }
-
+final class SingleSignOnTest extends SingleSignOnTestBase {
     @Test
     void theSessionHasNameAndGroupsButNoToken() throws IOException {
         String url = page.authorizationUrl();
@@ -405,99 +331,6 @@ final class SingleSignOnTest {
 
         assertThat(started.get().status()).isEqualTo(503);
         assertThat(started.get().message()).contains("does not answer", "check console.oidc.issuer");
-    }
-
-    @Test
-    void aWrongSecretGetsTheProvidersAnswerAndTheRemedy() throws IOException {
-        try (Broker own = start("secret", "console.oidc.client.secret=other")) {
-            page = new LoginPage(own.address());
-
-            assertRefused(
-                    page.signIn(provider),
-                    "HTTP status 401 and invalid_client (Wrong secret)",
-                    "check console.oidc.client.id and console.oidc.client.secret");
-        }
-    }
-
-    @ParameterizedTest
-    @CsvSource({
-        "console.oidc.issuer=http://id.example.com, allowed: https://",
-        "console.oidc.issuer=id.example.com, allowed: https://",
-        "console.oidc.issuer=https://ann:hidden@id.example.com, allowed: https://",
-        "console.oidc.issuer=https://id.example.com?key=hidden, without a query",
-        "console.oidc.issuer=https://id.example.com/.well-known/openid-configuration, that URL without /.well-known",
-        "console.oidc.client.id=, needs console.oidc.client.id",
-        "console.oidc.client.secret=, console.oidc.client.secret",
-        "console.oidc.session.ms=86400000, 43200000"
-    })
-    void aSettingThatCannotWorkStopsTheStart(String setting, String message) {
-        assertThatThrownBy(() -> BrokerConfig.of(asMap(settings("broker.id=1", setting))))
-                .isInstanceOf(ConfigException.class)
-                .hasMessageContaining(message)
-                .hasMessageNotContaining("hidden");
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"authentication=off", "console.oidc.issuer="})
-    void settingsWithoutEffectGetAWarning(String setting) {
-        assertThat(BrokerConfig.of(asMap(settings("broker.id=1", setting)))
-                        .listeners()
-                        .warnings())
-                .anyMatch(line -> line.matches("The console has no single sign-on.*console.oidc.client.id.*"));
-    }
-
-    @Test
-    void doctorKnowsTheListenersWhoseSignOnHasNoGroups() {
-        BrokerConfig config = BrokerConfig.of(asMap(settings(
-                "broker.id=1",
-                "listeners=WITH://127.0.0.1:1,WITHOUT://127.0.0.1:2",
-                "listener.security.protocol.map=WITH:SASL_PLAINTEXT,WITHOUT:SASL_PLAINTEXT",
-                "inter.broker.listener.name=WITH",
-                "sasl.oauthbearer.groups.claim.name=",
-                "listener.name.with.sasl.oauthbearer.groups.claim.name=groups")));
-
-        assertThat(GroupSources.of(config)).isEqualTo(new GroupSources(true, List.of("WITHOUT")));
-    }
-
-    @Test
-    void eachListenerHasItsOwnMethodsAndAcceptsOnlyItsOwnSessions() throws IOException {
-        List<InetSocketAddress> at = FreePorts.choose(3).stream()
-                .map(port -> new InetSocketAddress(InetAddress.getLoopbackAddress(), port))
-                .toList();
-        try (Broker own = start(
-                "listeners",
-                "listeners=TOKENS://127.0.0.1:%d,ROLES://127.0.0.1:%d,APPS://127.0.0.1:%d"
-                        .formatted(
-                                at.get(0).getPort(),
-                                at.get(1).getPort(),
-                                at.get(2).getPort()),
-                "listener.security.protocol.map=TOKENS:SASL_PLAINTEXT,ROLES:SASL_PLAINTEXT,APPS:SASL_PLAINTEXT",
-                "inter.broker.listener.name=APPS",
-                "listener.name.tokens.sasl.enabled.mechanisms=OAUTHBEARER",
-                "listener.name.tokens.sasl.oauthbearer.jwks.endpoint.url="
-                        + folder.resolve("keys.json").toUri(),
-                "sasl.oauthbearer.expected.audience=mini-kafka",
-                "listener.name.roles.sasl.oauthbearer.groups.claim.name=realm_access.roles",
-                "listener.name.apps.console.oidc.issuer=")) {
-            page = new LoginPage(own.address());
-            assertThat(page.get("/login").status()).isEqualTo(200);
-            assertThat(page.get("/login/methods").body())
-                    .isEqualTo("{\"password\":false,\"oidc\":true,\"loggedOut\":false}");
-            assertThat(logInAsAdmin().status()).isEqualTo(401);
-            page.signIn(provider);
-            assertThat(page.get("/session").body()).contains("Group:payments");
-
-            page.broker = at.get(1);
-            assertThat(page.get("/session").status()).isEqualTo(401);
-            page.signIn(provider);
-            assertThat(page.get("/session").body()).contains("[\"Group:reader\"]");
-
-            page.broker = at.get(2);
-            assertThat(page.get("/session").status()).isEqualTo(401);
-            assertThat(page.get("/login/methods").body())
-                    .isEqualTo("{\"password\":true,\"oidc\":false,\"loggedOut\":false}");
-            assertThat(page.start().status()).isEqualTo(404);
-        }
     }
 
     @Test
