@@ -7,7 +7,6 @@ import jakarta.inject.Inject;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.admin.Admin;
-import org.eclipse.microprofile.config.ConfigProvider;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
 import org.junit.jupiter.api.Test;
 
@@ -22,11 +21,6 @@ class ShopTest {
     @Test
     void theApplicationHasABroker() throws Exception {
         assertEquals("one tea", shop.order("one tea"));
-    }
-
-    @Test
-    void theProcessOfAnIntegrationTestGetsTheSameBroker() {
-        assertEquals(servers, ConfigProvider.getConfig().getValue("quarkus.test.env.KAFKA_BOOTSTRAP_SERVERS", String.class));
     }
 
     @Test
