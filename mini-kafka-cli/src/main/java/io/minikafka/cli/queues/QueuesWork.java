@@ -13,6 +13,7 @@ import io.minikafka.common.acl.AclOperation;
 import io.minikafka.common.config.DurationText;
 import io.minikafka.common.config.Key;
 import io.minikafka.common.serialization.ByteArrayDeserializer;
+import io.minikafka.consumer.AcknowledgeType;
 import io.minikafka.consumer.ConsumerRecord;
 import io.minikafka.consumer.ConsumerRecords;
 import io.minikafka.consumer.CorruptRecordException;
@@ -200,7 +201,12 @@ public final class QueuesWork implements Callable<Integer> {
                     try {
                         report.print(job, result, job.acknowledge(result, Duration.ofMillis(common.timeoutMs())));
                     } catch (BrokenPipe e) {
-                        endWithoutReader(e, done == max || stopping);
+                        streams.out().discard();
+                        endWithoutReader(done);
+                    }
+                    // Otherwise the closed pipe would make each job fail until it is dead.
+                    if (result.type() != AcknowledgeType.ACCEPT && !common.json() && SharedOutput.hasLostItsReader()) {
+                        endWithoutReader(done);
                     }
                 }
             }
@@ -208,11 +214,10 @@ public final class QueuesWork implements Callable<Integer> {
     }
 
     /** Exit code 0 would tell a script or a supervisor that the work is done. */
-    private void endWithoutReader(BrokenPipe cause, boolean wasLastJob) {
-        streams.out().discard();
-        if (!wasLastJob) {
+    private void endWithoutReader(long done) {
+        if (done < max && !stopping) {
             throw new CliException(
-                    ExitCode.FAILED, "standard output cannot be written, so this worker takes no more jobs", "", cause);
+                    ExitCode.FAILED, "standard output cannot be written, so this worker takes no more jobs", "");
         }
     }
 

@@ -11,10 +11,12 @@ import io.minikafka.cli.terminal.Interrupts;
 import io.minikafka.cli.terminal.Terminals;
 import io.minikafka.doubles.Executable;
 import io.minikafka.it.TestBroker;
+import io.minikafka.it.cli.CliProcess;
 import io.minikafka.it.cli.CliTestBase;
 import io.minikafka.it.cli.Ran;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -24,7 +26,10 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** {@code queues work}: its topics, its time limit, decoded values, and the reasons of dead letters. */
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "the jobs are scripts for sh")
@@ -244,6 +249,37 @@ final class QueueWorkerTest extends CliTestBase {
                     .contains("{\"customer\":\"Ann\"}")
                     .endsWith("delivery 1: exit code 1, released\n"); // ann may not read the configs
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"killed, cat", "complaining, trap \"\" PIPE; cat"})
+    @EnabledOnOs(OS.LINUX)
+    void aWorkerStopsBeforeAClosedPipeMakesEveryJobFail(String queue, String script) throws Exception {
+        ok(run("queues", "create", queue, queue));
+        produce(queue, "first\nsecond\nthird\n");
+
+        try (CliProcess worker = withPipe(work(queue + " -n 3", script))) {
+            worker.process().getInputStream().close();
+            Ran ran = worker.end();
+
+            assertThat(ran.status()).isEqualTo(1);
+            assertThat(ran.err()).containsOnlyOnce("released").contains("this worker takes no more jobs");
+        }
+    }
+
+    @Test
+    void aWorkerWhosePipeIsOpenGoesOnAfterTheExitCodeOfAClosedPipe() throws Exception {
+        ok(run("queues", "create", "piped", "piped"));
+        produce("piped", "first\nsecond\n");
+
+        try (CliProcess worker = withPipe(work("piped -n 2", "printf ran; exit 141"))) {
+            assertThat(worker.process().getInputStream()).hasContent("ranran");
+            assertThat(worker.end().status()).isZero();
+        }
+    }
+
+    private static CliProcess withPipe(String... args) throws IOException {
+        return CliProcess.start(folder, address(), builder -> builder.redirectOutput(Redirect.PIPE), args);
     }
 
     private record Login(Broker broker, Path file) {
