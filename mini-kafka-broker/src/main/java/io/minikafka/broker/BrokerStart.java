@@ -87,7 +87,8 @@ final class BrokerStart {
     private PortStart port; // null before run
     private ClusterStart cluster; // null for a single broker, which loads no class of a cluster
     private InetSocketAddress address; // of a single broker; null before its port opens
-    private boolean hasFounded; // its cluster, in this start
+    private boolean isNewInCluster; // it has founded or joined it in this start
+    private boolean hasFounded;
     private BatchWriter writer; // null before the state is started
 
     private GroupStart groupStart; // the same
@@ -236,6 +237,7 @@ final class BrokerStart {
             features.bucket.requireNoSkippedRestore(config, files);
         }
         cluster.join(port.listeners());
+        isNewInCluster = ownId.isPresent();
         hasFounded = ownId.equals(Optional.of(folder.clusterId()));
         routing = cluster.transactions();
         otherLeaders = cluster.lag();
@@ -251,8 +253,8 @@ final class BrokerStart {
         if (cluster != null) {
             cluster.retention().compare(registry, logs.storage());
         }
-        if (hasFounded) {
-            registry.foundedWith(metadata.image());
+        if (isNewInCluster) {
+            registry.beganWith(metadata.image(), hasFounded);
         }
         registry.open(metadata.image());
         metadata.onChange(registry::apply);

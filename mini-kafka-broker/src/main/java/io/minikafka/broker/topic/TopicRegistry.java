@@ -56,9 +56,9 @@ public final class TopicRegistry {
         this.replicas = new TopicReplicas(logs, defaults, internal, new Partition.Shared(owner, tier), roles);
     }
 
-    /** This broker has just founded its cluster with the topics of {@code first}. To be called before {@link #open}. */
-    public void foundedWith(MetadataImage first) {
-        replicas.foundedWith(first);
+    /** This broker has just founded or joined its cluster, and {@code first} is its first image. To be called before {@link #open}. */
+    public void beganWith(MetadataImage first, boolean isFounder) {
+        replicas.beganWith(first, isFounder);
     }
 
     /**

@@ -45,7 +45,8 @@ final class TopicReplicas {
     private final Set<String> incomplete = new HashSet<>();
     private final OncePerMinute missingLogs = new OncePerMinute();
     private volatile Optional<SharedRetention> retention = Optional.empty(); // any thread may read it
-    private Map<String, TopicImage> foundingTopics = Map.of(); // empty unless this start has founded the cluster
+    private Map<String, TopicImage> firstTopics = Map.of(); // empty unless this start has founded or joined the cluster
+    private boolean isFounder;
     private BrokerConfigs dynamic = BrokerConfigs.EMPTY;
     private Map<String, String> currentDefaults;
     private List<Map<String, String>> otherDefaults = List.of();
@@ -191,10 +192,13 @@ final class TopicReplicas {
     private void reportLossyElection(Partition replica, TopicImage before, TopicImage topic) {
         int number = replica.id().partition();
         PartitionImage now = topic.replicas().get(number);
-        if (now.lossyEpoch() <= before.replicas().get(number).lossyEpoch() || isFirstElection(before, number)) {
+        if (now.lossyEpoch() <= before.replicas().get(number).lossyEpoch()) {
             return;
         }
         boolean knowsEnd = roles.leads(replica) || now.replicas().size() == 1;
+        if (isFirstElection(before, number) && (isFounder || !knowsEnd)) {
+            return;
+        }
         logs.losses()
                 .report(
                         replica.id(),
@@ -202,16 +206,18 @@ final class TopicReplicas {
                         knowsEnd ? replica.log().logEndOffset() : Loss.UNKNOWN);
     }
 
-    void foundedWith(MetadataImage first) {
-        foundingTopics = first.topics();
+    void beganWith(MetadataImage first, boolean isFounder) {
+        firstTopics = first.topics();
+        this.isFounder = isFounder;
     }
 
     /**
      * The directory of a founder counts as incomplete after a restore or a power cut, so its first election counts as lossy, and the
-     * coordinators check their state. But no other replica ever had more records.
+     * coordinators check their state. But no other replica ever had more records. A broker that has just joined cannot tell this election
+     * from one that has lost records, so it leaves the report to the older replicas, unless it is elected itself.
      */
     private boolean isFirstElection(TopicImage before, int number) {
-        TopicImage first = foundingTopics.get(before.name());
+        TopicImage first = firstTopics.get(before.name());
         if (first == null || !first.topicId().equals(before.topicId()) || number >= first.partitionCount()) {
             return false;
         }

@@ -12,6 +12,7 @@ import io.minikafka.broker.cluster.FreePorts;
 import io.minikafka.broker.feature.bucket.BucketFeature;
 import io.minikafka.broker.storage.FileSystem;
 import io.minikafka.doubles.RawClient;
+import io.minikafka.it.RatisCluster;
 import io.minikafka.it.TestBroker;
 import io.minikafka.it.cli.CliTestBase;
 import java.io.IOException;
@@ -187,6 +188,38 @@ final class RestoreAtStartTest {
                     .out();
 
             assertThat(report).contains("bucket").doesNotContain("election", "may have lost");
+        }
+    }
+
+    @Test
+    @Tag("process")
+    void theBrokersThatJoinARestoredOneBlameNoElectionEither() throws IOException {
+        String bucket = "bucket.url="
+                + Files.createDirectories(folder.resolve("mount/bucket")).toUri();
+        String[] settings = {bucket, "offsets.topic.num.partitions=2"};
+        try (RatisCluster lost = new RatisCluster(folder.resolve("lost"), FreePorts.choose(3), settings)) {
+            lost.start(1, 2, 3);
+            CliTestBase.ok(
+                    CliTestBase.run("topics", "create", "saved", "-p", "2", "--bootstrap-server", lost.address(1)));
+            BackedUpBroker.eventually(
+                    () -> CliTestBase.ok(CliTestBase.run("bucket", "save", "--bootstrap-server", lost.address(1))));
+        }
+        try (BackedUpBroker tool = new BackedUpBroker(folder);
+                RatisCluster cluster = new RatisCluster(folder, FreePorts.choose(3), settings)) {
+            tool.restored("broker-1", "--take-over");
+            cluster.start(1, 2, 3);
+
+            for (int id = 1; id <= 3; id++) {
+                String address = cluster.address(id);
+                BackedUpBroker.eventually(
+                        () -> assertThat(CliTestBase.run("topics", "describe", "saved", "--bootstrap-server", address)
+                                        .out())
+                                .containsPattern("(?m)^ +1 +\\d +\\d,\\d,\\d +all "));
+                assertThat(CliTestBase.run("doctor", "--bootstrap-server", address)
+                                .out())
+                        .contains("bucket")
+                        .doesNotContain("election", "may have lost");
+            }
         }
     }
 
