@@ -93,10 +93,11 @@ public final class TopicsDescribe implements Callable<Integer> {
                 ">SIZE",
                 ">SEGMENTS");
         for (TopicPartitionInfo partition : topic.partitions()) {
-            LogDescription log = logs.get(new TopicPartition(topic.name(), partition.partition()));
+            TopicPartition id = new TopicPartition(topic.name(), partition.partition());
+            LogDescription log = lacksLeader(partition) ? null : logs.get(id);
             table.row(
                     partition.partition(),
-                    leader(partition),
+                    leader(partition, logs.containsKey(id)),
                     ids(partition.replicas()),
                     partition.isr().containsAll(partition.replicas()) ? "all" : ids(partition.isr()),
                     log == null ? "-" : log.logStartOffset(),
@@ -115,9 +116,10 @@ public final class TopicsDescribe implements Callable<Integer> {
         return configs.isEmpty() ? "the defaults of the broker" : SafeText.of(configs);
     }
 
-    private static String leader(TopicPartitionInfo partition) {
+    private static String leader(TopicPartitionInfo partition, boolean hasAnswered) {
+        String fault = hasAnswered ? ", out of service" : ", does not answer";
         return partition.leader().isPresent()
-                ? partition.leader().getAsInt() + (lacksLeader(partition) ? ", does not answer" : "")
+                ? partition.leader().getAsInt() + (lacksLeader(partition) ? fault : "")
                 : "none, see mini-kafka doctor";
     }
 

@@ -8,6 +8,7 @@ import io.minikafka.doubles.BrokerProcess;
 import io.minikafka.doubles.Executable;
 import io.minikafka.doubles.RawClient;
 import io.minikafka.it.TestBroker;
+import io.minikafka.it.cli.CliTestBase;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -89,6 +90,10 @@ final class ReadyLineTest {
             assertThat(broker.out().strip()).endsWith(" ms; partitions out of service, see the broker's log: orders-1");
             assertThat(client.call("metadata", "{topics:['orders']}").result().findValues("offlineReplicas"))
                     .hasToString("[[], [1]]");
+            String address = "127.0.0.1:" + client.socket.getPort();
+            assertThat(CliTestBase.run("topics", "describe", "orders", "--bootstrap-server", address)
+                            .out())
+                    .containsPattern("(?m)^ +1 +1, out of service +1 +all( +-){5}$");
         }
     }
 }
