@@ -150,6 +150,13 @@ public final class QueuesRedrive implements Callable<Integer> {
                     .line(Amount.count(skipped, "dead letter")
                             + " skipped: without a copy of the record, or from a topic that the queue does not read"
                             + (selection.isGiven() ? "; mini-kafka queues discard ends their wait" : ""));
+            streams.out()
+                    .line(
+                            records == 0 || dryRun || selection.isGiven()
+                                    ? "they stay pending; if a topic was deleted and created again, mini-kafka queues create "
+                                            + groupId + " TOPIC adds it to the queue again"
+                                    : "no later redrive copies them; mini-kafka consume " + steps.topic
+                                            + " still shows them");
         }
     }
 }

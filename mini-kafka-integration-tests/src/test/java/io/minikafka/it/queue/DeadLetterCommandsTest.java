@@ -247,6 +247,20 @@ final class DeadLetterCommandsTest extends CliTestBase {
     }
 
     @Test
+    void aRedriveSaysHowToReachATopicThatWasCreatedAgain() {
+        queues("create reborn reborn");
+        die("reborn", "a\n");
+        run("topics", "delete", "reborn", "--yes");
+        create("reborn", 1);
+
+        assertThat(queues("redrive reborn"))
+                .contains("1 dead letter skipped", "they stay pending", "mini-kafka queues create reborn TOPIC");
+
+        queues("create reborn reborn");
+        assertThat(queues("redrive reborn")).contains("1 dead letter copied");
+    }
+
+    @Test
     void aWrongSettingOfConsumersDoesNotFailACommandThatOnlyCounts() throws IOException {
         queues("create counted counted");
         die("counted", "a\n");
