@@ -94,10 +94,13 @@ public final class TopicsDescribe implements Callable<Integer> {
                 ">SEGMENTS");
         for (TopicPartitionInfo partition : topic.partitions()) {
             TopicPartition id = new TopicPartition(topic.name(), partition.partition());
-            LogDescription log = lacksLeader(partition) ? null : logs.get(id);
+            // With more replicas, a follower may have described the log.
+            boolean isOutOfService =
+                    lacksLeader(partition) && partition.replicas().size() == 1 && logs.containsKey(id);
+            LogDescription log = isOutOfService ? null : logs.get(id);
             table.row(
                     partition.partition(),
-                    leader(partition, logs.containsKey(id)),
+                    leader(partition, isOutOfService),
                     ids(partition.replicas()),
                     partition.isr().containsAll(partition.replicas()) ? "all" : ids(partition.isr()),
                     log == null ? "-" : log.logStartOffset(),
@@ -116,8 +119,8 @@ public final class TopicsDescribe implements Callable<Integer> {
         return configs.isEmpty() ? "the defaults of the broker" : SafeText.of(configs);
     }
 
-    private static String leader(TopicPartitionInfo partition, boolean hasAnswered) {
-        String fault = hasAnswered ? ", out of service" : ", does not answer";
+    private static String leader(TopicPartitionInfo partition, boolean isOutOfService) {
+        String fault = isOutOfService ? ", out of service" : ", does not answer";
         return partition.leader().isPresent()
                 ? partition.leader().getAsInt() + (lacksLeader(partition) ? fault : "")
                 : "none, see mini-kafka doctor";
