@@ -13,7 +13,7 @@ final class Resets {
 
     /** Returns the time of each reset. It calls the methods that only the JUnit extension can reach. */
     static double[] measureMs() throws ReflectiveOperationException {
-        Method beginTest = MiniKafka.class.getDeclaredMethod("beginTest", MiniKafkaTest.Reset.class);
+        Method beginTest = MiniKafka.class.getDeclaredMethod("beginTest", Class.class, MiniKafkaTest.Reset.class);
         Method endTest = MiniKafka.class.getDeclaredMethod("endTest");
         beginTest.setAccessible(true);
         endTest.setAccessible(true);
@@ -24,7 +24,7 @@ final class Resets {
                     kafka.send("topic-" + topic, "key", "value");
                 }
                 long startNanos = System.nanoTime();
-                beginTest.invoke(kafka, MiniKafkaTest.Reset.EACH_TEST);
+                beginTest.invoke(kafka, Resets.class, MiniKafkaTest.Reset.EACH_TEST);
                 resetMs[test] = (System.nanoTime() - startNanos) / 1e6;
                 endTest.invoke(kafka);
             }
