@@ -37,7 +37,7 @@ import picocli.CommandLine.Parameters;
         sortOptions = false,
         description = {
             "Measures Mini Kafka beside Apache Kafka, Redis, NATS and RabbitMQ on this machine.",
-            "Without a name it runs a set that takes about 40 minutes, and replaces docs/reference/benchmarks.md. No other program should use the machine.",
+            "Without a name it runs a set that takes about 30 minutes, and replaces docs/reference/benchmarks.md. No other program should use the machine.",
             "A single benchmark of the set changes that page only at its commit and on its machine, or if the page lacks it."
         })
 public final class Bench implements Callable<Integer> {

@@ -11,8 +11,6 @@ record Headline(String title, String benchmark, String metric) {
     static final Headline LATENCY = new Headline("Median end-to-end latency", "latency-e2e", "p50");
     static final Headline WRITTEN = new Headline("Writing with Kafka's client", "kafka-keyed-200", "records/s");
     static final Headline SYNCED = new Headline("The same, synced to disk", "kafka-keyed-synced", "records/s");
-    static final Headline REPLICATED = new Headline("The same, on three brokers", "kafka-keyed-cluster", "records/s");
-    static final Headline QUEUE = new Headline("Queue with 8 workers", "queue", "records/s");
     static final Headline DRAINED = new Headline("Queue with 8 workers", "queue-drain", "records/s");
     static final Headline REPLAY =
             new Headline("p99 of the delay during a replay", "slow-disk-replay", "p99 beside a replay");
@@ -21,23 +19,8 @@ record Headline(String title, String benchmark, String metric) {
     static final Headline START = new Headline("Start to the first acknowledged record", "start", "cold");
     static final Headline MEMORY = new Headline("Memory of an idle broker", "memory", "idle");
 
-    static final List<Headline> ALL = List.of(
-            PRODUCED,
-            CONSUMED,
-            LATENCY,
-            WRITTEN,
-            SYNCED,
-            REPLICATED,
-            new Headline("Writing with lz4", "kafka-lz4", "records/s"),
-            new Headline("Writing records of 900 KB", "kafka-900k", "records/s"),
-            new Headline("Reading", "kafka-consume-100", "records/s"),
-            QUEUE,
-            DRAINED,
-            new Headline("Queue, one record at a time", "queue-rabbit", "32 workers, one record each"),
-            REPLAY,
-            START,
-            MEMORY,
-            RECEIPT);
+    static final List<Headline> ALL =
+            List.of(PRODUCED, CONSUMED, LATENCY, WRITTEN, SYNCED, DRAINED, REPLAY, START, MEMORY, RECEIPT);
 
     /** Empty if it was not measured. */
     Optional<Row> in(Results results) {

@@ -31,8 +31,6 @@ final class ReadmeFigures {
             new Figure(Headline.LATENCY, "Median latency, each with its own clients"),
             new Figure(Headline.WRITTEN, "Writing keyed records with Kafka's clients"),
             new Figure(Headline.SYNCED, "The same, synced before the acknowledgement"),
-            new Figure(Headline.REPLICATED, "The same, replicated on three brokers instead"),
-            new Figure(Headline.QUEUE, "Draining a queue with Kafka's clients"),
             new Figure(Headline.DRAINED, "Draining a queue with Kafka's clients"),
             new Figure(Headline.REPLAY, "p99 latency during a replay from a slow disk"),
             new Figure(Headline.START, "Startup to the first acknowledged record"),

@@ -67,9 +67,10 @@ final class ReportTest {
     }
 
     @Test
-    void eachBenchmarkOfTheSetHasAHeadingAndAMethod() throws IOException {
+    void eachBenchmarkOfTheSetAndNoOtherHasAHeadingAndAMethod() throws IOException {
         Properties sections = Page.properties("sections.properties");
 
+        assertThat(Report.sectionNames()).hasSameSizeAs(Benchmarks.set());
         for (Benchmark benchmark : Benchmarks.set()) {
             assertThat(sections).containsKeys(benchmark.name() + ".title", benchmark.name() + ".method");
         }
