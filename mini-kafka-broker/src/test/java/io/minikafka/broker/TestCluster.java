@@ -3,7 +3,6 @@ package io.minikafka.broker;
 import static org.awaitility.Awaitility.await;
 
 import io.minikafka.broker.clock.BrokerClock;
-import io.minikafka.broker.cluster.FreePorts;
 import io.minikafka.broker.cluster.MemoryQuorum;
 import io.minikafka.broker.cluster.QuorumMetadata;
 import io.minikafka.broker.config.BrokerConfig;
@@ -11,6 +10,7 @@ import io.minikafka.broker.metadata.BrokerImage;
 import io.minikafka.broker.request.RequestHook;
 import io.minikafka.broker.security.LoginPolicy;
 import io.minikafka.broker.storage.FileSystem;
+import io.minikafka.testing.FreePorts;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -3,7 +3,7 @@ package io.minikafka.test;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.minikafka.broker.cluster.FreePorts;
+import io.minikafka.testing.FreePorts;
 import java.util.Map;
 import java.util.Properties;
 import org.apache.kafka.clients.producer.KafkaProducer;

@@ -4,12 +4,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
+import io.minikafka.testing.FreePorts;
 import io.minikafka.testing.Prerequisite;
 import java.io.IOException;
 import java.net.HttpURLConnection;
-import java.net.InetAddress;
 import java.net.Proxy;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,7 +17,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.ThreadLocalRandom;
 
 /**
  * An S3 store on loopback, with the empty bucket {@link #BUCKET}. The program is {@code MINI_KAFKA_TEST_WEED}, or else {@code weed}. If
@@ -97,23 +95,10 @@ public final class SeaweedFs implements AutoCloseable {
         Map<String, Integer> ports = new LinkedHashMap<>();
         for (String server : SERVERS) {
             for (String option : List.of(server + ".port", server + ".port.grpc")) {
-                while (!ports.containsKey(option)) {
-                    int port = ThreadLocalRandom.current().nextInt(20_000, 21_000);
-                    if (!ports.containsValue(port) && isFree(port)) {
-                        ports.put(option, port);
-                    }
-                }
+                ports.put(option, FreePorts.choose(1).get(0));
             }
         }
         return ports;
-    }
-
-    private static boolean isFree(int port) {
-        try (ServerSocket socket = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
-            return socket.isBound();
-        } catch (IOException e) {
-            return false;
-        }
     }
 
     /** A bucket is a directory of the filer, whose own API needs no signature. */

@@ -17,6 +17,7 @@ import io.minikafka.broker.storage.FileSystem;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.api.NodeRole;
 import io.minikafka.common.api.RegisterBroker;
+import io.minikafka.testing.FreePorts;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;

@@ -16,6 +16,7 @@ import io.minikafka.broker.metadata.MetadataImage;
 import io.minikafka.broker.metadata.QuorumLog;
 import io.minikafka.broker.security.SecurityImage;
 import io.minikafka.common.client.ClientThread;
+import io.minikafka.testing.FreePorts;
 import io.netty.channel.ConnectTimeoutException;
 import io.netty.util.concurrent.DefaultEventExecutor;
 import io.netty.util.concurrent.EventExecutor;

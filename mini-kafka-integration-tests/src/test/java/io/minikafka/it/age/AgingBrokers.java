@@ -1,10 +1,10 @@
 package io.minikafka.it.age;
 
 import io.minikafka.broker.Broker;
-import io.minikafka.broker.cluster.FreePorts;
 import io.minikafka.broker.disk.FaultyDisk;
 import io.minikafka.broker.tls.ClusterKey;
 import io.minikafka.it.TestBroker;
+import io.minikafka.testing.FreePorts;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;

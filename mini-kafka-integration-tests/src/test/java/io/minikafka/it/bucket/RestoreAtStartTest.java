@@ -8,13 +8,13 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.minikafka.broker.Broker;
 import io.minikafka.broker.clock.BrokerClock;
-import io.minikafka.broker.cluster.FreePorts;
 import io.minikafka.broker.feature.bucket.BucketFeature;
 import io.minikafka.broker.storage.FileSystem;
 import io.minikafka.doubles.RawClient;
 import io.minikafka.it.RatisCluster;
 import io.minikafka.it.TestBroker;
 import io.minikafka.it.cli.CliTestBase;
+import io.minikafka.testing.FreePorts;
 import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.minikafka.broker.Broker;
-import io.minikafka.broker.cluster.FreePorts;
 import io.minikafka.cli.Program;
 import io.minikafka.cli.demo.JavaProgram;
 import io.minikafka.cli.failure.ExitCode;
@@ -18,6 +17,7 @@ import io.minikafka.it.RatisCluster;
 import io.minikafka.it.TestBroker;
 import io.minikafka.producer.MiniKafkaProducer;
 import io.minikafka.producer.ProducerRecord;
+import io.minikafka.testing.FreePorts;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.File;

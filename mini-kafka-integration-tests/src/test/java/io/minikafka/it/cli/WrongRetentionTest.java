@@ -5,12 +5,12 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.minikafka.broker.ShiftedClockMain;
-import io.minikafka.broker.cluster.FreePorts;
 import io.minikafka.cli.terminal.Interrupts;
 import io.minikafka.cli.terminal.Terminals;
 import io.minikafka.doubles.BrokerProcess;
 import io.minikafka.doubles.ProcessCluster;
 import io.minikafka.doubles.RawHttp;
+import io.minikafka.testing.FreePorts;
 import java.io.File;
 import java.io.IOException;
 import java.net.InetAddress;

@@ -3,9 +3,9 @@ package io.minikafka.it.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.minikafka.broker.cluster.FreePorts;
 import io.minikafka.broker.tls.ClusterKey;
 import io.minikafka.it.RatisCluster;
+import io.minikafka.testing.FreePorts;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;

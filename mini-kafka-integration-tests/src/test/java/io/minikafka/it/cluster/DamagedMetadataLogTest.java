@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import io.minikafka.broker.cluster.FreePorts;
 import io.minikafka.doubles.RawClient;
 import io.minikafka.it.BrokerTestBase;
 import io.minikafka.it.RatisCluster;
+import io.minikafka.testing.FreePorts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -6,12 +6,12 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.minikafka.broker.Broker;
-import io.minikafka.broker.cluster.FreePorts;
 import io.minikafka.broker.config.BrokerConfig;
 import io.minikafka.broker.tls.ClusterKey;
 import io.minikafka.common.tls.TrustStore;
 import io.minikafka.doubles.BrokerProcess;
 import io.minikafka.doubles.RawClient;
+import io.minikafka.testing.FreePorts;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;

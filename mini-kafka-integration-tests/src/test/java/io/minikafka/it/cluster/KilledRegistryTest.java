@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.minikafka.broker.cluster.FreePorts;
 import io.minikafka.common.formats.WireFormat;
 import io.minikafka.doubles.ProcessCluster;
 import io.minikafka.doubles.RawClient;
+import io.minikafka.testing.FreePorts;
 import java.io.IOException;
 import java.net.SocketTimeoutException;
 import java.nio.file.Path;

@@ -3,12 +3,12 @@ package io.minikafka.it.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.minikafka.broker.cluster.FreePorts;
 import io.minikafka.cli.terminal.Interrupts;
 import io.minikafka.cli.terminal.Terminals;
 import io.minikafka.doubles.ProcessCluster;
 import io.minikafka.it.cli.CliTestBase;
 import io.minikafka.it.cli.Ran;
+import io.minikafka.testing.FreePorts;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;

@@ -3,9 +3,9 @@ package io.minikafka.it.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.minikafka.broker.cluster.FreePorts;
 import io.minikafka.doubles.ProcessCluster;
 import io.minikafka.doubles.RawClient;
+import io.minikafka.testing.FreePorts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

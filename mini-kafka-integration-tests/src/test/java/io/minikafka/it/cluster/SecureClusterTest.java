@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.minikafka.broker.cluster.FreePorts;
 import io.minikafka.broker.tls.ClusterKey;
 import io.minikafka.common.error.ErrorCode;
 import io.minikafka.common.tls.TrustStore;
@@ -18,6 +17,7 @@ import io.minikafka.doubles.RawHttp;
 import io.minikafka.it.clients.Clients;
 import io.minikafka.producer.MiniKafkaProducer;
 import io.minikafka.producer.ProducerRecord;
+import io.minikafka.testing.FreePorts;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.net.ConnectException;

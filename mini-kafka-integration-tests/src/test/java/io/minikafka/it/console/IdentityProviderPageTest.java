@@ -3,10 +3,10 @@ package io.minikafka.it.console;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.minikafka.broker.cluster.FreePorts;
 import io.minikafka.doubles.BrokerProcess;
 import io.minikafka.it.compatibility.PrivateAuthority;
 import io.minikafka.it.security.Keycloak;
+import io.minikafka.testing.FreePorts;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;

@@ -3,7 +3,7 @@ package io.minikafka.it.console;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.minikafka.broker.cluster.FreePorts;
+import io.minikafka.testing.FreePorts;
 import io.minikafka.testing.Prerequisite;
 import java.io.IOException;
 import java.net.InetAddress;

@@ -5,13 +5,13 @@ import static org.assertj.core.api.Assertions.withinPercentage;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.minikafka.broker.cluster.FreePorts;
 import io.minikafka.doubles.BrokerProcess;
 import io.minikafka.doubles.Executable;
 import io.minikafka.doubles.ProcessCluster;
 import io.minikafka.doubles.RawClient;
 import io.minikafka.doubles.RawHttp;
 import io.minikafka.it.cli.Ran;
+import io.minikafka.testing.FreePorts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

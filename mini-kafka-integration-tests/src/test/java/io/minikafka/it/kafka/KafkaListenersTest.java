@@ -6,13 +6,13 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.minikafka.broker.Broker;
-import io.minikafka.broker.cluster.FreePorts;
 import io.minikafka.broker.tls.ClusterKey;
 import io.minikafka.common.error.ErrorCode;
 import io.minikafka.common.tls.TrustStore;
 import io.minikafka.doubles.RawClient;
 import io.minikafka.doubles.RawHttp;
 import io.minikafka.it.TestBroker;
+import io.minikafka.testing.FreePorts;
 import io.netty.util.NetUtil;
 import java.io.IOException;
 import java.net.InetAddress;

@@ -5,12 +5,12 @@ import static org.awaitility.Awaitility.await;
 
 import io.minikafka.broker.Broker;
 import io.minikafka.broker.clock.BrokerClock;
-import io.minikafka.broker.cluster.FreePorts;
 import io.minikafka.broker.config.BrokerConfig;
 import io.minikafka.broker.disk.FaultyDisk;
 import io.minikafka.doubles.RawClient;
 import io.minikafka.doubles.RawHttp;
 import io.minikafka.it.TestBroker;
+import io.minikafka.testing.FreePorts;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import io.minikafka.broker.Main;
-import io.minikafka.broker.cluster.FreePorts;
 import io.minikafka.doubles.BrokerProcess;
 import io.minikafka.doubles.RawClient;
 import io.minikafka.it.BrokerTestBase;
+import io.minikafka.testing.FreePorts;
 import io.minikafka.testing.Prerequisite;
 import java.io.IOException;
 import java.net.URI;

@@ -3,11 +3,11 @@ package io.minikafka.it.security;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.minikafka.broker.Broker;
-import io.minikafka.broker.cluster.FreePorts;
 import io.minikafka.common.api.ApiMethod;
 import io.minikafka.doubles.RawClient;
 import io.minikafka.doubles.RawHttp;
 import io.minikafka.it.TestBroker;
+import io.minikafka.testing.FreePorts;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.minikafka.broker.cluster.FreePorts;
 import io.minikafka.doubles.RawClient;
 import io.minikafka.it.compatibility.PrivateAuthority;
+import io.minikafka.testing.FreePorts;
 import io.minikafka.testing.Prerequisite;
 import java.io.IOException;
 import java.net.URI;

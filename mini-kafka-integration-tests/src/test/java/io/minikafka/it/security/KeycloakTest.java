@@ -6,11 +6,11 @@ import static org.awaitility.Awaitility.await;
 
 import io.minikafka.admin.MiniKafkaAdmin;
 import io.minikafka.broker.Broker;
-import io.minikafka.broker.cluster.FreePorts;
 import io.minikafka.doubles.RawHttp;
 import io.minikafka.it.TestBroker;
 import io.minikafka.it.cli.CliTestBase;
 import io.minikafka.it.compatibility.PrivateAuthority;
+import io.minikafka.testing.FreePorts;
 import java.io.IOException;
 import java.io.Writer;
 import java.net.InetAddress;

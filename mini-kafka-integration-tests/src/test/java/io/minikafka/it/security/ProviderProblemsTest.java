@@ -6,7 +6,6 @@ import static org.awaitility.Awaitility.await;
 
 import io.minikafka.admin.MiniKafkaAdmin;
 import io.minikafka.broker.Broker;
-import io.minikafka.broker.cluster.FreePorts;
 import io.minikafka.broker.log.CapturedLog;
 import io.minikafka.broker.tls.ClusterKey;
 import io.minikafka.common.error.BrokerException;
@@ -19,6 +18,7 @@ import io.minikafka.it.cli.Ran;
 import io.minikafka.it.compatibility.IdentityProvider;
 import io.minikafka.it.compatibility.KeyServer;
 import io.minikafka.it.compatibility.PrivateAuthority;
+import io.minikafka.testing.FreePorts;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;

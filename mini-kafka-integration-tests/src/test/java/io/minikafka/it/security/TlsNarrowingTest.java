@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.minikafka.broker.Broker;
-import io.minikafka.broker.cluster.FreePorts;
 import io.minikafka.broker.config.BrokerConfig;
 import io.minikafka.common.tls.TrustStore;
 import io.minikafka.doubles.BrokerProcess;
 import io.minikafka.it.TestBroker;
+import io.minikafka.testing.FreePorts;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;

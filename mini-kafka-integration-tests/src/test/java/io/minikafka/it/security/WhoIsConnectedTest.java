@@ -3,13 +3,13 @@ package io.minikafka.it.security;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.minikafka.broker.Broker;
-import io.minikafka.broker.cluster.FreePorts;
 import io.minikafka.broker.network.SecurityProtocol;
 import io.minikafka.doubles.RawClient;
 import io.minikafka.it.TestBroker;
 import io.minikafka.it.compatibility.LoginCase;
 import io.minikafka.it.compatibility.LoginCase.Listener;
 import io.minikafka.it.compatibility.LoginSetup;
+import io.minikafka.testing.FreePorts;
 import io.minikafka.testing.Seeds;
 import java.io.IOException;
 import java.nio.file.Path;

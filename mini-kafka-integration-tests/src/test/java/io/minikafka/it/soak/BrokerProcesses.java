@@ -3,7 +3,6 @@ package io.minikafka.it.soak;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.minikafka.broker.cluster.FreePorts;
 import io.minikafka.common.api.CreateTopics;
 import io.minikafka.common.api.DescribeCluster;
 import io.minikafka.common.api.Metadata;
@@ -11,6 +10,7 @@ import io.minikafka.doubles.BrokerProcess;
 import io.minikafka.doubles.ProcessCluster;
 import io.minikafka.doubles.RawClient;
 import io.minikafka.it.clients.Admin;
+import io.minikafka.testing.FreePorts;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

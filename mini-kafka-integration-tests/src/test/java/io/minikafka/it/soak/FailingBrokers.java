@@ -3,10 +3,10 @@ package io.minikafka.it.soak;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.minikafka.broker.cluster.FreePorts;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.doubles.JavaProcess;
 import io.minikafka.it.clients.RestartedBroker;
+import io.minikafka.testing.FreePorts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

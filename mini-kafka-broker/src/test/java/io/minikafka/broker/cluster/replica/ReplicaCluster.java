@@ -3,7 +3,6 @@ package io.minikafka.broker.cluster.replica;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.minikafka.broker.cluster.FreePorts;
 import io.minikafka.broker.log.Batches;
 import io.minikafka.broker.metadata.BrokerImage;
 import io.minikafka.broker.metadata.MetadataFormat;
@@ -16,6 +15,7 @@ import io.minikafka.broker.security.SecurityImage;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
+import io.minikafka.testing.FreePorts;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;

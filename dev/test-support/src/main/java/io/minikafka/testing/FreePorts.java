@@ -1,4 +1,4 @@
-package io.minikafka.broker.cluster;
+package io.minikafka.testing;
 
 import java.io.IOException;
 import java.net.DatagramSocket;
@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
 
 /**
- * Ports for brokers that must know each other's before they start. They lie below those that the system gives to outgoing
- * connections, which could take the port of a broker while it restarts.
+ * Ports for servers that must be told their ports before they start. They lie below those that the system gives to outgoing
+ * connections, which could take the port of a server while it restarts.
  *
  * <p>Another test must not take such a port either. So a process hands out each port once, from blocks that it has reserved. It reserves a
  * block by binding the block's first port for UDP until the process ends.
