@@ -40,10 +40,10 @@ final class StateStoresTest extends StreamsTestBase {
                     .extracting(
                             key -> staying.store(query().enableStaleStores()).get(key))
                     .containsOnly(sumUpTo(3));
+            assertThat(application.describe().members())
+                    .allSatisfy(member ->
+                            assertThat(member.assignment().standbyTasks()).isNotEmpty());
         });
-        assertThat(application.describe().members())
-                .allSatisfy(
-                        member -> assertThat(member.assignment().standbyTasks()).isNotEmpty());
         restored.count.set(0);
 
         leaving.close();
