@@ -8,7 +8,7 @@ import io.minikafka.doubles.BrokerProcess;
 import io.minikafka.doubles.Executable;
 import io.minikafka.doubles.RawClient;
 import io.minikafka.it.TestBroker;
-import io.minikafka.it.cli.CliTestBase;
+import io.minikafka.it.cli.CliProcess;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -74,7 +74,7 @@ final class ReadyLineTest {
     }
 
     @Test
-    void itNamesAPartitionWhoseSegmentCannotBeOpened() throws IOException {
+    void itNamesAPartitionWhoseSegmentCannotBeOpened() throws IOException, InterruptedException {
         Path data = folder.resolve("data");
         try (Broker first = TestBroker.start(data);
                 RawClient client = new RawClient(first.address())) {
@@ -91,9 +91,9 @@ final class ReadyLineTest {
             assertThat(client.call("metadata", "{topics:['orders']}").result().findValues("offlineReplicas"))
                     .hasToString("[[], [1]]");
             String address = "127.0.0.1:" + client.socket.getPort();
-            assertThat(CliTestBase.run("topics", "describe", "orders", "--bootstrap-server", address)
-                            .out())
-                    .containsPattern("(?m)^ +1 +1, out of service +1 +all( +-){5}$");
+            try (CliProcess describe = CliProcess.start(folder, address, "topics", "describe", "orders")) {
+                assertThat(describe.end().out()).containsPattern("(?m)^ +1 +1, out of service +1 +all( +-){5}$");
+            }
         }
     }
 }
