@@ -161,37 +161,6 @@
                 </dependencies>
             </plugin>
             <plugin>
-                <!-- Compiles rpc.BrokerException from src/main/deprecated, after its subclass. Its stand-in in
-                     src/main/java says why. The first step reads that stand-in, and writes no class for it. -->
-                <groupId>org.apache.maven.plugins</groupId>
-                <artifactId>maven-compiler-plugin</artifactId>
-                <executions>
-                    <execution>
-                        <id>default-compile</id>
-                        <configuration>
-                            <excludes>
-                                <exclude>io/minikafka/common/rpc/BrokerException.java</exclude>
-                            </excludes>
-                            <implicit>none</implicit>
-                            <compilerArgs combine.children="append">
-                                <arg>-Xprefer:source</arg>
-                            </compilerArgs>
-                        </configuration>
-                    </execution>
-                    <execution>
-                        <id>deprecated</id>
-                        <goals>
-                            <goal>compile</goal>
-                        </goals>
-                        <configuration>
-                            <compileSourceRoots>
-                                <root>${project.basedir}/src/main/deprecated</root>
-                            </compileSourceRoots>
-                        </configuration>
-                    </execution>
-                </executions>
-            </plugin>
-            <plugin>
                 <groupId>com.diffplug.spotless</groupId>
                 <artifactId>spotless-maven-plugin</artifactId>
                 <configuration>

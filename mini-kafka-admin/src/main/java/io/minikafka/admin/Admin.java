@@ -71,18 +71,13 @@ public interface Admin extends AutoCloseable {
     CompletableFuture<List<ConfigEntry>> describeBrokerConfigs();
 
     /** The settings or the loggers of a broker. Fails with BROKER_ID_NOT_REGISTERED if it does not run. */
-    default CompletableFuture<List<ConfigEntry>> describeBrokerConfigs(BrokerResource resource) {
-        throw new UnsupportedOperationException("describeBrokerConfigs of " + resource);
-    }
+    CompletableFuture<List<ConfigEntry>> describeBrokerConfigs(BrokerResource resource);
 
     /**
      * Changes defaults of topic configs, rates of replication throttles or log levels while the brokers run: all or none. Fails with
      * INVALID_CONFIG for a wrong value, KAFKA_INVALID_REQUEST for a setting that is read-only, or BROKER_ID_NOT_REGISTERED.
      */
-    default CompletableFuture<Void> alterBrokerConfigs(
-            BrokerResource resource, ConfigChanges changes, Execution execution) {
-        throw new UnsupportedOperationException("alterBrokerConfigs of " + resource);
-    }
+    CompletableFuture<Void> alterBrokerConfigs(BrokerResource resource, ConfigChanges changes, Execution execution);
 
     /** As {@link #alterConfigs(Map, Execution)}, for one topic. */
     CompletableFuture<Void> alterConfigs(String topic, ConfigChanges changes);
@@ -127,62 +122,48 @@ public interface Admin extends AutoCloseable {
      * Describes share groups: workers, and the records of each partition by their state. Fails with GROUP_ID_NOT_FOUND, also for a
      * group of another type.
      */
-    default AdminResults<String, ShareGroupDescription> describeShareGroups(Collection<String> groupIds) {
-        throw new UnsupportedOperationException("describeShareGroups");
-    }
+    AdminResults<String, ShareGroupDescription> describeShareGroups(Collection<String> groupIds);
 
     /**
      * Creates a queue: a share group, its topic and its dead-letter topic. It keeps what exists, so it can be repeated. Fails with
-     * INVALID_CONFIG, with POLICY_VIOLATION for the id of a consumer group, or with METHOD_NOT_FOUND if the broker is too old.
+     * INVALID_CONFIG, or with POLICY_VIOLATION for the id of a consumer group.
      *
      * @return false if the share group existed
      */
-    default CompletableFuture<Boolean> createQueue(NewQueue queue) {
-        throw new UnsupportedOperationException("createQueue");
-    }
+    CompletableFuture<Boolean> createQueue(NewQueue queue);
 
     /**
      * Retries or discards pending dead letters of a queue; see docs/reference/queues.md. It first checks the whole selection, and then
      * works in steps, each of which may take {@code default.api.timeout.ms}. After a failure, another call settles the rest and copies
      * no dead letter twice. Fails with GROUP_ID_NOT_FOUND, RESOURCE_NOT_FOUND (nothing is pending at a place), POLICY_VIOLATION,
-     * PRODUCER_FENCED (another client has begun), or METHOD_NOT_FOUND if the broker is too old.
+     * or PRODUCER_FENCED (another client has begun).
      */
-    default CompletableFuture<SettledDeadLetters> settleDeadLetters(
-            String groupId, DeadLetterAction action, DeadLetterSelection selection, Execution execution) {
-        throw new UnsupportedOperationException("settleDeadLetters");
-    }
+    CompletableFuture<SettledDeadLetters> settleDeadLetters(
+            String groupId, DeadLetterAction action, DeadLetterSelection selection, Execution execution);
 
     /**
      * Lets a share group without members begin again at these offsets: it forgets which later records are finished. Creates the
      * share group if it does not exist. Fails as {@link #resetOffsets(String, Map, Execution)}, or with GROUP_ID_NOT_FOUND for a
      * group of another type.
      */
-    default AdminResults<TopicPartition, OffsetReset> alterShareGroupOffsets(
-            String groupId, Map<TopicPartition, OffsetSpec> specs, Execution execution) {
-        throw new UnsupportedOperationException("alterShareGroupOffsets");
-    }
+    AdminResults<TopicPartition, OffsetReset> alterShareGroupOffsets(
+            String groupId, Map<TopicPartition, OffsetSpec> specs, Execution execution);
 
     /**
      * Makes a share group without members forget topics. Fails with NON_EMPTY_GROUP, GROUP_ID_NOT_FOUND or
      * UNKNOWN_TOPIC_OR_PARTITION. {@link #deleteGroups} deletes a whole share group.
      */
-    default AdminResults<String, Void> deleteShareGroupOffsets(String groupId, Collection<String> names) {
-        throw new UnsupportedOperationException("deleteShareGroupOffsets");
-    }
+    AdminResults<String, Void> deleteShareGroupOffsets(String groupId, Collection<String> names);
 
     /**
      * All configs of a group, including defaults. The group need not exist.
      */
-    default CompletableFuture<List<ConfigEntry>> describeGroupConfigs(String groupId) {
-        throw new UnsupportedOperationException("describeGroupConfigs");
-    }
+    CompletableFuture<List<ConfigEntry>> describeGroupConfigs(String groupId);
 
     /**
      * Changes configs of a group, which need not exist: all or none. Fails with INVALID_CONFIG or POLICY_VIOLATION.
      */
-    default CompletableFuture<Void> alterGroupConfigs(String groupId, ConfigChanges changes, Execution execution) {
-        throw new UnsupportedOperationException("alterGroupConfigs");
-    }
+    CompletableFuture<Void> alterGroupConfigs(String groupId, ConfigChanges changes, Execution execution);
 
     /** All transactional ids, in their order. */
     CompletableFuture<List<TransactionListing>> listTransactions();
@@ -226,16 +207,11 @@ public interface Admin extends AutoCloseable {
 
     /**
      * Ends the report of all {@link LogDescription#losses} on the running brokers, and returns what was dismissed. It changes no records.
-     * Fails with METHOD_NOT_FOUND if a broker is too old.
      */
-    default CompletableFuture<Map<TopicPartition, List<LossDescription>>> dismissLosses() {
-        throw new UnsupportedOperationException(getClass().getName() + " cannot dismiss losses");
-    }
+    CompletableFuture<Map<TopicPartition, List<LossDescription>>> dismissLosses();
 
     /** Like {@link #dismissLosses()}, but only for these topics. Fails with UNKNOWN_TOPIC_OR_PARTITION. */
-    default CompletableFuture<Map<TopicPartition, List<LossDescription>>> dismissLosses(Collection<String> names) {
-        throw new UnsupportedOperationException(getClass().getName() + " cannot dismiss losses");
-    }
+    CompletableFuture<Map<TopicPartition, List<LossDescription>>> dismissLosses(Collection<String> names);
 
     /**
      * Lets the best remaining replica lead each partition that has no leader, though records may be lost. Fails with
@@ -311,14 +287,10 @@ public interface Admin extends AutoCloseable {
      * Begins to copy topics from another cluster, with their offsets; see docs/operate/migrate.md. The broker first tries address, login
      * and permissions at the source, and fails with what is wrong there.
      */
-    default CompletableFuture<CreatedMirror> createMirror(NewMirror mirror) {
-        throw new UnsupportedOperationException(getClass().getName() + " has no mirrors");
-    }
+    CompletableFuture<CreatedMirror> createMirror(NewMirror mirror);
 
     /** All mirrors with their states and lags, in the order of their names. */
-    default CompletableFuture<List<MirrorDescription>> describeMirrors() {
-        throw new UnsupportedOperationException(getClass().getName() + " has no mirrors");
-    }
+    CompletableFuture<List<MirrorDescription>> describeMirrors();
 
     /**
      * Pauses, resumes, promotes or deletes a mirror. The last two have only begun when the future completes; {@link
@@ -326,14 +298,10 @@ public interface Admin extends AutoCloseable {
      *
      * @return what may be missing, after a change that does not wait for the source
      */
-    default CompletableFuture<List<String>> alterMirror(String name, MirrorChange change) {
-        throw new UnsupportedOperationException(getClass().getName() + " has no mirrors");
-    }
+    CompletableFuture<List<String>> alterMirror(String name, MirrorChange change);
 
     /** The state of the backup; see docs/operate/backup.md. Empty if no broker has a {@code bucket.url}. */
-    default CompletableFuture<Optional<BucketDescription>> describeBucket() {
-        throw new UnsupportedOperationException(getClass().getName() + " has no bucket");
-    }
+    CompletableFuture<Optional<BucketDescription>> describeBucket();
 
     /**
      * Saves to the bucket now, and completes when a restore point has everything that was acknowledged before this call. Fails with
@@ -345,14 +313,10 @@ public interface Admin extends AutoCloseable {
      * @return the time before which everything is saved
      * @throws IllegalArgumentException if the timeout is not positive
      */
-    default CompletableFuture<Instant> saveBucket(Duration timeout) {
-        throw new UnsupportedOperationException(getClass().getName() + " has no bucket");
-    }
+    CompletableFuture<Instant> saveBucket(Duration timeout);
 
     /** The schema registry of the cluster. Its calls end with this client. */
-    default SchemaAdmin schemas() {
-        throw new UnsupportedOperationException(getClass().getName() + " has no schema registry");
-    }
+    SchemaAdmin schemas();
 
     /**
      * Calls any method of docs/reference/json-rpc.md, once and without retries. Attachments are neither sent nor returned: {@code

@@ -49,14 +49,12 @@ public interface SchemaAdmin {
 
     /**
      * As {@link #deleteSchemas(String, int, SchemaOption...)}, but fails with SCHEMA_OPERATION_NOT_PERMITTED if {@code last} is no longer the last of
-     * the versions to delete. Brokers of release 8d47a080 do not check that.
+     * the versions to delete.
      *
      * @param last the version as the caller has read it; for {@link SchemaVersion#ALL} the highest one, also if it is soft-deleted
      */
-    default CompletableFuture<List<Integer>> deleteSchemas(
-            String subject, int version, SchemaVersion last, SchemaOption... options) {
-        throw new UnsupportedOperationException(getClass().getName() + " cannot check the last version");
-    }
+    CompletableFuture<List<Integer>> deleteSchemas(
+            String subject, int version, SchemaVersion last, SchemaOption... options);
 
     /** The settings of the subjects that have any, and the global ones under the empty name. */
     CompletableFuture<Map<String, SubjectSettings>> describeSubjects();

@@ -47,16 +47,6 @@ public final class Broker implements AutoCloseable {
     }
 
     /**
-     * Starts a broker for a program that was written for an earlier release.
-     *
-     * @deprecated Use {@link #start(BrokerConfig)}.
-     */
-    @Deprecated
-    public static Broker start(io.minikafka.broker.BrokerConfig config) throws IOException {
-        return start(config.parsed);
-    }
-
-    /**
      * Starts a broker.
      *
      * @throws BrokerException if the data folder is in use or cannot be read, with the reason

@@ -42,7 +42,6 @@ import io.minikafka.broker.topic.Topics;
 import io.minikafka.broker.topic.config.ConfigViews;
 import io.minikafka.broker.transaction.TransactionCoordinator;
 import io.minikafka.broker.transaction.TransactionalOffsets;
-import io.minikafka.common.error.BrokerException;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
@@ -166,8 +165,6 @@ final class ArchitectureTest {
                 .should()
                 .beFreeOfCycles()
                 .ignoreDependency(ENTRY, DescribedPredicate.alwaysTrue())
-                // The exception extends its former self, which has to stay in its package.
-                .ignoreDependency(BrokerException.class.getName(), "io.minikafka.common.rpc.BrokerException")
                 .check(CLASSES);
     }
 

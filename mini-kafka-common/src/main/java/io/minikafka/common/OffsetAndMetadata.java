@@ -3,11 +3,8 @@ package io.minikafka.common;
 import java.util.Objects;
 import java.util.Optional;
 
-/**
- * A committed offset, which is the offset of the next record to read, with optional metadata. Immutable; equal by
- * value. It is not final only because the deprecated class of the same name extends it.
- */
-public class OffsetAndMetadata {
+/** A committed offset, which is the offset of the next record to read, with optional metadata. Immutable; equal by value. */
+public final class OffsetAndMetadata {
     private final long offset;
     private final int leaderEpoch; // -1 if it is not known
     private final String metadata;
@@ -30,7 +27,7 @@ public class OffsetAndMetadata {
         this.metadata = Objects.requireNonNullElse(metadata, "");
     }
 
-    public final long offset() {
+    public long offset() {
         return offset;
     }
 
@@ -42,24 +39,24 @@ public class OffsetAndMetadata {
         return leaderEpoch < 0 ? Optional.empty() : Optional.of(leaderEpoch);
     }
 
-    public final String metadata() {
+    public String metadata() {
         return metadata;
     }
 
     @Override
-    public final boolean equals(Object other) {
+    public boolean equals(Object other) {
         return other instanceof OffsetAndMetadata
                 && offset == ((OffsetAndMetadata) other).offset
                 && metadata.equals(((OffsetAndMetadata) other).metadata);
     }
 
     @Override
-    public final int hashCode() {
+    public int hashCode() {
         return 31 * Long.hashCode(offset) + metadata.hashCode();
     }
 
     @Override
-    public final String toString() {
+    public String toString() {
         return metadata.isEmpty() ? "offset " + offset : "offset " + offset + " (" + metadata + ")";
     }
 }

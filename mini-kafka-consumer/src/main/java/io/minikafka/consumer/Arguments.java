@@ -16,9 +16,11 @@ final class Arguments {
         return value;
     }
 
-    /** Unlike Kafka, this accepts a negative timeout, such as the time that is left until a missed deadline. */
     static Duration timeout(Duration timeout) {
-        return timeout.isNegative() ? Duration.ZERO : timeout;
+        if (timeout.isNegative()) {
+            throw new IllegalArgumentException("the timeout is " + timeout + "; allowed: 0 and more");
+        }
+        return timeout;
     }
 
     static void topics(Collection<String> topics) {

@@ -64,7 +64,7 @@ public interface Consumer<K, V> extends AutoCloseable {
     /**
      * Waits for records, at most {@code timeout}. The records of earlier polls count as processed from now on.
      *
-     * @param timeout a negative one counts as zero, as in all methods that take one
+     * @param timeout a negative one causes an {@link IllegalArgumentException}, as in all methods that take one
      * @return at most {@code max.poll.records}; none if the time is over. Even then, {@link ConsumerRecords#nextOffsets}
      *     has the positions that have moved past transaction markers or aborted records
      * @throws OffsetOutOfRangeException with {@code auto.offset.reset=none}, as is {@link

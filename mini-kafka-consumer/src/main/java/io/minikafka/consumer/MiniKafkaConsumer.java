@@ -202,7 +202,7 @@ public final class MiniKafkaConsumer<K, V> implements Consumer<K, V> {
 
     @Override
     public void commitAsync(OffsetCommitCallback callback) {
-        inside(() -> commitAsyncInside(forApplication(parts.commits.positions()), callback));
+        inside(() -> commitAsyncInside(parts.commits.positions(), callback));
     }
 
     @Override
@@ -251,7 +251,7 @@ public final class MiniKafkaConsumer<K, V> implements Consumer<K, V> {
         Set<TopicPartition> copy = Set.copyOf(chosen);
         return inside(() -> {
             parts.subscriber.requireGroup();
-            return forApplication(parts.queries.committed(copy, Arguments.timeout(timeout)));
+            return parts.queries.committed(copy, Arguments.timeout(timeout));
         });
     }
 
@@ -369,56 +369,6 @@ public final class MiniKafkaConsumer<K, V> implements Consumer<K, V> {
         } finally {
             guard.exit();
         }
-    }
-
-    /**
-     * As {@link #commitSync(Map)}. Pass nothing for {@code none}: it only tells the two methods apart.
-     *
-     * @deprecated use a map of {@link io.minikafka.common.OffsetAndMetadata}
-     */
-    @Deprecated
-    public void commitSync(Map<TopicPartition, io.minikafka.consumer.OffsetAndMetadata> offsets, Void... none) {
-        commitSync(Map.<TopicPartition, OffsetAndMetadata>copyOf(offsets));
-    }
-
-    /**
-     * As {@link #commitSync(Map, Duration)}. Pass nothing for {@code none}.
-     *
-     * @deprecated use a map of {@link io.minikafka.common.OffsetAndMetadata}
-     */
-    @Deprecated
-    public void commitSync(
-            Map<TopicPartition, io.minikafka.consumer.OffsetAndMetadata> offsets, Duration timeout, Void... none) {
-        commitSync(Map.<TopicPartition, OffsetAndMetadata>copyOf(offsets), timeout);
-    }
-
-    /**
-     * As {@link #commitAsync(Map, OffsetCommitCallback)}. Pass nothing for {@code none}.
-     *
-     * @deprecated use a map of {@link io.minikafka.common.OffsetAndMetadata}
-     */
-    @Deprecated
-    public void commitAsync(
-            Map<TopicPartition, io.minikafka.consumer.OffsetAndMetadata> offsets,
-            OffsetCommitCallback callback,
-            Void... none) {
-        commitAsync(Map.<TopicPartition, OffsetAndMetadata>copyOf(offsets), callback);
-    }
-
-    /**
-     * As {@link #seek(TopicPartition, long)}.
-     *
-     * @deprecated pass an {@link io.minikafka.common.OffsetAndMetadata}
-     */
-    @Deprecated
-    public void seek(TopicPartition partition, io.minikafka.consumer.OffsetAndMetadata offset) {
-        seek(partition, (OffsetAndMetadata) offset);
-    }
-
-    @SuppressWarnings("deprecation") // the application may know only the deprecated class
-    private static Map<TopicPartition, OffsetAndMetadata> forApplication(
-            Map<TopicPartition, OffsetAndMetadata> offsets) {
-        return io.minikafka.consumer.OffsetAndMetadata.copies(offsets);
     }
 
     private void commitSyncInside(Map<TopicPartition, OffsetAndMetadata> offsets, Duration timeout) {

@@ -233,9 +233,7 @@ public final class MiniKafkaShareConsumer<K, V> implements ShareConsumer<K, V> {
 
     @Override
     public void close(Duration timeout) {
-        if (timeout.isNegative()) {
-            throw new IllegalArgumentException("the timeout is " + timeout + "; allowed: 0 and more");
-        }
+        Arguments.timeout(timeout);
         guard.enter();
         try {
             if (!closed) {

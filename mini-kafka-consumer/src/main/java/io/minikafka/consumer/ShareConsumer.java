@@ -41,12 +41,9 @@ public interface ShareConsumer<K, V> extends AutoCloseable {
      * @param maxRecords lowers {@code max.poll.records} for the requests of this call; with 0 it sends none. The call also
      *     returns all that the request of an earlier call brings
      * @throws IllegalStateException in implicit mode, or without a subscription
-     * @throws UnsupportedOperationException in the default implementation
      */
     @NullMarked
-    default ConsumerRecords<K, V> acquire(int maxRecords, Duration timeout) {
-        throw new UnsupportedOperationException(getClass().getName() + " does not implement acquire");
-    }
+    ConsumerRecords<K, V> acquire(int maxRecords, Duration timeout);
 
     /** Accepts a record; see {@link #acknowledge(ConsumerRecord, AcknowledgeType)}. */
     void acknowledge(ConsumerRecord<K, V> record);
@@ -116,7 +113,7 @@ public interface ShareConsumer<K, V> extends AutoCloseable {
      * As {@link #unsubscribe}, for at most {@code timeout} and {@code request.timeout.ms}; then ends the consumer. It accepts
      * nothing implicitly.
      *
-     * @throws IllegalArgumentException if the timeout is negative. The other methods treat that as zero
+     * @throws IllegalArgumentException if the timeout is negative, as in all methods that take one
      * @throws InterruptException if the thread is interrupted. The consumer is closed, but acknowledgements may be lost
      */
     void close(Duration timeout);

@@ -8,11 +8,8 @@ final class Durations {
 
     private Durations() {}
 
-    /** At least 0 and at most about 73 years, which stand for all longer durations. */
+    /** At most about 73 years, which stand for all longer durations. */
     static long nanos(Duration duration) {
-        if (duration.isNegative()) {
-            return 0;
-        }
         return duration.compareTo(LONGEST) < 0 ? duration.toNanos() : LONGEST.toNanos();
     }
 }

@@ -194,6 +194,9 @@ public final class MiniKafkaProducer<K, V> implements Producer<K, V> {
 
     @Override
     public void close(Duration timeout) {
+        if (timeout.isNegative()) {
+            throw new IllegalArgumentException("the timeout is " + timeout + "; allowed: 0 and more");
+        }
         closed.set(true);
         CompletableFuture<Void> settled = loop.close(timeout);
         if (loop.isCallersThread()) {

@@ -155,7 +155,7 @@ public interface Producer<K, V> extends AutoCloseable {
      *
      * <p>An open transaction is aborted. If another thread waits for a commit or abort, that may finish within the timeout.
      *
-     * @param timeout a negative one counts as zero
+     * @throws IllegalArgumentException if the timeout is negative. The producer then stays open
      */
     void close(Duration timeout);
 }

@@ -11,8 +11,7 @@ import java.util.concurrent.CompletionException;
  * A failure with a code that both ends of a connection know: thrown by the broker, carried over the wire, thrown again
  * in the client. The code decides what to do; the message names the thing and the numbers.
  */
-@SuppressWarnings("deprecation") // a catch of the former class must catch this one
-public class BrokerException extends io.minikafka.common.rpc.BrokerException {
+public class BrokerException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
     private final ErrorCode code;
@@ -29,7 +28,7 @@ public class BrokerException extends io.minikafka.common.rpc.BrokerException {
 
     private BrokerException(
             ErrorCode code, String message, Throwable cause, boolean withStackTrace, CurrentLeader currentLeader) {
-        super(code, message, cause, withStackTrace);
+        super(message, cause, true, withStackTrace);
         this.code = Objects.requireNonNull(code, "code");
         this.currentLeader = currentLeader;
     }

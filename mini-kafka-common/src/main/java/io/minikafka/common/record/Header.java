@@ -21,17 +21,6 @@ public final class Header {
         return key;
     }
 
-    /**
-     * The former name of {@link #key()}.
-     *
-     * @deprecated use {@link #key()}
-     */
-    @Deprecated
-    @SuppressWarnings("InlineMeSuggester") // its annotation would be a dependency of every application
-    public String name() {
-        return key;
-    }
-
     /** The value itself, not a copy; null if the header has none. */
     public byte[] value() {
         return value;

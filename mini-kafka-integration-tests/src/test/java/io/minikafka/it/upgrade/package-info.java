@@ -1,2 +1,2 @@
-/** Programs and data of a release work with every later one. */
+/** The data of a release opens in every later one. */
 package io.minikafka.it.upgrade;

@@ -1,6 +1,7 @@
 package io.minikafka.compatibility.contracts;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import java.time.Duration;
@@ -10,6 +11,7 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.regex.Pattern;
+import org.apache.kafka.clients.consumer.CloseOptions;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.clients.consumer.SubscriptionPattern;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -172,5 +174,26 @@ final class ConsumerReadingContractTest extends ConsumerContract {
                 () -> consumer.listTopics(SHORT),
                 () -> consumer.endOffsets(List.of(partition), SHORT),
                 () -> consumer.offsetsForTimes(Map.of(partition, 0L), SHORT));
+    }
+
+    @Test
+    void aNegativeTimeoutIsRefused() {
+        Duration negative = Duration.ofMillis(-1);
+        var consumer = assigned();
+        consumer.position(partition);
+        var producer = producer();
+        var worker = shareConsumer("group.id", unique("workers"));
+        worker.subscribe(List.of(topic));
+        List<Runnable> calls = List.of(
+                () -> consumer.poll(negative),
+                () -> consumer.position(partition, negative),
+                () -> consumer.close(CloseOptions.timeout(negative)),
+                () -> producer.close(negative),
+                () -> worker.poll(negative),
+                () -> worker.commitSync(negative));
+
+        for (Runnable call : calls) {
+            assertThatThrownBy(call::run).isInstanceOf(IllegalArgumentException.class);
+        }
     }
 }

@@ -3,48 +3,18 @@ package io.minikafka.compatibility.contracts;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.apache.kafka.clients.admin.NewPartitions;
-import org.apache.kafka.clients.consumer.CloseOptions;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.junit.jupiter.api.Test;
 
-/**
- * Where our clients break the contracts of Kafka's. The reason is the same for all: programs for earlier releases of our clients
- * must keep working, and that promise outranks the likeness to Kafka. Each test shows both results.
- */
+/** Where our clients differ from Kafka's on purpose. Each test gives the reason, and shows both results. */
 final class DifferencesTest extends ConsumerContract {
-    @Test
-    void aNegativeTimeoutCountsAsZeroInsteadOfBeingRefused() {
-        Duration negative = Duration.ofMillis(-1);
-        var consumer = assigned();
-        consumer.position(partition);
-        var producer = producer();
-        var worker = shareConsumer("group.id", unique("workers"));
-        worker.subscribe(List.of(topic));
-        List<Runnable> calls = List.of(
-                () -> consumer.poll(negative),
-                () -> consumer.position(partition, negative),
-                () -> consumer.close(CloseOptions.timeout(negative)),
-                () -> producer.close(negative),
-                () -> worker.poll(negative),
-                () -> worker.commitSync(negative));
-
-        for (Runnable call : calls) {
-            if (kind == Kind.KAFKA) {
-                assertThatThrownBy(call::run).isInstanceOf(IllegalArgumentException.class);
-            } else {
-                call.run();
-            }
-        }
-    }
-
+    /** A loop that ends at an empty poll would skip the records that follow. */
     @Test
     void aPollWaitsForRecordsInsteadOfEndingAtAbortedOnes() {
         var producer = producer("transactional.id", unique("writer"));
@@ -60,6 +30,7 @@ final class DifferencesTest extends ConsumerContract {
         assertThat(consumer.poll(LONG)).hasSize(kind == Kind.KAFKA ? 0 : 1);
     }
 
+    /** The error names the mistake, and does not block the caller for a minute. */
     @Test
     void aRecordForAMissingPartitionFailsAsUnknownInsteadOfTimingOut() {
         var producer = producer("max.block.ms", 3000);
@@ -69,6 +40,7 @@ final class DifferencesTest extends ConsumerContract {
                         kind == Kind.KAFKA ? TimeoutException.class : UnknownTopicOrPartitionException.class);
     }
 
+    /** A program that chooses partitions itself sees new ones at once. */
     @Test
     void partitionsForAsksTheBrokerInsteadOfUsingTheCache() throws Exception {
         var producer = producer();
@@ -82,6 +54,7 @@ final class DifferencesTest extends ConsumerContract {
         assertThat(producer.partitionsFor(topic)).hasSize(kind == Kind.KAFKA ? 1 : 2);
     }
 
+    /** An application can rely on a checkpoint that it has stored in the metadata. */
     @Test
     void autoCommitKeepsTheMetadataOfAnUnchangedPositionInsteadOfErasingIt() {
         var consumer = assigned("enable.auto.commit", true);

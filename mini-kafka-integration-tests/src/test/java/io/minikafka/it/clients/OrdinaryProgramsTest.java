@@ -11,11 +11,7 @@ import io.minikafka.common.PartitionInfo;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
-import io.minikafka.common.serialization.StringDeserializer;
-import io.minikafka.common.serialization.StringSerializer;
 import io.minikafka.consumer.ConsumerRecords;
-import io.minikafka.consumer.MiniKafkaShareConsumer;
-import io.minikafka.producer.MockProducer;
 import io.minikafka.producer.Producer;
 import io.minikafka.producer.ProducerRecord;
 import java.time.Duration;
@@ -28,11 +24,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Ordinary programs for earlier releases, whose results must stay as they are even where Kafka's clients differ. */
-final class EarlierProgramsTest extends RunningBroker {
+/** Ordinary programs get the results that their authors expect, even where Kafka's clients differ. */
+final class OrdinaryProgramsTest extends RunningBroker {
     private static final TopicPartition FIRST = new TopicPartition("orders", 0);
     private static final Duration LONG = Duration.ofSeconds(30);
-    private static final Duration MISSED = Duration.ofMillis(-5);
 
     @BeforeEach
     void createTopic() throws Exception {
@@ -106,26 +101,17 @@ final class EarlierProgramsTest extends RunningBroker {
     }
 
     @Test
-    void theTimeUntilAMissedDeadlineCountsAsZero() {
-        var producer = clients.producer();
-        var consumer = clients.consumer("group.id", "billing");
-        consumer.assign(List.of(FIRST));
-        consumer.seek(FIRST, 0);
+    void aCloseWithANegativeTimeoutIsRefusedAndDropsNoRecord() {
+        try (var producer = clients.producer("linger.ms", "60000")) {
+            var sent = producer.send(order(0));
 
-        assertThat(consumer.poll(MISSED)).isEmpty();
-        assertThat(consumer.position(FIRST, MISSED)).isZero();
-        consumer.close(MISSED);
-        producer.close(MISSED);
-        new MockProducer<>(true, new StringSerializer(), new StringSerializer()).close(MISSED);
-        try (var worker = new MiniKafkaShareConsumer<>(
-                clients.settings("group.id", "mailers"), new StringDeserializer(), new StringDeserializer())) {
-            worker.subscribe(List.of("orders"));
-            assertThat(worker.poll(MISSED)).isEmpty();
-            assertThat(worker.commitSync(MISSED)).isEmpty();
+            assertThatThrownBy(() -> producer.close(Duration.ofMillis(-1)))
+                    .isInstanceOf(IllegalArgumentException.class)
+                    .hasMessage("the timeout is PT-0.001S; allowed: 0 and more");
+
+            producer.flush();
+            assertThat(sent.join().offset()).isZero();
         }
-
-        assertThatThrownBy(consumer::assignment).hasMessageContaining("closed");
-        assertThatThrownBy(() -> producer.send(order(0))).hasMessageContaining("closed");
     }
 
     @Test
