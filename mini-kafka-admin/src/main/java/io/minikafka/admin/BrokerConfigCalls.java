@@ -2,8 +2,6 @@ package io.minikafka.admin;
 
 import io.minikafka.common.api.AlterConfigs;
 import io.minikafka.common.api.DescribeConfigs;
-import io.minikafka.common.error.BrokerException;
-import io.minikafka.common.error.ErrorCode;
 import io.minikafka.common.rpc.RpcCall;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -21,12 +19,8 @@ final class BrokerConfigCalls {
         return calls.retrying(
                         "describing the configs of " + resource,
                         () -> send(resource, new DescribeConfigs.Request(List.of(), true, resource.view)))
-                .thenApply(result -> {
-                    if (result.view != resource.view) {
-                        throw tooOld(resource);
-                    }
-                    return result.broker.stream().map(ConfigEntry::new).collect(Collectors.toUnmodifiableList());
-                });
+                .thenApply(result ->
+                        result.broker.stream().map(ConfigEntry::new).collect(Collectors.toUnmodifiableList()));
     }
 
     CompletableFuture<Void> alter(BrokerResource resource, ConfigChanges changes, Execution execution) {
@@ -39,22 +33,13 @@ final class BrokerConfigCalls {
                 new AlterConfigs.Request(List.of(), List.of(change), execution == Execution.DRY_RUN);
         return calls.retrying(
                 "altering the configs of " + resource,
-                () -> send(resource, request).thenAccept(result -> {
-                    if (result.brokers.isEmpty()) {
-                        throw tooOld(resource);
-                    }
-                    result.brokers.get(0).error.ifPresent(error -> {
-                        throw error.exception();
-                    });
-                }));
+                () -> send(resource, request)
+                        .thenAccept(result -> result.brokers.get(0).error.ifPresent(error -> {
+                            throw error.exception();
+                        })));
     }
 
     private <R> CompletableFuture<R> send(BrokerResource resource, RpcCall<R> request) {
         return resource.id.isEmpty() ? calls.send(request) : calls.routes().toBroker(resource.id.getAsInt(), request);
-    }
-
-    private static BrokerException tooOld(BrokerResource resource) {
-        return new BrokerException(
-                ErrorCode.UNSUPPORTED_VERSION, "the configs of " + resource + " need a newer version of the broker");
     }
 }

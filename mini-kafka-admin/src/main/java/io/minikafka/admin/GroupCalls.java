@@ -13,7 +13,6 @@ import io.minikafka.common.api.DescribeGroups;
 import io.minikafka.common.api.DescribeQueues;
 import io.minikafka.common.api.ListGroups;
 import io.minikafka.common.client.CoordinatorKey;
-import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import io.minikafka.common.rpc.RpcError;
 import java.util.Collection;
@@ -131,12 +130,9 @@ final class GroupCalls {
                 () -> calls.send(request).thenAccept(result -> only(result.groups, group -> group.error)));
     }
 
-    /** The one element of a result about group configs, unless it has failed. An older broker answers without it. */
+    /** The one element of a result about group configs, unless it has failed. */
     private static <T> T only(List<T> groups, Function<T, Optional<RpcError>> error) {
-        if (groups.isEmpty()) {
-            throw new BrokerException(
-                    ErrorCode.UNSUPPORTED_VERSION, "the configs of groups need a newer version of the broker");
-        }
+
         error.apply(groups.get(0)).ifPresent(failure -> {
             throw failure.exception();
         });

@@ -72,7 +72,7 @@ public final class GroupDescription {
         return streams;
     }
 
-    /** Whether the group keeps up. Empty for a share group, if there is nothing to read, and if the broker is too old. */
+    /** Whether the group keeps up. Empty for a share group, and if there is nothing to read. */
     public Optional<GroupVerdict> verdict() {
         return verdict;
     }

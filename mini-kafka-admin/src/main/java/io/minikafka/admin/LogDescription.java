@@ -62,7 +62,7 @@ public final class LogDescription {
         return loss;
     }
 
-    /** The losses that are reported until {@link Admin#dismissLosses()}, oldest first. Older brokers tell only {@link #loss}. */
+    /** The losses that are reported until {@link Admin#dismissLosses()}, oldest first. */
     public List<LossDescription> losses() {
         return losses;
     }

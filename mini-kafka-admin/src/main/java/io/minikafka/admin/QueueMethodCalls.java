@@ -1,11 +1,9 @@
 package io.minikafka.admin;
 
 import io.minikafka.common.api.SettleDeadLetters;
+import io.minikafka.common.api.Settlement;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
-import io.minikafka.common.queue.OtherReaders;
-import io.minikafka.common.queue.Retries;
-import io.minikafka.common.queue.Settlement;
 import io.minikafka.common.rpc.RpcCall;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -46,12 +44,12 @@ final class QueueMethodCalls {
         if (!plan.otherReaders.isEmpty()) {
             throw new BrokerException(
                     ErrorCode.POLICY_VIOLATION,
-                    OtherReaders.message(plan.targets, plan.otherReaders) + "; FORCE_RETRY copies them anyway");
+                    Settlement.aboutReaders(plan.targets, plan.otherReaders) + "; FORCE_RETRY copies them anyway");
         }
         if (!plan.uncheckedTopics.isEmpty()) {
             throw new BrokerException(
                     ErrorCode.TOPIC_AUTHORIZATION_FAILED,
-                    OtherReaders.UNKNOWN + String.join(", ", plan.uncheckedTopics)
+                    "cannot tell whether other groups read " + String.join(", ", plan.uncheckedTopics)
                             + ": this user has no permission to describe configs there; FORCE_RETRY skips this check");
         }
     }
@@ -89,7 +87,7 @@ final class QueueMethodCalls {
                                 return CompletableFuture.completedFuture(result);
                             }
                             BrokerException refusal = BrokerException.of(failure);
-                            if (Retries.isPassing(refusal.code())) {
+                            if (Settlement.isPassing(refusal.code())) {
                                 throw refusal;
                             }
                             return CompletableFuture.<R>failedFuture(refusal);

@@ -9,7 +9,6 @@ import io.minikafka.broker.request.Forwarding;
 import io.minikafka.broker.request.Responder;
 import io.minikafka.common.api.ApiMessage;
 import io.minikafka.common.api.ApiRequest;
-import io.minikafka.common.api.Calls;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import io.netty.buffer.Unpooled;
@@ -33,7 +32,7 @@ import java.util.function.Supplier;
  *
  * @param forwarder empty on a single broker
  */
-public record CallsOfClient(Client client, Dispatcher dispatcher, Optional<Forwarder> forwarder) implements Calls {
+public record CallsOfClient(Client client, Dispatcher dispatcher, Optional<Forwarder> forwarder) {
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
     private static final Forwarding.Origin FOR_THE_CLUSTER = new Forwarding.Origin(true, OptionalInt.empty());
 
@@ -56,7 +55,7 @@ public record CallsOfClient(Client client, Dispatcher dispatcher, Optional<Forwa
         }
     }
 
-    @Override
+    /** Sends a request, waits for its result, and throws its error. */
     public <R extends ApiMessage> R call(ApiRequest<R> request) {
         return await(request, calling(request));
     }

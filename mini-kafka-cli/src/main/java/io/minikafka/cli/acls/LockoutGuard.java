@@ -11,7 +11,7 @@ import java.util.Optional;
 
 /**
  * Asks the broker whether a change would lock out the user of this command. It refuses that, and warns of lesser risks and of
- * the connected users who lose access. An older broker cannot be asked.
+ * the connected users who lose access.
  */
 public record LockoutGuard(Session session, Streams streams, Mode mode) {
     /** What happens if the change is a lockout. */
@@ -39,10 +39,8 @@ public record LockoutGuard(Session session, Streams streams, Mode mode) {
         check(new CheckAccessChange.Request(List.of(), acls, List.of(), List.of()));
     }
 
-    /** Returns false if the broker cannot be asked. */
-    public boolean beforeRemovingUser(String name) {
-        return check(new CheckAccessChange.Request(List.of(), List.of(), List.of(name), List.of()))
-                .isPresent();
+    public void beforeRemovingUser(String name) {
+        check(new CheckAccessChange.Request(List.of(), List.of(), List.of(name), List.of()));
     }
 
     public void beforeRemovingToken(String id) {

@@ -2,7 +2,6 @@ package io.minikafka.cli.cluster;
 
 import io.minikafka.cli.connection.CommonOptions;
 import io.minikafka.cli.connection.Session;
-import io.minikafka.cli.failure.CliException;
 import io.minikafka.cli.failure.ExitCode;
 import io.minikafka.cli.terminal.Streams;
 import io.minikafka.common.api.CheckStop;
@@ -45,12 +44,8 @@ public final class ClusterCanStop implements Callable<Integer> {
         try (Session session = new Session(common)) {
             DescribeCluster.Result cluster = ClusterView.require(session);
             ClusterView.requireBroker(cluster, broker);
-            CheckStop.Result result = ClusterView.callUpgraded(
-                            session, common, cluster, new CheckStop.Request(broker, ignoreUnavoidable))
-                    .orElseThrow(() -> new CliException(
-                            ExitCode.FAILED,
-                            "the running brokers are of an earlier release, which does not have this check",
-                            "stop a broker when mini-kafka cluster describe shows all active and nothing behind"));
+            CheckStop.Result result =
+                    session.retrying(() -> session.call(new CheckStop.Request(broker, ignoreUnavoidable)));
             boolean canStop = result.problems.isEmpty();
             if (common.json()) {
                 streams.out().json(result);

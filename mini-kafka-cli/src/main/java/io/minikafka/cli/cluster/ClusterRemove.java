@@ -14,7 +14,6 @@ import io.minikafka.common.api.DescribeCluster;
 import io.minikafka.common.api.ElectLeaders;
 import io.minikafka.common.api.RemoveBroker;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
@@ -71,14 +70,11 @@ public final class ClusterRemove implements Callable<Integer> {
                         "broker " + broker + " is dead and has the only complete replica of " + names(lost),
                         "start it again, or give up these records with --lose-data");
             }
-            Optional<CheckRemoval.Result> plan = ClusterView.callUpgraded(
-                    session, common, view.cluster(), new CheckRemoval.Request(broker, loseData));
-            plan.map(known -> known.warnings)
-                    .orElse(List.of("the brokers are of an earlier release, and do not check what the removal costs"))
-                    .forEach(warning -> streams.err().println("warning: " + warning));
+            CheckRemoval.Result plan = session.retrying(() -> session.call(new CheckRemoval.Request(broker, loseData)));
+            plan.warnings.forEach(warning -> streams.err().println("warning: " + warning));
             if (consent.isDryRun()) {
                 streams.out()
-                        .line("would " + effect(plan, view) + (lost.isEmpty() ? "" : ", and lose " + names(lost))
+                        .line("would " + effect(plan) + (lost.isEmpty() ? "" : ", and lose " + names(lost))
                                 + "; nothing was changed");
                 return ExitCode.OK;
             }
@@ -99,12 +95,9 @@ public final class ClusterRemove implements Callable<Integer> {
         return ExitCode.OK;
     }
 
-    private String effect(Optional<CheckRemoval.Result> plan, ClusterView view) {
-        if (plan.isEmpty()) {
-            return "move or drop " + Amount.count(view.replicas(broker), "replica") + " of broker " + broker;
-        }
-        int dropped = plan.get().droppedReplicas;
-        return "move " + Amount.count(plan.get().movedReplicas, "replica") + " away from broker " + broker
+    private String effect(CheckRemoval.Result plan) {
+        int dropped = plan.droppedReplicas;
+        return "move " + Amount.count(plan.movedReplicas, "replica") + " away from broker " + broker
                 + (dropped == 0 ? "" : " and drop " + Amount.count(dropped, "replica"));
     }
 

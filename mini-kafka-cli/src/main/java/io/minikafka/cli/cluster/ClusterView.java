@@ -1,6 +1,5 @@
 package io.minikafka.cli.cluster;
 
-import io.minikafka.cli.connection.CommonOptions;
 import io.minikafka.cli.connection.Session;
 import io.minikafka.cli.failure.CliException;
 import io.minikafka.cli.failure.ExitCode;
@@ -9,7 +8,6 @@ import io.minikafka.common.api.DescribeCluster;
 import io.minikafka.common.api.Metadata;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
-import io.minikafka.common.rpc.RpcCall;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -88,31 +86,6 @@ public record ClusterView(DescribeCluster.Result cluster, List<Replicated> parti
                         ExitCode.NOT_FOUND,
                         "the cluster has no broker " + id,
                         "mini-kafka cluster describe shows its brokers"));
-    }
-
-    /** Calls a method that only some brokers have during a rolling upgrade; empty if no running one has it. */
-    static <R> Optional<R> callUpgraded(
-            Session session, CommonOptions common, DescribeCluster.Result cluster, RpcCall<R> request) {
-        Optional<R> result = ifKnown(session, request);
-        for (DescribeCluster.Broker broker : cluster.brokers) {
-            if (result.isEmpty() && broker.state.equals("active") && broker.role.hasPartitions()) {
-                try (Session direct = new Session(common.at(address(broker)))) { // an older broker cannot forward it
-                    result = ifKnown(direct, request);
-                }
-            }
-        }
-        return result;
-    }
-
-    private static <R> Optional<R> ifKnown(Session session, RpcCall<R> request) {
-        try {
-            return Optional.of(session.retrying(() -> session.call(request)));
-        } catch (CliException e) {
-            if (e.getCause() instanceof BrokerException failure && failure.code() == ErrorCode.METHOD_NOT_FOUND) {
-                return Optional.empty();
-            }
-            throw e;
-        }
     }
 
     /** Whether the broker is neither fenced nor unreachable. */

@@ -8,7 +8,7 @@ import java.util.List;
 public final class GroupDeletion {
     private GroupDeletion() {}
 
-    /** Fails if the user may not delete one of them. A broker of an earlier release does not check this. */
+    /** Fails if the user may not delete one of them. */
     public static void requirePermitted(Session session, List<String> ids) {
         for (int from = 0; from < ids.size(); from += ApiRequest.MAX_NAMES) {
             List<String> some = ids.subList(from, Math.min(ids.size(), from + ApiRequest.MAX_NAMES));

@@ -25,6 +25,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /** An admin client for commands, which wait for each answer. Failures are {@link CliException}s. */
@@ -57,7 +58,23 @@ public final class Session implements AutoCloseable {
 
     /** What the user is told about a failure. */
     public CliException failure(Throwable thrown) {
-        return Failures.of(thrown, purpose);
+        CliException failure = Failures.of(thrown, purpose);
+        return failure.getCause() instanceof BrokerException refusal && refusal.code() == ErrorCode.METHOD_NOT_FOUND
+                ? tooOld(failure.getMessage(), refusal)
+                : failure;
+    }
+
+    /** The part of a result that the previous release omits. Fails without it, so that no command acts without its check. */
+    public static <T> T served(Optional<T> part, String check) {
+        return part.orElseThrow(() -> tooOld("it cannot check " + check, null));
+    }
+
+    private static CliException tooOld(String reason, BrokerException cause) {
+        return new CliException(
+                ExitCode.FAILED,
+                "a broker is too old for this command: " + reason,
+                "upgrade all brokers, or use the command line of their release",
+                cause);
     }
 
     /** Waits for an answer. The client limits the time. */
@@ -83,14 +100,12 @@ public final class Session implements AutoCloseable {
         }
     }
 
-    /** As {@link #call}, for an extra check. Empty if this user may not ask, or if the broker lacks the method or its feature. */
+    /** As {@link #call}, for an extra check. Empty if this user may not ask, or if the broker has no security. */
     public <R> Optional<R> getIfServed(RpcCall<R> request) {
         try {
             return getIfAllowed(calling(request));
         } catch (CliException e) {
-            if (e.getCause() instanceof BrokerException refusal
-                    && (refusal.code() == ErrorCode.METHOD_NOT_FOUND
-                            || refusal.code() == ErrorCode.SECURITY_DISABLED)) {
+            if (e.getCause() instanceof BrokerException refusal && refusal.code() == ErrorCode.SECURITY_DISABLED) {
                 return Optional.empty();
             }
             throw e;
@@ -148,13 +163,17 @@ public final class Session implements AutoCloseable {
 
     /** Repeats calls while they fail with a retriable error, for example because a coordinator moves, until {@code --timeout}. */
     public <T> T retrying(Supplier<T> attempt) {
+        return retrying(attempt, ErrorCode::retriable);
+    }
+
+    /** The same for the errors that pass a test. */
+    public <T> T retrying(Supplier<T> attempt, Predicate<ErrorCode> isPassing) {
         long deadlineNanos = System.nanoTime() + timeout.toNanos();
         while (true) {
             try {
                 return attempt.get();
             } catch (CliException e) {
-                boolean isRetriable = e.getCause() instanceof BrokerException refusal
-                        && refusal.code().retriable();
+                boolean isRetriable = e.getCause() instanceof BrokerException refusal && isPassing.test(refusal.code());
                 if (!isRetriable || System.nanoTime() - deadlineNanos > 0) {
                     throw e;
                 }

@@ -46,7 +46,7 @@ final class BrokerChecks {
         findings.add(version(broker));
         findings.addAll(new AddressCheck(session, common).findings(broker.clusterId));
         findings.addAll(new HttpChecks(common).findings());
-        NetworkCheck network = NetworkCheck.of(session, common, broker);
+        NetworkCheck network = NetworkCheck.of(session, common);
         findings.addAll(network.findings());
         isCutOff = network.outdatedSource().isPresent();
         network.outdatedSource().ifPresentOrElse(findings::add, () -> addContents(findings, broker, network));
@@ -55,25 +55,15 @@ final class BrokerChecks {
     private void addContents(List<Finding> findings, ApiVersions.Result broker, NetworkCheck network) {
         List<TopicListing> topics = session.get(session.admin().listTopics());
         Collection<TopicDescription> described = describe(topics);
-        if (broker.methods.contains(ApiMethod.DESCRIBE_CLUSTER.wireName())) { // not in older brokers
-            findings.addAll(new ClusterChecks(session).findings(described, network));
-        }
-        if (broker.methods.contains(ApiMethod.DESCRIBE_RETENTION.wireName())) { // not in older brokers
-            RetentionCheck.addTo(findings, session);
-        }
+        findings.addAll(new ClusterChecks(session).findings(described, network));
+        RetentionCheck.addTo(findings, session);
         // Before the checks that fail as a whole if a partition is out of service, because this one names the remedy.
-        if (broker.methods.contains(ApiMethod.DESCRIBE_BUCKET.wireName())) { // not in older brokers
-            findings.addAll(BucketChecks.findings(session));
-        }
-        if (broker.methods.contains(ApiMethod.DESCRIBE_DAMAGE.wireName())) { // not in older brokers
-            findings.addAll(DamageChecks.findings(session, brokerId));
-        }
+        findings.addAll(BucketChecks.findings(session));
+        findings.addAll(DamageChecks.findings(session, brokerId));
         LogDirDescription logs = session.get(session.admin().describeLogDirs());
         List<DescribeQueues.Group> queues = List.of();
         try {
-            if (broker.methods.contains(ApiMethod.DESCRIBE_QUEUES.wireName())) { // not in older brokers
-                queues = QueueChecks.queues(session);
-            }
+            queues = QueueChecks.queues(session);
         } finally { // a full disk may be the reason why the groups do not answer
             findings.add(DiskCheck.of(logs.path(), logs.usableBytes(), logs.totalBytes(), queues));
         }
@@ -81,31 +71,21 @@ final class BrokerChecks {
         findings.addAll(LossChecks.findings(session));
         findings.addAll(replicas(topics, broker));
         // Before the lists of transactions and groups, for which a full heap may have no room.
-        if (broker.methods.contains(ApiMethod.DESCRIBE_BROKER.wireName())) { // not in older brokers
-            findings.addAll(BudgetCheck.findings(session));
-        }
-        if (broker.methods.contains(ApiMethod.LIST_TRANSACTIONS.wireName())) { // not in older brokers
-            findings.addAll(new TransactionChecks(session).findings(logs));
-        }
+        findings.addAll(BudgetCheck.findings(session));
+        findings.addAll(new TransactionChecks(session).findings(logs));
         findings.addAll(QueueChecks.findings(session, queues));
         findings.addAll(GroupChecks.findings(session, common));
         findings.addAll(StreamsChecks.findings(session));
         if (topics.stream().anyMatch(topic -> topic.name().equals(ParsedSchemas.TOPIC))) {
             findings.addAll(SchemaChecks.findings(session));
         }
-        if (broker.methods.contains(ApiMethod.DESCRIBE_MIRRORS.wireName())) { // not in older brokers
-            session.get(session.admin().describeMirrors()).forEach(mirror -> findings.addAll(MirrorChecks.of(mirror)));
-        }
-        if (broker.methods.contains(ApiMethod.DESCRIBE_ACLS.wireName())) { // not in older brokers
-            findings.addAll(AclChecks.findings(session));
-        }
+        session.get(session.admin().describeMirrors()).forEach(mirror -> findings.addAll(MirrorChecks.of(mirror)));
+        findings.addAll(AclChecks.findings(session));
         List<ConfigEntry> configs = session.get(session.admin().describeBrokerConfigs());
         findings.addAll(pausedDeletion(configs));
-        if (broker.methods.contains(ApiMethod.DESCRIBE_BROKER.wireName())) { // not in older brokers
-            DescribeBroker.Result state = session.call(new DescribeBroker.Request());
-            BatchingCheck.of(state.batchingPauses).ifPresent(findings::add);
-            findings.addAll(SecurityChecks.findings(session, state));
-        }
+        DescribeBroker.Result state = session.call(new DescribeBroker.Request());
+        BatchingCheck.of(state.batchingPauses).ifPresent(findings::add);
+        findings.addAll(SecurityChecks.findings(session, state));
         findings.add(exposure(
                 value(configs, "host"), value(configs, "authentication").equals("required")));
     }

@@ -36,9 +36,7 @@ final class BudgetCheck {
 
     static List<Finding> findings(Session session) {
         DescribeBroker.Result first = session.call(new DescribeBroker.Request());
-        if (first.budgets.isEmpty()) {
-            return List.of(); // an older release
-        }
+
         List<Finding> findings = new ArrayList<>();
         List<Use> uses = new ArrayList<>(uses(first));
         for (int other : others(session, first.brokerId)) {

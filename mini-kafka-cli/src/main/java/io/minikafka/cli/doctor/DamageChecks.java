@@ -7,8 +7,6 @@ import io.minikafka.cli.topics.DamageText;
 import io.minikafka.common.api.DamagedOffsets;
 import io.minikafka.common.api.DescribeCluster;
 import io.minikafka.common.api.DescribeDamage;
-import io.minikafka.common.error.BrokerException;
-import io.minikafka.common.error.ErrorCode;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -38,12 +36,10 @@ final class DamageChecks {
         try {
             all = session.callBroker(broker, new DescribeDamage.Request()).damage;
         } catch (CliException e) {
-            return e.getCause() instanceof BrokerException cause && cause.code() == ErrorCode.METHOD_NOT_FOUND
-                    ? List.of() // an older release
-                    : List.of(Finding.warn(
-                            CHECK,
-                            "broker " + broker + " cannot be asked for damage: " + e.getMessage(),
-                            "run doctor again when it answers"));
+            return List.of(Finding.warn(
+                    CHECK,
+                    "broker " + broker + " cannot be asked for damage: " + e.getMessage(),
+                    "run doctor again when it answers"));
         }
         List<Finding> findings = all.stream()
                 .sorted(Comparator.comparing(damage -> damage.repairing))

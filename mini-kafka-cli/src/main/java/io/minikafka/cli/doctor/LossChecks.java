@@ -65,8 +65,7 @@ final class LossChecks {
 
     private static Optional<Report> reportOf(DescribeLogDirs.Partition log) {
         if (log.losses.isEmpty()) {
-            return LossText.ofOlderBroker(log)
-                    .map(loss -> new Report(loss, "This warning ends when the broker restarts"));
+            return Optional.empty();
         }
         return Optional.of(new Report(
                 log.losses.stream().map(loss -> loss.description).collect(Collectors.joining("; ")),

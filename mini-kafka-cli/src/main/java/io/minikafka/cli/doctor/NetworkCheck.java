@@ -6,8 +6,6 @@ import io.minikafka.cli.connection.CommonOptions;
 import io.minikafka.cli.connection.Session;
 import io.minikafka.cli.failure.CliException;
 import io.minikafka.common.TopicPartition;
-import io.minikafka.common.api.ApiMethod;
-import io.minikafka.common.api.ApiVersions;
 import io.minikafka.common.api.BrokenLink;
 import io.minikafka.common.api.DescribeCluster;
 import io.minikafka.common.api.DescribeLinks;
@@ -40,7 +38,7 @@ final class NetworkCheck {
     private static final int FRESH_MS = 1_000;
     private static final int NAMED_PARTITIONS = 20;
 
-    /** For a broker that is in no cluster, or of an earlier release. */
+    /** For a broker that is in no cluster. */
     static final NetworkCheck NONE = new NetworkCheck(-1, List.of(), List.of());
 
     private final int asked;
@@ -64,10 +62,7 @@ final class NetworkCheck {
                 .orElse(List.of());
     }
 
-    static NetworkCheck of(Session session, CommonOptions common, ApiVersions.Result broker) {
-        if (!broker.methods.contains(ApiMethod.DESCRIBE_LINKS.wireName())) {
-            return NONE;
-        }
+    static NetworkCheck of(Session session, CommonOptions common) {
         try {
             DescribeLinks.Result first = session.call(new DescribeLinks.Request());
             List<DescribeCluster.Broker> nodes = session.call(new DescribeCluster.Request()).brokers;
@@ -86,8 +81,7 @@ final class NetworkCheck {
             }
             return new NetworkCheck(first.reports.get(0).brokerId, nodes, answers);
         } catch (CliException e) {
-            if (e.getCause() instanceof BrokerException cause
-                    && (cause.code() == ErrorCode.UNSUPPORTED_VERSION || cause.code() == ErrorCode.METHOD_NOT_FOUND)) {
+            if (e.getCause() instanceof BrokerException cause && cause.code() == ErrorCode.UNSUPPORTED_VERSION) {
                 return NONE;
             }
             throw e;

@@ -2,7 +2,6 @@ package io.minikafka.cli.flow;
 
 import io.minikafka.cli.connection.CommonOptions;
 import io.minikafka.cli.connection.Session;
-import io.minikafka.cli.failure.CliException;
 import io.minikafka.cli.failure.ExitCode;
 import io.minikafka.cli.groups.VerdictText;
 import io.minikafka.cli.terminal.Amount;
@@ -11,8 +10,6 @@ import io.minikafka.cli.terminal.Streams;
 import io.minikafka.cli.terminal.TextTable;
 import io.minikafka.common.api.DescribeFlow;
 import io.minikafka.common.api.DescribeFlow.Link;
-import io.minikafka.common.error.BrokerException;
-import io.minikafka.common.error.ErrorCode;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -43,7 +40,8 @@ public final class FlowCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         try (Session session = new Session(common)) {
-            DescribeFlow.Result flow = describe(session);
+            DescribeFlow.Result flow =
+                    session.getOfTopic(topic, session.calling(new DescribeFlow.Request(Optional.ofNullable(topic))));
             if (common.json()) {
                 streams.out().json(flow);
             } else if (flow.topics.isEmpty()) {
@@ -55,21 +53,6 @@ public final class FlowCommand implements Callable<Integer> {
             flow.missing.forEach(what -> streams.err().println(SafeText.of("warning: " + what)));
         }
         return ExitCode.OK;
-    }
-
-    private DescribeFlow.Result describe(Session session) {
-        try {
-            return session.getOfTopic(topic, session.calling(new DescribeFlow.Request(Optional.ofNullable(topic))));
-        } catch (CliException e) {
-            if (e.getCause() instanceof BrokerException refusal && refusal.code() == ErrorCode.METHOD_NOT_FOUND) {
-                throw new CliException(
-                        ExitCode.FAILED,
-                        "the broker is too old to record the flow",
-                        "upgrade it; mini-kafka groups list shows the lag of its groups",
-                        e);
-            }
-            throw e;
-        }
     }
 
     private void print(DescribeFlow.Result flow) {

@@ -13,7 +13,6 @@ import io.minikafka.cli.terminal.TextTable;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.api.VerifyMirror;
 import io.minikafka.common.error.BrokerException;
-import io.minikafka.common.error.ErrorCode;
 import io.minikafka.common.rpc.JsonObject;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -94,14 +93,7 @@ final class MirrorVerify {
             try {
                 return mirrors.verify(request);
             } catch (CliException e) {
-                if (!(e.getCause() instanceof BrokerException cause)) {
-                    throw e;
-                }
-                if (cause.code() == ErrorCode.METHOD_NOT_FOUND) {
-                    throw new CliException(
-                            ExitCode.FAILED, "a broker here is too old to verify a mirror", "upgrade all brokers", e);
-                }
-                if (!cause.retriable()) {
+                if (!(e.getCause() instanceof BrokerException cause) || !cause.retriable()) {
                     throw e;
                 }
                 if (System.nanoTime() - deadlineNanos > 0) {

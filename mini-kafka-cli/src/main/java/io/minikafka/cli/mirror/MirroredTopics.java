@@ -10,7 +10,7 @@ import java.util.Map;
 public final class MirroredTopics {
     private MirroredTopics() {}
 
-    /** The name of the mirror by topic. Empty if the broker is too old for mirrors, or the user may not describe them. */
+    /** The name of the mirror by topic. Empty if the user may not describe them. */
     public static Map<String, String> of(Session session) {
         Map<String, String> mirrors = new HashMap<>();
         try {

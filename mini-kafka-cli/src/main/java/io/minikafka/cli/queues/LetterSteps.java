@@ -11,10 +11,10 @@ import io.minikafka.cli.terminal.Streams;
 import io.minikafka.common.OffsetRanges;
 import io.minikafka.common.api.LetterPlace;
 import io.minikafka.common.api.SettleDeadLetters;
+import io.minikafka.common.api.Settlement;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
-import io.minikafka.common.queue.OtherReaders;
-import io.minikafka.common.queue.Settlement;
+import io.minikafka.common.error.ErrorDetail;
 import java.io.IOException;
 import java.util.Collections;
 import java.util.List;
@@ -35,7 +35,7 @@ final class LetterSteps implements AutoCloseable {
     private final CommonOptions common;
     private final String groupId;
     private final LetterSelection selection;
-    private final QueueMethods methods;
+    private final Session session;
     private final Map<Integer, OffsetRanges> places = new TreeMap<>(); // of the last run, by partition
     private boolean isCountUncertain;
 
@@ -59,7 +59,7 @@ final class LetterSteps implements AutoCloseable {
         this.common = common;
         this.groupId = groupId;
         this.selection = selection;
-        this.methods = new QueueMethods(session, common);
+        this.session = session;
         this.reader = new LetterReader(common, topic);
     }
 
@@ -76,7 +76,7 @@ final class LetterSteps implements AutoCloseable {
         while (plan.next().isPresent()) {
             SettleDeadLetters.Result step;
             try {
-                step = methods.settle(plan.next().get(), () -> {});
+                step = QueueMethods.call(session, plan.next().get(), () -> {});
             } catch (CliException e) {
                 throw explained(e, "nothing was changed", "");
             }
@@ -107,7 +107,7 @@ final class LetterSteps implements AutoCloseable {
                 throw Interrupts.stopped(progress.get(), again);
             }
             try {
-                add(done, methods.settle(done.next().get(), () -> isCountUncertain = true));
+                add(done, QueueMethods.call(session, done.next().get(), () -> isCountUncertain = true));
             } catch (CliException e) {
                 throw explained(e, progress.get(), again);
             }
@@ -148,7 +148,7 @@ final class LetterSteps implements AutoCloseable {
         String message = failure.getMessage();
         String advice =
                 Stream.of(failure.next(), next).filter(text -> !text.isEmpty()).collect(Collectors.joining("; then "));
-        if (OtherReaders.areUnknown(refusal)) {
+        if (refusal.details().containsKey(ErrorDetail.SKIPPED_BY)) {
             advice = (advice.isEmpty() ? "try again" : advice) + "; --force skips this check";
         } else if (refusal.code() == ErrorCode.RESOURCE_NOT_FOUND) {
             message = refusal.getMessage();
@@ -166,8 +166,6 @@ final class LetterSteps implements AutoCloseable {
 
     @Override
     public void close() {
-        try (methods) {
-            reader.close();
-        }
+        reader.close();
     }
 }

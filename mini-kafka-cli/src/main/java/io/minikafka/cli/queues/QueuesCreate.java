@@ -7,10 +7,10 @@ import io.minikafka.cli.failure.ExitCode;
 import io.minikafka.cli.terminal.SafeText;
 import io.minikafka.cli.terminal.Streams;
 import io.minikafka.common.api.CreateQueue;
+import io.minikafka.common.api.QueueDefaults;
 import io.minikafka.common.config.SettingText;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
-import io.minikafka.common.queue.QueueCreation;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
@@ -77,7 +77,7 @@ public final class QueuesCreate implements Callable<Integer> {
     }
 
     public static void checkName(String groupId) {
-        QueueMethods.checkUsage(() -> QueueCreation.checkName(groupId));
+        QueueMethods.checkUsage(() -> QueueDefaults.checkName(groupId));
     }
 
     /** Sets only these configs, changes no topic, and lets the queue start in the topic where its configs say. */
@@ -92,7 +92,7 @@ public final class QueuesCreate implements Callable<Integer> {
 
     private static CreateQueue.Result create(Session session, CreateQueue.Request request) {
         try {
-            return QueueMethods.create(session, request);
+            return QueueMethods.call(session, request, () -> {});
         } catch (CliException e) {
             if (e.getCause() instanceof BrokerException refusal
                     && refusal.code() == ErrorCode.POLICY_VIOLATION

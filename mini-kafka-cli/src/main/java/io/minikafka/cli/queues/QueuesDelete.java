@@ -50,7 +50,7 @@ public final class QueuesDelete implements Callable<Integer> {
         try (Session session = new Session(common, AclOperation.DELETE)) {
             List<DescribeQueues.Group> groups =
                     NameSelection.names(words, "queue", () -> QueueQuery.ids(session)).stream()
-                            .map(id -> ReadyJobs.counted(session, common, QueueQuery.describe(session, id)))
+                            .map(id -> QueueQuery.describe(session, id))
                             .toList();
             if (!common.json()) {
                 show(session, groups);
@@ -84,7 +84,7 @@ public final class QueuesDelete implements Callable<Integer> {
     private void show(Session session, List<DescribeQueues.Group> groups) {
         table(groups).printTo(streams.out());
         if (streams.out().isTerminal()) {
-            groups.forEach(group -> DeadLetterBacklog.of(session, common, group.groupId)
+            groups.forEach(group -> DeadLetterBacklog.of(session, group.groupId)
                     .filter(letters -> letters.records() > 0)
                     .ifPresent(letters -> streams.out()
                             .line("queue " + SafeText.of(group.groupId) + " still has " + letters.phrase())));

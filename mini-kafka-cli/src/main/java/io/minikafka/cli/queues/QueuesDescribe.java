@@ -50,7 +50,7 @@ public final class QueuesDescribe implements Callable<Integer> {
             for (String id : NameSelection.names(words, "queue", () -> QueueQuery.ids(session))) {
                 DescribeQueues.Group group = QueueQuery.describe(session, id);
                 if (common.json()) {
-                    streams.out().json(ReadyJobs.counted(session, common, group));
+                    streams.out().json(group);
                 } else {
                     print(session, common, group, streams.out());
                 }
@@ -73,9 +73,9 @@ public final class QueuesDescribe implements Callable<Integer> {
             workers.printTo(out);
         }
         if (!group.partitions.isEmpty()) {
-            printPartitions(ReadyJobs.counted(session, common, group), out);
+            printPartitions(group, out);
         }
-        DeadLetterBacklog.of(session, common, group.groupId)
+        DeadLetterBacklog.of(session, group.groupId)
                 .filter(letters -> letters.records() > 0)
                 .ifPresent(
                         letters -> out.line(

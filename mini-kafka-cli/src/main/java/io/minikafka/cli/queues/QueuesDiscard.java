@@ -8,7 +8,7 @@ import io.minikafka.cli.terminal.Amount;
 import io.minikafka.cli.terminal.Confirmation;
 import io.minikafka.cli.terminal.Streams;
 import io.minikafka.common.api.SettleDeadLetters;
-import io.minikafka.common.queue.Settlement;
+import io.minikafka.common.api.Settlement;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;

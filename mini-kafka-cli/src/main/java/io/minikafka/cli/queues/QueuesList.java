@@ -52,9 +52,7 @@ public final class QueuesList implements Callable<Integer> {
     }
 
     private List<DescribeQueues.Group> find(Session session, List<String> ids) {
-        return QueueQuery.find(session, ids).stream()
-                .map(queue -> ReadyJobs.counted(session, common, queue))
-                .toList();
+        return QueueQuery.find(session, ids).stream().toList();
     }
 
     private void printTable(Session session, List<DescribeQueues.Group> groups) {
@@ -68,7 +66,7 @@ public final class QueuesList implements Callable<Integer> {
                     Amount.countOrUnknown(QueueQuery.count(group, QueueCount.READY), QueueQuery.isLagUnknown(group)),
                     Amount.count(QueueQuery.count(group, QueueCount.HELD)),
                     Amount.count(QueueQuery.count(group, WAITING)),
-                    DeadLetterBacklog.of(session, common, group.groupId)
+                    DeadLetterBacklog.of(session, group.groupId)
                             .map(letters -> letters.figure(streams.out().isTerminal()))
                             .orElse("-"),
                     QueueQuery.isLagUnknown(group) ? "-" : QueuesDescribe.age(QueueQuery.oldestMs(group)));

@@ -47,7 +47,7 @@ public final class QueuesPurge implements Callable<Integer> {
     @Override
     public Integer call() {
         try (Session session = new Session(common, AclOperation.READ)) {
-            DescribeQueues.Group queue = ReadyJobs.counted(session, common, QueueQuery.describe(session, groupId));
+            DescribeQueues.Group queue = QueueQuery.describe(session, groupId);
             purge(session, queue, Execution.DRY_RUN);
             if (!common.json()) {
                 QueuesDelete.table(List.of(queue)).printTo(streams.out());

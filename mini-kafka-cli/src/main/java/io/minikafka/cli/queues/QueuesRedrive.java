@@ -10,8 +10,7 @@ import io.minikafka.cli.terminal.Amount;
 import io.minikafka.cli.terminal.Streams;
 import io.minikafka.common.Redrive;
 import io.minikafka.common.api.SettleDeadLetters;
-import io.minikafka.common.queue.OtherReaders;
-import io.minikafka.common.queue.Settlement;
+import io.minikafka.common.api.Settlement;
 import io.minikafka.producer.ProducerConfig;
 import java.util.Locale;
 import java.util.Map;
@@ -121,7 +120,7 @@ public final class QueuesRedrive implements Callable<Integer> {
         if (!plan.otherReaders.isEmpty()) {
             throw new CliException(
                     ExitCode.FAILED,
-                    OtherReaders.message(plan.targets, plan.otherReaders) + "; nothing was changed",
+                    Settlement.aboutReaders(plan.targets, plan.otherReaders) + "; nothing was changed",
                     "--force copies them anyway; mini-kafka queues delete or groups delete removes a group that nobody needs");
         }
     }

@@ -1,13 +1,14 @@
 package io.minikafka.cli.queues;
 
 import io.minikafka.admin.Execution;
+import io.minikafka.admin.NewTopic;
 import io.minikafka.cli.configs.ConfigChange;
 import io.minikafka.cli.connection.CommonOptions;
 import io.minikafka.cli.connection.Session;
 import io.minikafka.cli.failure.CliException;
 import io.minikafka.cli.terminal.Confirmation;
 import io.minikafka.cli.terminal.Streams;
-import io.minikafka.common.queue.QueueCreation;
+import io.minikafka.common.api.QueueDefaults;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -61,14 +62,26 @@ public final class QueuesSet implements Callable<Integer> {
         try (Session session = new Session(common)) {
             Set<String> topics = QueueQuery.topics(QueueQuery.describe(session, groupId));
             options.deadLetterTopic().filter(name -> !name.isEmpty()).ifPresent(name -> {
-                QueueMethods.checkUsage(() -> QueueCreation.checkDeadLetterTopic(name, topics));
+                QueueMethods.checkUsage(() -> QueueDefaults.checkDeadLetterTopic(name, topics));
                 session.get(
                         session.admin().alterGroupConfigs(groupId, QueueOptions.setting(configs), Execution.DRY_RUN));
-                new QueueCreation(new ClientCalls(session, Map.of())).provideDeadLetterTopic(name, -1, topics);
+                provideDeadLetterTopic(session, name);
             });
         }
         options.deadLetterTopic().ifPresent(name -> configs.put(QueueQuery.DEAD_LETTER_TOPIC, name));
         return new ConfigChange(streams, common, false, this::ask).applyToGroup(groupId, QueueOptions.setting(configs));
+    }
+
+    private static void provideDeadLetterTopic(Session session, String name) {
+        if (session.get(session.admin().listTopics()).stream()
+                .anyMatch(topic -> topic.name().equals(name))) {
+            session.get(session.admin()
+                    .alterConfigs(name, QueueOptions.setting(Map.of(QueueDefaults.TAKES_DEAD_LETTERS, "true"))));
+        } else {
+            session.get(session.admin()
+                    .createTopic(new NewTopic(name, 1, NewTopic.BROKER_DEFAULT)
+                            .withConfigs(QueueDefaults.ofDeadLetterTopic())));
+        }
     }
 
     private void ask(String question) {

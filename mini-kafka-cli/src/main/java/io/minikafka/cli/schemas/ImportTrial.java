@@ -129,7 +129,7 @@ final class ImportTrial implements ImportTarget {
         } catch (CliException e) {
             String reason = switch (ImportRun.codeOf(e).orElseThrow(() -> e)) {
                 case TOPIC_AUTHORIZATION_FAILED, CLUSTER_AUTHORIZATION_FAILED -> e.getMessage();
-                case METHOD_NOT_FOUND -> "a broker is of an earlier release";
+
                 default -> throw e;
             };
             whyUnchecked.put(request.subject, reason);

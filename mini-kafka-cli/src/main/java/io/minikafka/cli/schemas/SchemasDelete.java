@@ -3,15 +3,12 @@ package io.minikafka.cli.schemas;
 import io.minikafka.admin.SchemaAdmin;
 import io.minikafka.cli.connection.CommonOptions;
 import io.minikafka.cli.connection.Session;
-import io.minikafka.cli.failure.CliException;
 import io.minikafka.cli.failure.ExitCode;
 import io.minikafka.cli.terminal.Confirmation;
 import io.minikafka.cli.terminal.SafeText;
 import io.minikafka.cli.terminal.Streams;
 import io.minikafka.common.acl.AclOperation;
 import io.minikafka.common.api.DeleteSchemas;
-import io.minikafka.common.error.BrokerException;
-import io.minikafka.common.error.ErrorCode;
 import io.minikafka.common.rpc.JsonObject;
 import io.minikafka.common.schema.SchemaOption;
 import io.minikafka.common.schema.SchemaVersion;
@@ -108,14 +105,7 @@ public final class SchemasDelete implements Callable<Integer> {
         DeleteSchemas.Request request = permanent
                 ? DeleteSchemas.Request.validating(subject, number, SchemaOption.PERMANENT)
                 : DeleteSchemas.Request.validating(subject, number);
-        try {
-            session.retrying(() -> session.call(request));
-        } catch (CliException e) {
-            // A broker of an earlier release cannot validate.
-            if (!(e.getCause() instanceof BrokerException cause && cause.code() == ErrorCode.INVALID_PARAMS)) {
-                throw e;
-            }
-        }
+        session.retrying(() -> session.call(request));
     }
 
     /** The last of the versions to delete. With it, the registry deletes nothing if somebody adds or replaces one while the user is asked. */

@@ -28,13 +28,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Supplier;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** What the cluster has now. It asks only for what is used, so a file with only topics needs no other permissions. */
 final class ClusterState {
-    private static final Pattern REFUSAL_OF_OLDER_BROKER = Pattern.compile("User:(.+?) has no permission to ");
 
     private final Session session;
     private final Map<String, List<ConfigEntry>> topicConfigs = new HashMap<>();
@@ -144,7 +141,7 @@ final class ClusterState {
         try {
             return Optional.of(session.get(session.admin().listAcls(AclFilter.ALL)));
         } catch (CliException e) {
-            if (Plan.hasCode(e, ErrorCode.SECURITY_DISABLED, ErrorCode.METHOD_NOT_FOUND)) {
+            if (Plan.hasCode(e, ErrorCode.SECURITY_DISABLED)) {
                 return Optional.empty();
             }
             throw e;
@@ -170,14 +167,7 @@ final class ClusterState {
     }
 
     private boolean isExempt(String principal, List<String> groups) {
-        ExplainAccess.Result answer = explain(principal, groups, ResourceType.CLUSTER);
-        return answer.decidedBy.isEmpty()
-                ? isExemptOnOlderBroker(answer)
-                : answer.decidedBy.equals(ExplainAccess.BY_ROLE);
-    }
-
-    private static boolean isExemptOnOlderBroker(ExplainAccess.Result answer) {
-        return answer.allowed && answer.acl.isEmpty() && !answer.reason.contains("allow.everyone.if.no.acl.found");
+        return explain(principal, groups, ResourceType.CLUSTER).decidedBy.equals(ExplainAccess.BY_ROLE);
     }
 
     /** The setting {@code allow.everyone.if.no.acl.found}, or false while every resource has an ACL. */
@@ -209,7 +199,7 @@ final class ClusterState {
         } catch (CliException e) {
             if (e.getCause() instanceof BrokerException refusal
                     && refusal.code() == ErrorCode.CLUSTER_AUTHORIZATION_FAILED) {
-                return Optional.of(refusedUser(refusal).orElseThrow(() -> e));
+                return Optional.of(refusal.details().get(ErrorDetail.PRINCIPAL).substring(Acl.USER.length()));
             }
             throw e;
         }
@@ -222,15 +212,6 @@ final class ClusterState {
                 .filter(Resource.ALL_TOPICS::covers)
                 .allMatch(topics -> rules.allows(caller(), AclOperation.DESCRIBE, topics));
         return seesAll ? Optional.empty() : Optional.of(caller().name());
-    }
-
-    private static Optional<String> refusedUser(BrokerException refusal) {
-        String principal = refusal.details().get(ErrorDetail.PRINCIPAL);
-        if (principal != null) {
-            return Optional.of(principal.substring(Acl.USER.length()));
-        }
-        Matcher sentence = REFUSAL_OF_OLDER_BROKER.matcher(refusal.getMessage());
-        return sentence.find() ? Optional.of(sentence.group(1)) : Optional.empty();
     }
 
     Map<QuotaOwner, Map<String, Double>> quotas() {

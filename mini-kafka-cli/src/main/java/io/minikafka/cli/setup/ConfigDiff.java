@@ -2,6 +2,7 @@ package io.minikafka.cli.setup;
 
 import io.minikafka.admin.ConfigChanges;
 import io.minikafka.admin.ConfigEntry;
+import io.minikafka.common.api.AlterConfigs;
 import io.minikafka.common.config.SettingText;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -83,5 +84,10 @@ record ConfigDiff(
 
     private static String shown(String name, Map<String, String> values) {
         return values.get(name).isEmpty() ? "''" : withUnits(name, values.get(name));
+    }
+
+    /** As a request has it, for the topic or group with this name. */
+    List<AlterConfigs.Topic> asRequest(String name) {
+        return List.of(new AlterConfigs.Topic(name, changes.toSet(), List.copyOf(changes.toUnset())));
     }
 }

@@ -6,15 +6,16 @@ import io.minikafka.cli.connection.LossWarnings;
 import io.minikafka.cli.connection.Session;
 import io.minikafka.cli.failure.CliException;
 import io.minikafka.cli.failure.ExitCode;
-import io.minikafka.cli.queues.ReadyJobs;
 import io.minikafka.cli.terminal.SafeText;
 import io.minikafka.cli.terminal.Streams;
 import io.minikafka.common.acl.Acl;
 import io.minikafka.common.acl.AclOperation;
+import io.minikafka.common.api.AlterConfigs;
+import io.minikafka.common.api.ApiRequest;
 import io.minikafka.common.api.CheckAccessChange;
+import io.minikafka.common.api.CheckLoss;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
-import io.minikafka.common.loss.Losses;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
@@ -53,7 +54,7 @@ final class Plan {
     record Need(Stage stage, AclOperation operation, Resource resource) {}
 
     final Session session;
-    final Losses losses;
+
     final ClusterState cluster;
     final KnownUsers knownUsers;
     final Setup setup;
@@ -67,10 +68,7 @@ final class Plan {
     Plan(Session session, CommonOptions common, Setup setup, Problems problems, Streams streams, Options options) {
         this.session = session;
         this.cluster = new ClusterState(session, common);
-        this.losses = new Losses(
-                new LossWarnings(session, streams),
-                System.currentTimeMillis(),
-                queue -> ReadyJobs.counted(session, common, queue));
+
         this.knownUsers = new KnownUsers(session);
         this.setup = setup;
         this.problems = problems;
@@ -145,6 +143,28 @@ final class Plan {
     void warnOfAffected(List<Acl> created, List<Acl> deleted, List<String> deletedUsers) {
         session.getIfServed(new CheckAccessChange.Request(created, deleted, deletedUsers, List.of()))
                 .ifPresent(result -> result.effects.forEach(this::warn));
+    }
+
+    /** What these changes of topic configs and group configs would delete. */
+    List<String> lossByConfigs(List<AlterConfigs.Topic> topics, List<AlterConfigs.Topic> groups) {
+        return losses(new CheckLoss.Request(topics, groups, List.of(), List.of(), List.of(), List.of())).stream()
+                .flatMap(loss -> loss.effects.stream())
+                .toList();
+    }
+
+    /** By the name of the topic. */
+    Map<String, CheckLoss.Loss> lossByDeletion(List<String> topics) {
+        Map<String, CheckLoss.Loss> found = new TreeMap<>();
+        for (int from = 0; from < topics.size(); from += ApiRequest.MAX_NAMES) {
+            List<String> some = topics.subList(from, Math.min(topics.size(), from + ApiRequest.MAX_NAMES));
+            losses(new CheckLoss.Request(List.of(), List.of(), List.of(), some, List.of(), List.of()))
+                    .forEach(loss -> found.put(loss.name, loss));
+        }
+        return found;
+    }
+
+    private List<CheckLoss.Loss> losses(CheckLoss.Request change) {
+        return new LossWarnings(session, streams).check(change);
     }
 
     void warn(String text) {

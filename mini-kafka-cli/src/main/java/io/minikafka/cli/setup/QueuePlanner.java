@@ -8,10 +8,10 @@ import io.minikafka.cli.connection.GroupDeletion;
 import io.minikafka.cli.connection.Session;
 import io.minikafka.cli.queues.QueueQuery;
 import io.minikafka.cli.queues.QueuesCreate;
+import io.minikafka.cli.terminal.Amount;
 import io.minikafka.common.acl.AclOperation;
 import io.minikafka.common.api.DescribeQueues;
-import io.minikafka.common.queue.QueueCreation;
-import io.minikafka.common.queue.QueueDefaults;
+import io.minikafka.common.api.QueueDefaults;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -104,12 +104,7 @@ final class QueuePlanner {
             Change change = isNew
                     ? Change.create(KIND, id, fields, requests)
                     : Change.update(KIND, id, fields, requests)
-                            .withRisk(
-                                    Change.Risk.DATA,
-                                    plan.losses
-                                            .ofQueueConfigs(id, diff.before(), diff.after())
-                                            .map(loss -> loss.effects)
-                                            .orElse(List.of()));
+                            .withRisk(Change.Risk.DATA, plan.lossByConfigs(List.of(), diff.asRequest(id)));
             plan.add(Plan.Stage.QUEUES, change.withRisk(Change.Risk.EXPIRY, expiry));
         }
     }
@@ -154,7 +149,7 @@ final class QueuePlanner {
         int line = queue.configs().lines().getOrDefault(DEAD_LETTERS, queue.line());
         if (!deadLetters.isEmpty()) {
             plan.problems.check(line, () -> {
-                QueueCreation.checkDeadLetterTopic(deadLetters, Set.copyOf(queue.topics()));
+                QueueDefaults.checkDeadLetterTopic(deadLetters, Set.copyOf(queue.topics()));
                 topics.addDeadLetters(deadLetters, id, line);
             });
         }
@@ -192,10 +187,14 @@ final class QueuePlanner {
     }
 
     private String abandoned(String id, List<String> dropped) {
-        return plan.losses
-                .ofAbandonedJobs(cluster.queues().get(id), dropped)
-                .effects
-                .get(0);
+        List<DescribeQueues.Partition> left = cluster.queues().get(id).partitions.stream()
+                .filter(one -> dropped.contains(one.partition.topic()))
+                .toList();
+        return "this abandons "
+                + (left.stream().anyMatch(one -> one.progress.lagUnknown)
+                        ? "an unknown number of unfinished jobs"
+                        : Amount.count(
+                                left.stream().mapToLong(one -> one.progress.lag).sum(), "unfinished job"));
     }
 
     private void delete(String id, List<String> dropped) {

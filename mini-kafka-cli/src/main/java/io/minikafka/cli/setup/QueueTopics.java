@@ -2,7 +2,7 @@ package io.minikafka.cli.setup;
 
 import io.minikafka.cli.queues.JobExpiry;
 import io.minikafka.cli.queues.QueueQuery;
-import io.minikafka.common.queue.QueueDefaults;
+import io.minikafka.common.api.QueueDefaults;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;

@@ -3,7 +3,7 @@ package io.minikafka.cli.setup;
 import io.minikafka.cli.connection.NameSelection;
 import io.minikafka.common.acl.Acl;
 import io.minikafka.common.acl.ResourceType;
-import io.minikafka.common.queue.QueueDefaults;
+import io.minikafka.common.api.QueueDefaults;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

@@ -58,10 +58,11 @@ final class TopicPlanner {
         AdminResults<String, Void> checks = admin.createTopics(missing, Execution.DRY_RUN);
         missing.forEach(topic -> create(topic, wanted.get(topic.name()), checks.value(topic.name())));
         if (plan.prunes(Setup.TOPICS)) {
-            existing.values().stream()
-                    .filter(topic -> !wanted.containsKey(topic.name())
-                            && plan.setup.scope().hasTopic(topic.name()))
-                    .forEach(this::delete);
+            List<String> surplus = existing.keySet().stream()
+                    .filter(name ->
+                            !wanted.containsKey(name) && plan.setup.scope().hasTopic(name))
+                    .toList();
+            plan.lossByDeletion(surplus).forEach((name, loss) -> delete(existing.get(name), loss.effects));
         }
     }
 
@@ -134,15 +135,10 @@ final class TopicPlanner {
                     Plan.Stage.TOPICS,
                     change.withRisk(
                             Change.Risk.DATA,
-                            isValid ? loss(topic, diff) : List.of("not checked for deleted records")));
+                            isValid
+                                    ? plan.lossByConfigs(diff.asRequest(name), List.of())
+                                    : List.of("not checked for deleted records")));
         }
-    }
-
-    private List<String> loss(TopicListing topic, ConfigDiff diff) {
-        return plan.losses
-                .ofTopicConfigs(topic.name(), diff.before(), diff.after())
-                .map(loss -> loss.effects)
-                .orElse(List.of());
     }
 
     private static boolean hasPolicy(ConfigDiff diff, String policy) {
@@ -182,13 +178,16 @@ final class TopicPlanner {
     }
 
     private List<String> movedKeys(TopicListing topic) {
-        OptionalLong count = plan.losses.records(topic.name());
+        OptionalLong count = Optional.ofNullable(
+                        plan.lossByDeletion(List.of(topic.name())).get(topic.name()))
+                .map(loss -> loss.records)
+                .orElse(OptionalLong.empty());
         return count.equals(OptionalLong.of(0))
                 ? List.of()
                 : List.of("the topic is compacted and has " + records(count) + "; " + TopicsGrow.KEYS_MOVE);
     }
 
-    private void delete(TopicListing topic) {
+    private void delete(TopicListing topic, List<String> effects) {
         String name = topic.name();
         plan.requireComplete(Setup.TOPICS);
         plan.validate(Problems.NO_LINE, () -> TopicsDelete.validate(session, List.of(name)));
@@ -197,7 +196,7 @@ final class TopicPlanner {
         plan.add(
                 Plan.Stage.DELETE_TOPICS,
                 Change.delete(KIND, name, Change.Risk.DATA, () -> deleteIfSame(topic))
-                        .withEffects(plan.losses.ofDeletedTopic(name).effects));
+                        .withEffects(effects));
     }
 
     private void deleteIfSame(TopicListing topic) {

@@ -1,13 +1,11 @@
 package io.minikafka.cli.topics;
 
 import io.minikafka.common.TopicPartition;
-import io.minikafka.common.api.DamagedOffsets;
 import io.minikafka.common.api.DescribeLogDirs;
 import io.minikafka.common.api.LostOffsets;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
-import java.util.Optional;
 
 /** The words for the losses that brokers report. */
 public final class LossText {
@@ -30,10 +28,5 @@ public final class LossText {
 
     public static boolean isStored(LostOffsets loss) {
         return !loss.kind.equals(LostOffsets.GAP);
-    }
-
-    /** The loss of an older broker, which has only a sentence for it. The same field also describes damage, which is no loss. */
-    public static Optional<String> ofOlderBroker(DescribeLogDirs.Partition log) {
-        return log.loss.filter(loss -> log.losses.isEmpty() && !loss.endsWith(DamagedOffsets.LOSS_SUFFIX));
     }
 }

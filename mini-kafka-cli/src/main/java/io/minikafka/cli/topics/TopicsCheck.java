@@ -120,10 +120,7 @@ public final class TopicsCheck implements Callable<Integer> {
                     || cause.code() == ErrorCode.CLUSTER_AUTHORIZATION_FAILED) {
                 throw e;
             }
-            unchecked.add(what + ": "
-                    + (cause.code() == ErrorCode.METHOD_NOT_FOUND
-                            ? "the broker is too old; upgrade it"
-                            : cause.getMessage()));
+            unchecked.add(what + ": " + cause.getMessage());
         }
     }
 
@@ -178,8 +175,7 @@ public final class TopicsCheck implements Callable<Integer> {
         replicas.forEach((broker, logs) -> logs.forEach(log -> printLosses(broker, log)));
         long count = replicas.values().stream()
                 .flatMap(List::stream)
-                .filter(log -> !LossText.stored(log).isEmpty()
-                        || LossText.ofOlderBroker(log).isPresent())
+                .filter(log -> !LossText.stored(log).isEmpty())
                 .count();
         if (count > 0 && found.isEmpty()) {
             streams.err()

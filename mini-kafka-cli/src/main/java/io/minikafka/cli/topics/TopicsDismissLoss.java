@@ -2,14 +2,11 @@ package io.minikafka.cli.topics;
 
 import io.minikafka.cli.connection.CommonOptions;
 import io.minikafka.cli.connection.Session;
-import io.minikafka.cli.failure.CliException;
 import io.minikafka.cli.failure.ExitCode;
 import io.minikafka.cli.terminal.Amount;
 import io.minikafka.cli.terminal.SafeText;
 import io.minikafka.cli.terminal.Streams;
 import io.minikafka.common.api.DismissLosses;
-import io.minikafka.common.error.BrokerException;
-import io.minikafka.common.error.ErrorCode;
 import io.minikafka.common.rpc.Json;
 import java.util.List;
 import java.util.Optional;
@@ -45,7 +42,9 @@ public final class TopicsDismissLoss implements Callable<Integer> {
         try (Session session = new Session(common)) {
             topics.forEach(topic -> session.getOfTopic(
                     topic, session.admin().describeTopics(List.of(topic)).all()));
-            replicas = dismiss(session);
+            replicas = session.call(
+                            new DismissLosses.Request(topics.isEmpty() ? Optional.empty() : Optional.of(topics)))
+                    .replicas;
         }
         for (DismissLosses.Replica replica : replicas) {
             if (common.json()) {
@@ -63,20 +62,5 @@ public final class TopicsDismissLoss implements Callable<Integer> {
                                     : "dismissed the losses of " + Amount.count(replicas.size(), "replica"));
         }
         return ExitCode.OK;
-    }
-
-    private List<DismissLosses.Replica> dismiss(Session session) {
-        try {
-            return session.call(new DismissLosses.Request(topics.isEmpty() ? Optional.empty() : Optional.of(topics)))
-                    .replicas;
-        } catch (CliException e) {
-            if (e.getCause() instanceof BrokerException cause && cause.code() == ErrorCode.METHOD_NOT_FOUND) {
-                throw new CliException(
-                        ExitCode.FAILED,
-                        "a broker is too old to dismiss losses",
-                        "upgrade it; until then, it reports a loss until it restarts");
-            }
-            throw e;
-        }
     }
 }

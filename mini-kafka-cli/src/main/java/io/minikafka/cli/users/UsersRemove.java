@@ -53,15 +53,9 @@ public final class UsersRemove implements Callable<Integer> {
                     .findFirst()
                     .orElseThrow(() -> notStored(all.users, namesake));
             namesake.ifPresent(found -> found.warn(streams));
-            boolean isChecked = new LockoutGuard(session, streams, LockoutGuard.Mode.of(force, consent.isDryRun()))
+            new LockoutGuard(session, streams, LockoutGuard.Mode.of(force, consent.isDryRun()))
                     .beforeRemovingUser(name);
-            if (!isChecked
-                    && user.admin
-                    && all.users.stream().filter(each -> each.admin).count() == 1) {
-                streams.err()
-                        .println(SafeText.of("warning: " + name + " is the last administrator; afterwards, only"
-                                + " super.users and users with ALTER on the cluster can manage users and ACLs"));
-            }
+
             String what = "user " + name + " with " + Amount.count(user.tokens.size(), "token");
             if (consent.isDryRun()) {
                 streams.out().line(what + " would be removed; nothing was changed");

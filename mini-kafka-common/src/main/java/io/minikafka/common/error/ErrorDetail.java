@@ -1,6 +1,6 @@
 package io.minikafka.common.error;
 
-/** A fact about a failure that a program may act on. Its message is for people, and may be reworded. Older brokers send no details. */
+/** A fact about a failure that a program may act on. Its message is for people, and may be reworded. */
 public enum ErrorDetail {
     /** Who lacks the permission, such as {@code User:ann}. */
     PRINCIPAL("principal"),

@@ -93,7 +93,6 @@ final class DeletionDryRunTest extends CliTestBase {
         }
     }
 
-    /** A broker of an earlier release ignores the param {@code validate}, and would delete what {@code topics} names. */
     @Test
     void theRequestThatValidatesDeletesNothing() throws IOException {
         try (Broker usual = TestBroker.start(folder.resolve("usual"));

@@ -26,11 +26,10 @@ import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 
-/** Commands decide by the fields of a response. They read its sentences only if an older broker sends no such fields. */
+/** Commands decide by the fields of a response. The broker here replaces its sentences. */
 @Tag("slow")
 final class RewordedMessagesTest {
     private static final String PASSWORD = "correct horse battery";
@@ -39,40 +38,30 @@ final class RewordedMessagesTest {
     private static Path folder;
 
     private static Broker broker;
-    private static volatile Wording wording = Wording.ONLY_SENTENCES;
+
     private static volatile boolean listsGroups = true;
 
-    private enum Wording {
-        ONLY_FIELDS,
-        ONLY_SENTENCES;
-
-        BrokerException of(BrokerException failure) {
-            if (this == ONLY_SENTENCES) {
-                return new BrokerException(failure.code(), failure.getMessage());
-            }
-            BrokerException reworded = new BrokerException(failure.code(), "other words");
-            failure.details().forEach(reworded::with);
-            return reworded;
-        }
-
-        ExplainAccess.Result of(ExplainAccess.Result result) {
-            return this == ONLY_SENTENCES
-                    ? new ExplainAccess.Result(result.allowed, result.reason, result.acl)
-                    : new ExplainAccess.Result(result.allowed, "other words", result.acl, result.decidedBy);
-        }
+    private static BrokerException reworded(BrokerException failure) {
+        BrokerException reworded = new BrokerException(failure.code(), "other words");
+        failure.details().forEach(reworded::with);
+        return reworded;
     }
 
     private record Rewording<R>(Exchange<R> exchange) implements Responder<R> {
         @Override
         @SuppressWarnings("unchecked") // the result keeps its class
         public Optional<ErrorCode> result(R result, List<LogRegion> regions) {
-            exchange.reply(result instanceof ExplainAccess.Result access ? (R) wording.of(access) : result, regions);
+            exchange.reply(
+                    result instanceof ExplainAccess.Result access
+                            ? (R) new ExplainAccess.Result(access.allowed, "other words", access.acl, access.decidedBy)
+                            : result,
+                    regions);
             return Optional.empty();
         }
 
         @Override
         public void error(BrokerException failure) {
-            exchange.fail(wording.of(failure));
+            exchange.fail(reworded(failure));
         }
 
         @Override
@@ -128,19 +117,16 @@ final class RewordedMessagesTest {
         broker.close();
     }
 
-    @ParameterizedTest
-    @EnumSource
-    void aUserWhomTheDefaultAllowsIsNotTakenForAnAdministrator(Wording chosen) throws IOException {
-        wording = chosen;
+    @Test
+    void aUserWhomTheDefaultAllowsIsNotTakenForAnAdministrator() throws IOException {
 
         assertThat(ok(as("ann", "", "export --only topics")).out()).startsWith("visible-to: ann\n");
         assertThat(ok(as("admin", "", "export --only topics")).out()).startsWith("topics:");
     }
 
-    @ParameterizedTest
-    @EnumSource
-    void anExportNamesTheUserWhoMayNotListAcls(Wording chosen) throws IOException {
-        wording = chosen;
+    @Test
+    void anExportNamesTheUserWhoMayNotListAcls() throws IOException {
+
         ok(as("admin", "", "acls add admin describe --cluster --force"));
         try {
             assertThat(ok(as("ann", "", "export --only topics")).out()).startsWith("visible-to: ann\n");
@@ -149,10 +135,9 @@ final class RewordedMessagesTest {
         }
     }
 
-    @ParameterizedTest
-    @EnumSource
-    void aRedriveOffersForceIfItCannotListTheReaders(Wording chosen) throws IOException {
-        wording = chosen;
+    @Test
+    void aRedriveOffersForceIfItCannotListTheReaders() throws IOException {
+
         listsGroups = false;
         try {
             assertThat(as("admin", "", "queues redrive payers").err()).contains("--force skips this check");

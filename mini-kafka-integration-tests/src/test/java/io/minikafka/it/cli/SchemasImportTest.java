@@ -267,7 +267,7 @@ final class SchemasImportTest extends CliTestBase {
     }
 
     @Test
-    void aDryRunOnlyShowsThePlanIfTheBrokerIsOfAnEarlierRelease() {
+    void aCommandStopsIfTheBrokerLacksTheMethodOfItsCheck() {
         try (ScriptedServer old = new ScriptedServer()) {
             new ScriptedTopics(old);
             old.serveOthers(call -> {
@@ -294,10 +294,9 @@ final class SchemasImportTest extends CliTestBase {
                     old.address());
 
             assertThat(ran.err())
-                    .contains("a broker is of an earlier release", "for the global settings, a, b")
-                    .hasLineCount(1);
-            assertThat(ran.out()).contains("\"imported\":2", "\"checked\":false");
-            assertThat(ran.status()).isZero();
+                    .contains("a broker is too old for this command: checkSchemaImport", "nothing was changed");
+            assertThat(ran.out()).isEmpty();
+            assertThat(ran.status()).isEqualTo(1);
         }
     }
 

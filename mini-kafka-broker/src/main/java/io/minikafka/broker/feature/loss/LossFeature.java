@@ -8,8 +8,6 @@ import io.minikafka.broker.request.Handler;
 import io.minikafka.broker.request.HandlerSet;
 import io.minikafka.common.api.ApiMethod;
 import io.minikafka.common.api.CheckLoss;
-import io.minikafka.common.loss.LossCheck;
-import io.minikafka.common.loss.Losses;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 
@@ -43,7 +41,7 @@ public final class LossFeature implements Feature {
             CallsOfClient calls =
                     new CallsOfClient(exchange.client(), broker.dispatcher(), Optional.ofNullable(cluster));
             LossCheck rules =
-                    new LossCheck(calls, new Losses(calls, broker.clock().millis(), queue -> queue));
+                    new LossCheck(calls, new Losses(calls, broker.clock().millis()));
             exchange.replyWith(calls.runOn(thread, () -> rules.check(request)));
         };
         return dispatcher -> dispatcher.with(ApiMethod.CHECK_LOSS, handler);

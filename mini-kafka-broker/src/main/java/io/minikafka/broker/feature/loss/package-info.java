@@ -1,2 +1,2 @@
-/** Serves {@code checkLoss} with the rules of {@code io.minikafka.common.loss}, on a thread that starts with the first request. */
+/** Says what a change would delete or break, for commands and the console, on a thread that starts with the first request. */
 package io.minikafka.broker.feature.loss;

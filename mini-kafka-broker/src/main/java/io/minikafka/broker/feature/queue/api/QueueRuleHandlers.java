@@ -3,6 +3,10 @@ package io.minikafka.broker.feature.queue.api;
 import io.minikafka.broker.cluster.forward.Forwarder;
 import io.minikafka.broker.feature.CallsOfClient;
 import io.minikafka.broker.feature.FeatureContext;
+import io.minikafka.broker.feature.queue.rules.LetterCounts;
+import io.minikafka.broker.feature.queue.rules.QueueCalls;
+import io.minikafka.broker.feature.queue.rules.QueueCreation;
+import io.minikafka.broker.feature.queue.rules.SettlementStep;
 import io.minikafka.broker.request.Dispatcher;
 import io.minikafka.broker.request.Handler;
 import io.minikafka.broker.request.HandlerSet;
@@ -12,10 +16,6 @@ import io.minikafka.common.api.ApiRequest;
 import io.minikafka.common.api.CountDeadLetters;
 import io.minikafka.common.api.CreateQueue;
 import io.minikafka.common.api.SettleDeadLetters;
-import io.minikafka.common.queue.LetterCounts;
-import io.minikafka.common.queue.QueueCalls;
-import io.minikafka.common.queue.QueueCreation;
-import io.minikafka.common.queue.SettlementStep;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.BiFunction;
@@ -64,7 +64,7 @@ public final class QueueRuleHandlers implements HandlerSet {
             Executor thread, BiFunction<QueueCalls, Q, R> rule) {
         return (request, exchange) -> {
             CallsOfClient calls = new CallsOfClient(exchange.client(), broker.dispatcher(), forwarder.get());
-            QueueCalls ofQueues = new QueueCallsOfClient(
+            QueueCalls ofQueues = new QueueCalls(
                     calls,
                     broker.config().groups().limits().offsetMetadataMaxBytes(),
                     broker.dispatcher().producerByteRate(exchange.client()));

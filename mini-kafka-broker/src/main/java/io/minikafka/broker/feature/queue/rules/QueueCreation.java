@@ -1,4 +1,4 @@
-package io.minikafka.common.queue;
+package io.minikafka.broker.feature.queue.rules;
 
 import io.minikafka.common.TopicName;
 import io.minikafka.common.acl.AclOperation;
@@ -11,6 +11,8 @@ import io.minikafka.common.api.DescribeConfigs;
 import io.minikafka.common.api.DescribeQueues;
 import io.minikafka.common.api.ListGroups;
 import io.minikafka.common.api.OffsetTarget;
+import io.minikafka.common.api.QueueDefaults;
+import io.minikafka.common.api.Settlement;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import io.minikafka.common.rpc.RpcError;
@@ -26,11 +28,8 @@ import java.util.stream.Collectors;
 
 /** {@code createQueue}. Each step accepts what exists, so all of them can be repeated after a failure. */
 public final class QueueCreation {
-    private static final String MAX_BYTES = "max.message.bytes";
-    private static final String BY_DURATION = "by_duration:";
 
-    /** A dead letter is larger than its record. Only older brokers hold it to the limit of its topic. */
-    private static final int HEADER_BYTES = 64 << 10;
+    private static final String BY_DURATION = "by_duration:";
 
     private final QueueCalls calls;
     private final Lookups lookups;
@@ -38,23 +37,6 @@ public final class QueueCreation {
     public QueueCreation(QueueCalls calls) {
         this.calls = calls;
         this.lookups = new Lookups(calls);
-    }
-
-    /** Fails for a name that cannot be an element of {@code retention.consumed.by}. */
-    public static void checkName(String groupId) {
-        if (!groupId.matches("[^,\\s]+")) {
-            throw new BrokerException(
-                    ErrorCode.INVALID_PARAMS,
-                    "the group is '" + groupId + "'; allowed: a name without commas and spaces");
-        }
-    }
-
-    /** Fails if the name is not allowed, or if the dead letters would come again as records. */
-    public static void checkDeadLetterTopic(String name, Set<String> sources) {
-        if (sources.contains(TopicName.check(name))) {
-            throw new BrokerException(
-                    ErrorCode.INVALID_PARAMS, "the queue reads " + name + ", so its dead letters need another topic");
-        }
     }
 
     public CreateQueue.Result create(CreateQueue.Request request, long nowMs) {
@@ -65,7 +47,7 @@ public final class QueueCreation {
         Function<String, String> after = name -> configs.getOrDefault(name, Lookups.value(before, name));
         String deadLetters = after.apply(QueueDefaults.DEAD_LETTER_TOPIC);
         if (!deadLetters.isEmpty()) {
-            checkDeadLetterTopic(deadLetters, Set.of(request.topic));
+            QueueDefaults.checkDeadLetterTopic(deadLetters, Set.of(request.topic));
         }
         boolean isUnread =
                 !existing.filter(queue -> Lookups.reads(queue, request.topic)).isPresent();
@@ -75,7 +57,7 @@ public final class QueueCreation {
 
         boolean deletes = !request.groupOnly && provideTopic(request);
         if (!request.groupOnly && !deadLetters.isEmpty()) {
-            provideDeadLetterTopic(deadLetters, request.replicationFactor, Set.of(request.topic));
+            provideDeadLetterTopic(deadLetters, request.replicationFactor);
         }
         // This broker may not know the new dead-letter topic yet.
         patiently(() -> deadLetters.isEmpty() || request.groupOnly ? null : lookups.topic(deadLetters));
@@ -98,21 +80,15 @@ public final class QueueCreation {
                 changed);
     }
 
-    /** Makes a topic take the dead records of {@code sources}. A new topic keeps them for ever. */
-    public void provideDeadLetterTopic(String name, int replicationFactor, Set<String> sources) {
-        Map<String, String> configs = QueueDefaults.ofDeadLetterTopic();
-        sources.stream()
-                .mapToLong(source -> Long.parseLong(patiently(() -> lookups.topicConfig(source, MAX_BYTES))))
-                .max()
-                .ifPresent(
-                        max -> configs.put(MAX_BYTES, Long.toString(Math.min(Integer.MAX_VALUE, max + HEADER_BYTES))));
-        if (!createIfMissing(new CreateTopics.Topic(name, 1, replicationFactor, configs))) {
+    /** A new topic keeps its dead letters for ever. */
+    private void provideDeadLetterTopic(String name, int replicationFactor) {
+        if (!createIfMissing(new CreateTopics.Topic(name, 1, replicationFactor, QueueDefaults.ofDeadLetterTopic()))) {
             alterTopic(name, QueueDefaults.TAKES_DEAD_LETTERS, "true");
         }
     }
 
     private Optional<DescribeQueues.Group> findQueue(CreateQueue.Request request) {
-        checkName(request.groupId);
+        QueueDefaults.checkName(request.groupId);
         TopicName.check(request.topic);
         Optional<DescribeQueues.Group> queue = lookups.findQueue(request.groupId);
         if (queue.isEmpty()
@@ -221,6 +197,6 @@ public final class QueueCreation {
     /** In a cluster, it takes a moment until a new topic has its leaders, and until all brokers know it. */
     private static <T> T patiently(Supplier<T> attempt) {
         return Retries.patiently(
-                code -> Retries.isPassing(code) || code == ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, attempt);
+                code -> Settlement.isPassing(code) || code == ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, attempt);
     }
 }

@@ -1,4 +1,4 @@
-package io.minikafka.common.loss;
+package io.minikafka.broker.feature.loss;
 
 import io.minikafka.common.api.DescribeQueues;
 import java.util.List;

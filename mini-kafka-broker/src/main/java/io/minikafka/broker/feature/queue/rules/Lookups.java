@@ -1,4 +1,4 @@
-package io.minikafka.common.queue;
+package io.minikafka.broker.feature.queue.rules;
 
 import io.minikafka.common.IsolationLevel;
 import io.minikafka.common.TopicPartition;
@@ -6,6 +6,7 @@ import io.minikafka.common.api.DescribeConfigs;
 import io.minikafka.common.api.DescribeQueues;
 import io.minikafka.common.api.ListOffsets;
 import io.minikafka.common.api.Metadata;
+import io.minikafka.common.api.QueueDefaults;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import io.minikafka.common.rpc.RpcError;

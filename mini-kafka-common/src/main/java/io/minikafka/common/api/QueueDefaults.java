@@ -1,10 +1,14 @@
-package io.minikafka.common.queue;
+package io.minikafka.common.api;
 
+import io.minikafka.common.TopicName;
+import io.minikafka.common.error.BrokerException;
+import io.minikafka.common.error.ErrorCode;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Set;
 
-/** The configs with which a new queue and its new topics start. */
+/** The names that a queue may have, and the configs with which a new queue and its new topics start. */
 public final class QueueDefaults {
     public static final String DEAD_LETTER_TOPIC = "errors.deadletterqueue.topic.name";
     public static final String TAKES_DEAD_LETTERS = "errors.deadletterqueue.group.enable";
@@ -23,6 +27,23 @@ public final class QueueDefaults {
     private static final String SEGMENT_BYTES = Integer.toString(16 << 20); // disk space returns by segments
 
     private QueueDefaults() {}
+
+    /** Fails for a name that cannot be an element of {@code retention.consumed.by}. */
+    public static void checkName(String groupId) {
+        if (!groupId.matches("[^,\\s]+")) {
+            throw new BrokerException(
+                    ErrorCode.INVALID_PARAMS,
+                    "the group is '" + groupId + "'; allowed: a name without commas and spaces");
+        }
+    }
+
+    /** Fails if the name is not allowed, or if the dead letters would come again as records. */
+    public static void checkDeadLetterTopic(String name, Set<String> sources) {
+        if (sources.contains(TopicName.check(name))) {
+            throw new BrokerException(
+                    ErrorCode.INVALID_PARAMS, "the queue reads " + name + ", so its dead letters need another topic");
+        }
+    }
 
     public static String deadLetterTopic(String source) {
         return "dlq." + source;

@@ -1,4 +1,4 @@
-package io.minikafka.broker.feature.queue.api;
+package io.minikafka.broker.feature.queue.rules;
 
 import io.minikafka.broker.cluster.forward.Forwarder;
 import io.minikafka.broker.feature.CallsOfClient;
@@ -8,7 +8,6 @@ import io.minikafka.common.acl.AclOperation;
 import io.minikafka.common.acl.ResourceType;
 import io.minikafka.common.api.ApiMessage;
 import io.minikafka.common.api.ApiRequest;
-import io.minikafka.common.queue.QueueCalls;
 import java.nio.ByteBuffer;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -17,16 +16,20 @@ import java.util.OptionalInt;
  * Sends the requests of the queue rules as if a client had sent them.
  *
  * <p>Threads: one that may wait, and so no event loop.
+ *
+ * @param maxMetadataBytes {@code offset.metadata.max.bytes}
+ * @param producerByteRate the user's quota, or {@link Long#MAX_VALUE}. A step copies what that allows in a second
  */
-record QueueCallsOfClient(CallsOfClient calls, int maxMetadataBytes, long producerByteRate) implements QueueCalls {
-    @Override
-    public <R extends ApiMessage> R call(ApiRequest<R> request) {
+public record QueueCalls(CallsOfClient calls, int maxMetadataBytes, long producerByteRate) {
+    /** A result with its attachment. */
+    record Response<R>(R result, ByteBuffer batches) {}
+
+    <R extends ApiMessage> R call(ApiRequest<R> request) {
         return calls.call(request);
     }
 
-    @Override
-    public <R extends ApiMessage> Response<R> callLeader(
-            TopicPartition partition, ApiRequest<R> request, ByteBuffer batches) {
+    /** Sends a request with record batches, or for them, once to the leader of the partition. */
+    <R extends ApiMessage> Response<R> callLeader(TopicPartition partition, ApiRequest<R> request, ByteBuffer batches) {
         if (batches.hasRemaining()) {
             long bytes = batches.remaining();
             calls.client().later(() -> calls.dispatcher().produced(calls.client(), bytes));
@@ -54,18 +57,17 @@ record QueueCallsOfClient(CallsOfClient calls, int maxMetadataBytes, long produc
         }
     }
 
-    @Override
-    public String user() {
+    String user() {
         return calls.client().access().principal();
     }
 
-    @Override
-    public boolean allows(AclOperation operation, ResourceType type, String name) {
+    /** The audit log does not show this question. */
+    boolean allows(AclOperation operation, ResourceType type, String name) {
         return calls.client().access().allows(operation, type, name);
     }
 
-    @Override
-    public void require(AclOperation operation, ResourceType type, String name) {
+    /** Lets a change be refused before its first request. */
+    void require(AclOperation operation, ResourceType type, String name) {
         calls.client().access().require(operation, type, name);
     }
 }

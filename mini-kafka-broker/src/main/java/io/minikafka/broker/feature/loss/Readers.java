@@ -1,8 +1,8 @@
-package io.minikafka.common.loss;
+package io.minikafka.broker.feature.loss;
 
+import io.minikafka.broker.feature.CallsOfClient;
 import io.minikafka.common.CopyGroup;
 import io.minikafka.common.TopicPartition;
-import io.minikafka.common.api.Calls;
 import io.minikafka.common.api.DescribeGroups;
 import io.minikafka.common.api.DescribeQueues;
 import io.minikafka.common.api.ListGroups;
@@ -17,7 +17,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.ToLongFunction;
-import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -25,8 +24,8 @@ import java.util.stream.Stream;
 final class Readers {
     private static final int GROUPS_PER_REQUEST = 100;
 
-    private final Calls calls;
-    private final UnaryOperator<DescribeQueues.Group> counted;
+    private final CallsOfClient calls;
+
     private Map<String, Map<String, Reader>> byTopic; // null until it is needed
     private Optional<String> failure = Optional.empty();
 
@@ -68,9 +67,8 @@ final class Readers {
         }
     }
 
-    Readers(Calls calls, UnaryOperator<DescribeQueues.Group> counted) {
+    Readers(CallsOfClient calls) {
         this.calls = calls;
-        this.counted = counted;
     }
 
     /** Sorted by id. */
@@ -109,7 +107,7 @@ final class Readers {
             calls.call(new DescribeGroups.Request(others)).groups.forEach(this::add);
         }
         if (!queues.isEmpty()) {
-            calls.call(new DescribeQueues.Request(queues)).groups.forEach(queue -> add(counted.apply(queue)));
+            calls.call(new DescribeQueues.Request(queues)).groups.forEach(this::add);
         }
     }
 

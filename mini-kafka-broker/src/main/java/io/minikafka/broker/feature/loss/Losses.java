@@ -1,8 +1,8 @@
-package io.minikafka.common.loss;
+package io.minikafka.broker.feature.loss;
 
+import io.minikafka.broker.feature.CallsOfClient;
 import io.minikafka.common.IsolationLevel;
 import io.minikafka.common.TopicPartition;
-import io.minikafka.common.api.Calls;
 import io.minikafka.common.api.CheckLoss.Loss;
 import io.minikafka.common.api.DeleteRecords;
 import io.minikafka.common.api.DescribeQueues;
@@ -18,7 +18,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.ToLongFunction;
-import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /**
@@ -27,23 +26,22 @@ import java.util.stream.Collectors;
  *
  * <p>Threads: one that may wait.
  */
-public final class Losses {
+final class Losses {
 
-    private final Calls calls;
+    private final CallsOfClient calls;
     private final long nowMs;
-    private final UnaryOperator<DescribeQueues.Group> counted;
+
     private final Readers readers;
 
-    /** @param counted corrects the counts of an older broker */
-    public Losses(Calls calls, long nowMs, UnaryOperator<DescribeQueues.Group> counted) {
+    Losses(CallsOfClient calls, long nowMs) {
         this.calls = calls;
         this.nowMs = nowMs;
-        this.counted = counted;
-        this.readers = new Readers(calls, counted);
+
+        this.readers = new Readers(calls);
     }
 
     /** Both maps include the defaults. Empty if the topic keeps all that it keeps now. */
-    public Optional<Loss> ofTopicConfigs(String topic, Map<String, String> before, Map<String, String> after) {
+    Optional<Loss> ofTopicConfigs(String topic, Map<String, String> before, Map<String, String> after) {
         LossCauses change = new LossCauses(before, after);
         return change.ofTopic().map(cause -> {
             OptionalLong records = records(topic);
@@ -57,11 +55,11 @@ public final class Losses {
     }
 
     /** As {@link #ofTopicConfigs}. */
-    public Optional<Loss> ofQueueConfigs(String groupId, Map<String, String> before, Map<String, String> after) {
+    Optional<Loss> ofQueueConfigs(String groupId, Map<String, String> before, Map<String, String> after) {
         return new LossCauses(before, after).ofQueue().map(cause -> ofQueue(groupId, OptionalLong.empty(), cause));
     }
 
-    public Loss ofDeletedTopic(String topic) {
+    Loss ofDeletedTopic(String topic) {
         OptionalLong records = records(topic);
         String count = records.isPresent() ? Counts.of(records.getAsLong()) : "an unknown number";
         return ofTopic(topic, records, Losses::all, "this deletes all its records (" + count + ")");
@@ -78,17 +76,17 @@ public final class Losses {
     }
 
     /** The queue stops reading these topics. */
-    public Loss ofAbandonedJobs(DescribeQueues.Group queue, Collection<String> topics) {
+    Loss ofAbandonedJobs(DescribeQueues.Group queue, Collection<String> topics) {
         OptionalLong jobs = queue.error.isPresent()
                 ? OptionalLong.empty()
-                : Counts.unfinished(counted.apply(queue).partitions.stream()
+                : Counts.unfinished(queue.partitions.stream()
                         .filter(one -> topics.contains(one.partition.topic()))
                         .collect(Collectors.toList()));
         return ofQueue(queue.groupId, jobs, "this abandons " + Counts.of(jobs, "unfinished job"));
     }
 
     /** Empty if the number is unknown. */
-    public OptionalLong records(String topic) {
+    OptionalLong records(String topic) {
         return partitions(topic)
                 .map(partitions -> recordsBefore(partitions, Losses::all))
                 .orElse(OptionalLong.empty());

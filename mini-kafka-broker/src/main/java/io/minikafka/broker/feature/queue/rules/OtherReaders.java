@@ -1,4 +1,4 @@
-package io.minikafka.common.queue;
+package io.minikafka.broker.feature.queue.rules;
 
 import io.minikafka.common.api.ApiRequest;
 import io.minikafka.common.api.DescribeGroups;
@@ -8,7 +8,6 @@ import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import io.minikafka.common.error.ErrorDetail;
 import io.minikafka.common.rpc.RpcError;
-import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -18,11 +17,7 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /** The other groups that read the topics of a queue, as far as the user may see them. They would get the copies of a retry too. */
-public final class OtherReaders {
-    /** How the message begins if the groups cannot be listed. */
-    public static final String UNKNOWN = "cannot tell whether other groups read ";
-
-    private static final String FORCE = "force";
+final class OtherReaders {
 
     final Set<String> groups = new TreeSet<>();
     /** The topics whose {@code retention.consumed.by} the user may not read. */
@@ -40,23 +35,15 @@ public final class OtherReaders {
                 readers.addAmong(calls, all.subList(from, Math.min(all.size(), from + ApiRequest.MAX_NAMES)), topics);
             }
         } catch (BrokerException e) {
-            throw new BrokerException(e.code(), UNKNOWN + String.join(", ", topics) + ": " + e.getMessage(), e)
-                    .with(ErrorDetail.SKIPPED_BY, FORCE);
+            throw new BrokerException(
+                            e.code(),
+                            "cannot tell whether other groups read " + String.join(", ", topics) + ": "
+                                    + e.getMessage(),
+                            e)
+                    .with(ErrorDetail.SKIPPED_BY, "force");
         }
         readers.groups.remove(groupId);
         return readers;
-    }
-
-    /** Whether a step has failed because the groups cannot be listed. An older broker says that only in its message. */
-    public static boolean areUnknown(BrokerException failure) {
-        return FORCE.equals(failure.details().get(ErrorDetail.SKIPPED_BY))
-                || failure.getMessage().startsWith(UNKNOWN);
-    }
-
-    /** The reason for which a retry needs {@code force}. */
-    public static String message(Collection<String> topics, Collection<String> groups) {
-        return "other groups read " + String.join(", ", topics) + ", and would get the records again: "
-                + String.join(", ", groups);
     }
 
     private void addAwaited(QueueCalls calls, String topic) {

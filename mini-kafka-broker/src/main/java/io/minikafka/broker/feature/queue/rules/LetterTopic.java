@@ -1,4 +1,4 @@
-package io.minikafka.common.queue;
+package io.minikafka.broker.feature.queue.rules;
 
 import io.minikafka.common.IsolationLevel;
 import io.minikafka.common.OffsetRanges;
@@ -108,9 +108,9 @@ final class LetterTopic {
         return Retries.patiently(() -> {
             QueueCalls.Response<Fetch.Result> response =
                     calls.callLeader(partition(partition), fetch(partition, from), ByteBuffer.allocate(0));
-            Fetch.Records fetched = response.result.partitions.get(0);
+            Fetch.Records fetched = response.result().partitions.get(0);
             Lookups.check(fetched.error);
-            Page page = parse(response.batches, new AbortedFilter(fetched.abortedTransactions), partition, from, to);
+            Page page = parse(response.batches(), new AbortedFilter(fetched.abortedTransactions), partition, from, to);
             requireProgress(partition, from, page.next);
             return page;
         });

@@ -1,4 +1,4 @@
-package io.minikafka.common.queue;
+package io.minikafka.broker.feature.queue.rules;
 
 import io.minikafka.common.OffsetRanges;
 import io.minikafka.common.QueueHeaders;

@@ -1,4 +1,4 @@
-package io.minikafka.common.queue;
+package io.minikafka.broker.feature.queue.rules;
 
 import io.minikafka.common.RedrivePosition;
 import io.minikafka.common.TopicPartition;
@@ -140,7 +140,7 @@ final class LetterTransaction {
                 List.of(element));
         return Retries.patiently(() -> {
             Optional<RpcError> error = calls.callLeader(target, request, batch.duplicate())
-                    .result
+                    .result()
                     .partitions
                     .get(0)
                     .error;

@@ -1,4 +1,4 @@
-package io.minikafka.common.queue;
+package io.minikafka.broker.feature.queue.rules;
 
 import io.minikafka.common.OffsetRanges;
 import io.minikafka.common.RedrivePosition;
@@ -11,6 +11,7 @@ import io.minikafka.common.api.LetterPlace;
 import io.minikafka.common.api.LetterRange;
 import io.minikafka.common.api.ListOffsets;
 import io.minikafka.common.api.Metadata;
+import io.minikafka.common.api.QueueDefaults;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import io.minikafka.common.rpc.RpcError;

@@ -1,9 +1,9 @@
-package io.minikafka.common.queue;
+package io.minikafka.common.api;
 
-import io.minikafka.common.api.LetterRange;
-import io.minikafka.common.api.SettleDeadLetters;
+import io.minikafka.common.error.ErrorCode;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
@@ -17,6 +17,13 @@ import java.util.TreeSet;
  * may be sent again. Not thread-safe.
  */
 public final class Settlement {
+    /** Producers and consumers wait for these to pass, but they need a decision of whoever manages a queue. */
+    private static final Set<ErrorCode> LASTING = Set.of(
+            ErrorCode.UNKNOWN_TOPIC_OR_PARTITION,
+            ErrorCode.INCONSISTENT_TOPIC_ID,
+            ErrorCode.CORRUPT_MESSAGE,
+            ErrorCode.KAFKA_STORAGE_ERROR);
+
     public final Set<String> targets = new TreeSet<>();
     public final Set<String> otherReaders = new TreeSet<>();
     public final Set<String> uncheckedTopics = new TreeSet<>();
@@ -32,6 +39,17 @@ public final class Settlement {
     public Settlement(SettleDeadLetters.Request first) {
         this.first = first;
         requests.add(first);
+    }
+
+    /** Whether a request about a queue that has failed with this code may succeed soon. */
+    public static boolean isPassing(ErrorCode code) {
+        return code.retriable() && !LASTING.contains(code);
+    }
+
+    /** The reason for which a retry needs {@code force}. */
+    public static String aboutReaders(Collection<String> topics, Collection<String> groups) {
+        return "other groups read " + String.join(", ", topics) + ", and would get the records again: "
+                + String.join(", ", groups);
     }
 
     /** Empty after the last step. */

@@ -1,7 +1,7 @@
-package io.minikafka.common.loss;
+package io.minikafka.broker.feature.loss;
 
+import io.minikafka.common.api.QueueDefaults;
 import io.minikafka.common.config.SettingText;
-import io.minikafka.common.queue.QueueDefaults;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

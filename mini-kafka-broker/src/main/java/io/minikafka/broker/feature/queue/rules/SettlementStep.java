@@ -1,4 +1,4 @@
-package io.minikafka.common.queue;
+package io.minikafka.broker.feature.queue.rules;
 
 import io.minikafka.common.RedrivePosition;
 import io.minikafka.common.TopicPartition;
@@ -9,7 +9,9 @@ import io.minikafka.common.api.LetterPlace;
 import io.minikafka.common.api.LetterRange;
 import io.minikafka.common.api.ListOffsets;
 import io.minikafka.common.api.Metadata;
+import io.minikafka.common.api.QueueDefaults;
 import io.minikafka.common.api.SettleDeadLetters;
+import io.minikafka.common.api.Settlement;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import io.minikafka.common.record.Compression;
@@ -271,7 +273,7 @@ public final class SettlementStep {
             if (!plan.readers.groups.isEmpty()) {
                 throw new BrokerException(
                         ErrorCode.POLICY_VIOLATION,
-                        OtherReaders.message(unchecked, plan.readers.groups) + "; force copies them anyway");
+                        Settlement.aboutReaders(unchecked, plan.readers.groups) + "; force copies them anyway");
             }
         }
     }

@@ -1,7 +1,7 @@
-package io.minikafka.common.loss;
+package io.minikafka.broker.feature.loss;
 
+import io.minikafka.broker.feature.CallsOfClient;
 import io.minikafka.common.api.AlterConfigs;
-import io.minikafka.common.api.Calls;
 import io.minikafka.common.api.CheckLoss;
 import io.minikafka.common.api.CheckLoss.Loss;
 import io.minikafka.common.api.DescribeConfigs;
@@ -27,20 +27,20 @@ import java.util.stream.Stream;
  *
  * <p>Threads: one that may wait.
  */
-public final class LossCheck {
+final class LossCheck {
     private static final int TOPICS_PER_REQUEST = 100;
     private static final Set<ErrorCode> MISSING = Set.of(
             ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, ErrorCode.INVALID_TOPIC_EXCEPTION, ErrorCode.GROUP_ID_NOT_FOUND);
 
-    private final Calls calls;
+    private final CallsOfClient calls;
     private final Losses losses;
 
-    public LossCheck(Calls calls, Losses losses) {
+    LossCheck(CallsOfClient calls, Losses losses) {
         this.calls = calls;
         this.losses = losses;
     }
 
-    public CheckLoss.Result check(CheckLoss.Request request) {
+    CheckLoss.Result check(CheckLoss.Request request) {
         List<Loss> found = new ArrayList<>();
         request.topics.forEach(change -> ofTopic(change).ifPresent(found::add));
         request.brokers.forEach(change -> found.addAll(ofDefaults(change)));
