@@ -25,6 +25,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -37,7 +38,7 @@ import picocli.CommandLine.Parameters;
         sortOptions = false,
         description = {
             "Measures Mini Kafka beside Apache Kafka, Redis, NATS and RabbitMQ on this machine.",
-            "Without a name it runs a set that takes about 30 minutes, and replaces docs/reference/benchmarks.md. No other program should use the machine.",
+            "Without a name it runs a set that takes about an hour, and replaces docs/reference/benchmarks.md. No other program should use the machine.",
             "A single benchmark of the set changes that page only at its commit and on its machine, or if the page lacks it."
         })
 public final class Bench implements Callable<Integer> {
@@ -50,7 +51,7 @@ public final class Bench implements Callable<Integer> {
     private static final int RUNS_OF_NEW_PROCESSES = 3;
 
     /** No benchmark of the set needs so many times {@code --seconds} for a round, apart from starting its processes. */
-    private static final int LONGEST_ROUND = 10;
+    private static final int LONGEST_ROUND = 40;
 
     private final Path docs = Home.folder().resolve("docs");
 
@@ -70,7 +71,7 @@ public final class Bench implements Callable<Integer> {
     @Option(
             names = "--seconds",
             paramLabel = "N",
-            defaultValue = "6",
+            defaultValue = "3",
             description = "Duration of each run. Default: ${DEFAULT-VALUE}.")
     private int seconds;
 
@@ -102,6 +103,21 @@ public final class Bench implements Callable<Integer> {
 
     @Option(names = "--no-peers", description = "Measures no other system, except --baseline. Implies --no-report.")
     private boolean noPeers;
+
+    @Option(
+            names = "--systems",
+            paramLabel = "ID",
+            split = ",",
+            description =
+                    "Measures only these: mini, mini-os, native, baseline, kafka, kafka-synced, redis, redis-synced, nats, rabbit, mirror-maker. With a NAME, it implies --no-report.")
+    private List<String> systemIds = List.of();
+
+    @Option(
+            names = "--loads",
+            paramLabel = "LOAD",
+            split = ",",
+            description = "Runs only these of the loads that --list shows for a NAME. Implies --no-report.")
+    private List<String> loads = List.of();
 
     @Option(
             names = "--report-only",
@@ -145,10 +161,21 @@ public final class Bench implements Callable<Integer> {
         if (resume) {
             return resume(Results.load(stored));
         }
-        return names.isEmpty()
-                ? measure(Benchmarks.set(), Results.empty(stored))
-                : measure(
-                        all.stream().filter(each -> names.contains(each.name())).toList(), Results.load(stored));
+        if (names.isEmpty()) {
+            return measure(Benchmarks.set(), Results.empty(stored));
+        }
+        List<Benchmark> named;
+        try {
+            named = all.stream()
+                    .filter(each -> names.contains(each.name()))
+                    .map(each -> loads.isEmpty() ? each : each.only(loads))
+                    .toList();
+        } catch (IllegalArgumentException e) {
+            System.err.println(e.getMessage());
+            return USAGE;
+        }
+        noReport |= !loads.isEmpty() || !systemIds.isEmpty();
+        return measure(named, Results.load(stored));
     }
 
     private Optional<String> misuse(List<String> known) {
@@ -156,6 +183,15 @@ public final class Bench implements Callable<Integer> {
             return Optional.of("there is no benchmark "
                     + names.stream().filter(name -> !known.contains(name)).collect(Collectors.joining(", "))
                     + "; there are " + String.join(", ", known));
+        }
+        List<String> ids = Stream.concat(
+                        Benchmarks.systems().stream().map(BrokerSystem::id), Stream.of(MiniKafka.BASELINE))
+                .toList();
+        if (!ids.containsAll(systemIds)) {
+            return Optional.of("--systems is " + String.join(",", systemIds) + "; allowed: " + String.join(", ", ids));
+        }
+        if (names.isEmpty() && !(loads.isEmpty() && isChosen(new MiniKafka()))) {
+            return Optional.of("the page needs all loads of mini; name a benchmark to measure less");
         }
         if (runs.orElse(1) < 1 || seconds < 1) {
             return Optional.of("--runs and --seconds must be at least 1");
@@ -211,9 +247,12 @@ public final class Bench implements Callable<Integer> {
                 peers.add(MiniKafka.baseline(other.get()));
                 limit = limit.multipliedBy(3); // the other build may be slower
             }
+            List<BrokerSystem> systems = Stream.concat(Stream.of(new MiniKafka()), peers.stream())
+                    .filter(this::isChosen)
+                    .toList();
             long startNanos = System.nanoTime();
             try {
-                List<Measurement> measured = Watchdog.call(limit, () -> runner.run(benchmark, peers));
+                List<Measurement> measured = Watchdog.call(limit, () -> runner.run(benchmark, systems));
                 store(
                         results,
                         benchmark.name(),
@@ -231,10 +270,17 @@ public final class Bench implements Callable<Integer> {
         return failed.isEmpty() ? 0 : FAILED;
     }
 
+    private boolean isChosen(BrokerSystem system) {
+        if (systemIds.isEmpty()) {
+            return !names.isEmpty() || !system.name().equals(Measurement.UNSYNCED);
+        }
+        return systemIds.contains(system.id());
+    }
+
     private static Map<String, String> describeMachine(Path data) throws IOException {
         Map<String, String> machine = Machine.describe(data, Home.folder());
         for (BrokerSystem system : Benchmarks.systems()) {
-            if (system.missing().isEmpty()) {
+            if (system.missing().isEmpty() && !system.id().endsWith("-synced")) { // each program is named once
                 system.version().ifPresent(version -> machine.put(system.name(), version));
             }
         }
@@ -259,7 +305,7 @@ public final class Bench implements Callable<Integer> {
     private Duration timeLimit(int rounds) {
         return names.isEmpty()
                 ? Duration.ofMinutes(2L + rounds)
-                        .plusSeconds(2L * warmUpSeconds + (long) rounds * seconds * LONGEST_ROUND)
+                        .plusSeconds(4L * warmUpSeconds + (long) rounds * seconds * LONGEST_ROUND)
                 : Duration.ofDays(1);
     }
 

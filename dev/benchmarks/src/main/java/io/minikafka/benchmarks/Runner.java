@@ -22,6 +22,9 @@ import java.util.Objects;
 
 /** Runs one benchmark: first the warm-up of each system, and then rounds in which the systems take turns. */
 final class Runner {
+    /** Where it runs, a goal that names no peer is about it, because it gives the guarantee of Mini Kafka's default. */
+    private static final String SYNCED_KAFKA = Kafka.synced().name();
+
     private final Path folder;
     private final int runs;
     private final int seconds;
@@ -35,11 +38,11 @@ final class Runner {
     }
 
     /** If it fails, the logs and the data stay in the folder. */
-    List<Measurement> run(Benchmark benchmark, List<BrokerSystem> peers) throws Exception {
+    List<Measurement> run(Benchmark benchmark, List<BrokerSystem> systems) throws Exception {
         Path place = folder.resolve(benchmark.name());
         Folders.delete(place);
-        List<Stand> stands = new ArrayList<>(List.of(stand(benchmark, new MiniKafka(), place)));
-        peers.forEach(peer -> stands.add(stand(benchmark, peer, place)));
+        List<Stand> stands =
+                systems.stream().map(system -> stand(benchmark, system, place)).toList();
         Map<String, List<Run>> measured;
         try {
             for (Stand stand : stands) {
@@ -55,13 +58,18 @@ final class Runner {
             stands.forEach(Stand::close);
         }
         Folders.delete(place);
+        if (!measured.containsKey(Measurement.OURS)) {
+            return List.of(); // each run has been printed, and there is nothing to compare it with
+        }
 
         List<Measurement> measurements = new ArrayList<>();
-        Map<String, Goal> goals = peers.stream().anyMatch(peer -> peer.id().equals(MiniKafka.BASELINE))
+        Map<String, Goal> goals = systems.stream().anyMatch(peer -> peer.id().equals(MiniKafka.BASELINE))
                 ? benchmark.baselineGoals()
                 : Map.of();
         for (Metric declared : benchmark.metrics()) {
-            Metric metric = declared.with(goals.getOrDefault(declared.name(), declared.goal()));
+            Goal goal = goals.getOrDefault(declared.name(), declared.goal());
+            boolean isAgainstSynced = goal.peer() == null && goal.factor() > 0 && measured.containsKey(SYNCED_KAFKA);
+            Metric metric = declared.with(isAgainstSynced ? goal.against(SYNCED_KAFKA) : goal);
             Measurement measurement = measurement(benchmark, metric, measured);
             System.out.println("  " + Verdicts.line(measurement));
             measurements.add(measurement);
@@ -70,8 +78,7 @@ final class Runner {
     }
 
     private Stand stand(Benchmark benchmark, BrokerSystem system, Path place) {
-        BrokerSystem owner = system instanceof MiniKafka ? new MiniKafka() : system; // other builds serve our clients
-        String clients = benchmark.usesKafkaClients() ? new Kafka().id() : owner.id();
+        String clients = benchmark.usesKafkaClients() && system.ours() ? new Kafka().id() : system.clients();
         return new Stand(system, clients, place.resolve(system.id()), seconds);
     }
 

@@ -8,9 +8,13 @@ import java.util.Optional;
 record Headline(String title, String benchmark, String metric) {
     static final Headline PRODUCED = new Headline("Writing with each system's own client", "produce-all", "records/s");
     static final Headline CONSUMED = new Headline("Reading with each system's own client", "consume-100", "records/s");
-    static final Headline LATENCY = new Headline("Median end-to-end latency", "latency-e2e", "p50");
-    static final Headline WRITTEN = new Headline("Writing with Kafka's client", "kafka-keyed-200", "records/s");
-    static final Headline SYNCED = new Headline("The same, synced to disk", "kafka-keyed-synced", "records/s");
+    static final Headline WRITTEN =
+            new Headline("Writing with Kafka's client", "local-disk", "a stream to 200 partitions");
+    static final Headline SIXTEEN = new Headline("16 producers that wait", "local-disk", "16 producers that wait");
+    static final Headline ONE = new Headline("One producer that waits", "local-disk", "one producer that waits");
+    static final Headline ONE_IN_CLOUD = new Headline("The same on a cloud volume", "cloud-disk", ONE.metric);
+    static final Headline STREAM_IN_CLOUD =
+            new Headline("One partition on a cloud volume", "cloud-disk", "a stream to 1 partition");
     static final Headline DRAINED = new Headline("Queue with 8 workers", "queue-drain", "records/s");
     static final Headline REPLAY =
             new Headline("p99 of the delay during a replay", "slow-disk-replay", "p99 beside a replay");
@@ -19,8 +23,19 @@ record Headline(String title, String benchmark, String metric) {
     static final Headline START = new Headline("Start to the first acknowledged record", "start", "cold");
     static final Headline MEMORY = new Headline("Memory of an idle broker", "memory", "idle");
 
-    static final List<Headline> ALL =
-            List.of(PRODUCED, CONSUMED, LATENCY, WRITTEN, SYNCED, DRAINED, REPLAY, START, MEMORY, RECEIPT);
+    static final List<Headline> ALL = List.of(
+            PRODUCED,
+            CONSUMED,
+            WRITTEN,
+            SIXTEEN,
+            ONE,
+            ONE_IN_CLOUD,
+            STREAM_IN_CLOUD,
+            DRAINED,
+            REPLAY,
+            START,
+            MEMORY,
+            RECEIPT);
 
     /** Empty if it was not measured. */
     Optional<Row> in(Results results) {

@@ -31,7 +31,7 @@ public final class Verdicts {
         if (measurement.peers().containsKey(Measurement.EXECUTABLE)) {
             line.append("; native: " + Numbers.of(measurement.factorOfExecutable()) + " x as good as Java");
         }
-        if (!measurement.metric().goal().none()) {
+        if (measurement.hasGoal()) {
             line.append("; goal: " + goal(measurement) + (measurement.reached() ? ", reached" : ", not reached"));
         }
         return line.toString();

@@ -24,8 +24,11 @@ public record Measurement(
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> unsettled) {
     public static final String OURS = "Mini Kafka";
 
-    /** It is among the peers, but no factor is about it. */
+    /** It is among the peers, but no factor is about it, nor about any other whose name begins with {@link #OURS}. */
     public static final String EXECUTABLE = "Mini Kafka, native";
+
+    /** Only the terminal shows it. The page is about the default. */
+    public static final String UNSYNCED = "Mini Kafka, os";
 
     /** One of two equal systems wins all of three pairs in a quarter of all measurements, but all of five in a sixteenth. */
     private static final int ENOUGH_PAIRS = 5;
@@ -75,14 +78,15 @@ public record Measurement(
 
     private Optional<List<Double>> best() {
         return peers.keySet().stream()
-                .filter(name -> !name.equals(EXECUTABLE))
+                .filter(name -> !name.startsWith(OURS))
                 .map(peers::get)
                 .min(Comparator.comparingDouble(this::factor));
     }
 
-    /** The names of the systems that have values, with ours first. */
+    /** The names of the systems whose values are published, with ours first. */
     public List<String> systems() {
         return Stream.concat(Stream.of(OURS), peers.keySet().stream())
+                .filter(name -> !name.equals(UNSYNCED))
                 .sorted(Comparator.comparing(name -> !name.startsWith(OURS)))
                 .toList();
     }
@@ -111,6 +115,11 @@ public record Measurement(
             return factor();
         }
         return peers.containsKey(peer) ? factor(peers.get(peer)) : Double.NaN;
+    }
+
+    /** Whether there is a goal, and the systems that it is about were measured. */
+    public boolean hasGoal() {
+        return !metric.goal().none() && (metric.goal().factor() == 0 || !Double.isNaN(factorForGoal()));
     }
 
     /** Whether the goal is reached. True if there is none. */

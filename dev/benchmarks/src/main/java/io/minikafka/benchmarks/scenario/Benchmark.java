@@ -19,7 +19,7 @@ public interface Benchmark {
     /** The values that the benchmark measures. */
     List<Metric> metrics();
 
-    /** Whether both brokers serve Apache Kafka's clients; otherwise each system's own clients are used. */
+    /** Whether Mini Kafka serves Apache Kafka's clients; otherwise each system's own clients are used. */
     default boolean usesKafkaClients() {
         return false;
     }
@@ -35,6 +35,11 @@ public interface Benchmark {
      */
     default Map<String, Goal> baselineGoals() {
         return Map.of();
+    }
+
+    /** The same benchmark with only some of its loads. Throws an IllegalArgumentException if it lacks one. */
+    default Benchmark only(List<String> loads) {
+        throw new IllegalArgumentException(name() + " has no loads to choose from; leave out --loads");
     }
 
     /** Says how to install a program that the benchmark needs, if this machine does not have it. */

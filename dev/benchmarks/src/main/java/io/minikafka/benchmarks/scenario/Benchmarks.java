@@ -19,13 +19,13 @@ public final class Benchmarks {
     private static final int CONSUMED_1K = 2_000_000;
     private static final Goal HALF = Goal.factor(2);
 
-    /** The loads of the page. On two cores they must take at most 45 minutes, even if each warm-up reaches its limit. */
+    /** The loads of the page. */
     private static final List<String> SET = List.of(
+            "local-disk",
+            "cloud-disk",
+            "local-others",
             "produce-all",
             "consume-100",
-            "latency-e2e",
-            "kafka-keyed-200",
-            "kafka-keyed-synced",
             "queue-drain",
             "slow-disk-replay",
             "start",
@@ -47,16 +47,20 @@ public final class Benchmarks {
     public static List<BrokerSystem> systems() {
         return List.of(
                 new MiniKafka(),
+                MiniKafka.unsynced(),
                 MiniKafka.executable(),
                 new Kafka(),
+                Kafka.synced(),
                 new Redis(),
+                Redis.synced(),
                 new Nats(),
                 new RabbitMq(),
                 new MirrorMaker());
     }
 
     public static List<Benchmark> all() {
-        List<Benchmark> all = new ArrayList<>(KafkaToolsBenchmark.all());
+        List<Benchmark> all = new ArrayList<>(SyncCostBenchmark.all());
+        all.addAll(KafkaToolsBenchmark.all());
         all.addAll(EverydayBenchmark.all());
         all.addAll(WakeUpBenchmark.all());
         all.addAll(SyncedBenchmark.all());
@@ -129,13 +133,7 @@ public final class Benchmarks {
                         .values("json")
                         .with("compression.type", "lz4"),
                 acks1("produce-zstd", "the same with zstd", 1.5).values("json").with("compression.type", "zstd"),
-                new ProduceBenchmark(
-                                "produce-fsync",
-                                "16 producers, 100-byte records, 6 partitions, acks=all; the broker acknowledges a"
-                                        + " record after an fsync (flush.policy=commit; Kafka: flush.messages=1)",
-                                Goal.factor(5))
-                        .producers(16)
-                        .flushed());
+                new ProduceBenchmark("produce-16", "as produce-all, with 16 producers", Goal.factor(5)).producers(16));
     }
 
     /** For users who keep Kafka's clients: these benchmarks compare the brokers only. */

@@ -13,7 +13,7 @@ import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 
 /** Three brokers that replicate each other, of which one is killed. */
-final class ClusterBenchmark implements Benchmark {
+final class ClusterBenchmark implements WritingBenchmark {
     private static final String NAME = "cluster";
     private static final String PAUSE = "pause of writes after kill -9 of the leader";
     private static final String MEMORY = "memory of all brokers";

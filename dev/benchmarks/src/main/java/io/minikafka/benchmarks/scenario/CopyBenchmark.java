@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 
 /** What transactions cost an application that reads, writes and commits every 100 ms, as Kafka Streams does. */
-final class CopyBenchmark implements Benchmark {
+final class CopyBenchmark implements WritingBenchmark {
     private static final String NAME = "copy-commit-100ms";
     private static final String PLAIN = "without transactions";
     private static final String RATIO = "with to without";

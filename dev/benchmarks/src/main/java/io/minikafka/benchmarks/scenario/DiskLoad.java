@@ -18,6 +18,7 @@ enum DiskLoad {
     NOTHING("nothing"),
     OTHER_PROGRAM("another program's reads"),
     REPLAY("a replay"),
+    WRITES("60 MB/s of writes"),
     FLOOD("a flood of 250 MB/s"),
     RESTART("a restart"),
     COPY("the copy to an empty broker"),
@@ -25,8 +26,6 @@ enum DiskLoad {
     BACKUP("a backup"),
     COMPACTION("compaction"),
     DELETION("the deletion of the old topics");
-
-    private static final int FLOOD_MEGABYTES_PER_SECOND = 250;
 
     final String text;
 
@@ -36,21 +35,30 @@ enum DiskLoad {
 
     /** Whether its own rate is reported too. */
     boolean hasRate() {
-        return this == REPLAY || this == FLOOD || this == COPY;
+        return this == REPLAY || writtenPerSecond() > 0 || this == COPY;
     }
 
     boolean isOnlyOurs() {
         return this == CHECK || this == BACKUP;
     }
 
+    /** In MB. */
+    private int writtenPerSecond() {
+        return switch (this) {
+            case WRITES -> 60;
+            case FLOOD -> 250;
+            default -> 0;
+        };
+    }
+
     int megabytes(SlowDiskStand on) {
-        return this == FLOOD ? FLOOD_MEGABYTES_PER_SECOND * on.stand.seconds() : on.oldMegabytes();
+        return writtenPerSecond() > 0 ? writtenPerSecond() * on.stand.seconds() : on.oldMegabytes();
     }
 
     /** What comes before the measurement. */
     void prepare(SlowDiskStand on) throws IOException {
-        if (this == FLOOD) {
-            on.call(on.loaders.get(0), "createTopic", "flood", Map.of("partitions", 1, "configs", Map.of()));
+        if (writtenPerSecond() > 0) {
+            on.call(on.loaders.get(0), "createTopic", name(), Map.of("partitions", 1, "configs", Map.of()));
         } else if (this == COPY) {
             on.brokers.get(on.brokers.size() - 1).close();
             empty(on.disks.get(on.disks.size() - 1).volume(), on.stand.ours());
@@ -76,12 +84,12 @@ enum DiskLoad {
             case NOTHING -> Pause.millis(seconds * 1000L);
             case OTHER_PROGRAM -> on.disks.get(0).readFor(seconds);
             case REPLAY -> on.replay();
-            case FLOOD ->
+            case WRITES, FLOOD ->
                 on.call(
                         on.loaders.get(0),
                         "bulk",
-                        "flood",
-                        Map.of("megabytes", megabytes(on), "megabytesPerSecond", FLOOD_MEGABYTES_PER_SECOND));
+                        name(),
+                        Map.of("megabytes", megabytes(on), "megabytesPerSecond", writtenPerSecond()));
             case RESTART -> {
                 on.brokers.get(on.brokers.size() - 1).close();
                 on.startLastAgain();

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 
 /** A common load with Apache Kafka's clients and {@code acks=all}. All runs use one topic, as an application does. */
-record EverydayBenchmark(String name, String what, Load load, Goal cpuGoal) implements Benchmark {
+record EverydayBenchmark(String name, String what, Load load, Goal cpuGoal) implements WritingBenchmark {
     private static final String TOPIC = "everyday";
     private static final String LATENCY = "p50";
     private static final Goal A_THIRD = Goal.factor(3);
@@ -20,9 +20,9 @@ record EverydayBenchmark(String name, String what, Load load, Goal cpuGoal) impl
     private static final int CHECKPOINT_SECONDS = 5;
 
     /** A task of the worker, and its topic. With more than one replica, it runs on three brokers. */
-    record Load(String task, Map<String, ?> parameters, int partitions, Map<String, String> configs, int replicas) {
-        Load(String task, Map<String, ?> parameters, int partitions, Map<String, String> configs) {
-            this(task, parameters, partitions, configs, 1);
+    record Load(String task, Map<String, ?> parameters, int partitions, int replicas) {
+        Load(String task, Map<String, ?> parameters, int partitions) {
+            this(task, parameters, partitions, 1);
         }
     }
 
@@ -30,27 +30,25 @@ record EverydayBenchmark(String name, String what, Load load, Goal cpuGoal) impl
         return List.of(
                 keyed(200),
                 new EverydayBenchmark(
-                        "kafka-keyed-synced",
-                        "as kafka-keyed-200, with flush.messages=1",
-                        new Load("keyed", Map.of("values", "100"), 200, SyncedBenchmark.SYNCED),
-                        LESS_CPU),
-                new EverydayBenchmark(
                         "kafka-keyed-cluster",
                         "as kafka-keyed-200, on three brokers with 3 replicas",
-                        new Load("keyed", Map.of("values", "100"), 200, Map.of(), 3),
+                        new Load("keyed", Map.of("values", "100"), 200, 3),
                         LESS_CPU),
                 keyed(1000),
-                oneAtATime("kafka-single", "", Map.of()),
-                oneAtATime("kafka-single-fsync", ", with flush.messages=1", Map.of("flush.messages", "1")),
+                new EverydayBenchmark(
+                        "kafka-single",
+                        "16 KafkaProducers each write one record of 100 bytes at a time to 6 partitions",
+                        new Load("oneAtATime", Map.of("clients", 16, "values", "100", "settings", AT_ONCE), 6),
+                        A_THIRD),
                 new EverydayBenchmark(
                         "kafka-tail",
                         "8 KafkaConsumers wait at the end of one partition, which gets 2,000 records of 100 bytes a second",
-                        new Load("tail", Map.of("clients", 8, "rate", 2000, "settings", AT_ONCE), 1, Map.of()),
+                        new Load("tail", Map.of("clients", 8, "rate", 2000, "settings", AT_ONCE), 1),
                         A_THIRD),
                 new EverydayBenchmark(
                         "kafka-commits",
                         "8 KafkaConsumers call commitSync in a loop; each commit counts as a record",
-                        new Load("commits", Map.of("clients", 8), 1, Map.of()),
+                        new Load("commits", Map.of("clients", 8), 1),
                         A_THIRD),
                 compressed("lz4"),
                 compressed("snappy"),
@@ -62,27 +60,15 @@ record EverydayBenchmark(String name, String what, Load load, Goal cpuGoal) impl
                 "kafka-keyed-" + partitions,
                 "a KafkaProducer with its default settings writes keyed records of 100 bytes to " + partitions
                         + " partitions",
-                new Load("keyed", Map.of("values", "100"), partitions, Map.of()),
+                new Load("keyed", Map.of("values", "100"), partitions),
                 LESS_CPU);
-    }
-
-    private static Benchmark oneAtATime(String name, String more, Map<String, String> configs) {
-        return new EverydayBenchmark(
-                name,
-                "16 KafkaProducers each write one record of 100 bytes at a time to 6 partitions" + more,
-                new Load("oneAtATime", Map.of("clients", 16, "values", "100", "settings", AT_ONCE), 6, configs),
-                A_THIRD);
     }
 
     private static Benchmark compressed(String codec) {
         return new EverydayBenchmark(
                 "kafka-" + codec,
                 "a KafkaProducer writes JSON of 1 KB to 6 partitions with compression.type=" + codec,
-                new Load(
-                        "keyed",
-                        Map.of("values", "events-1000", "settings", Map.of("compression.type", codec)),
-                        6,
-                        Map.of()),
+                new Load("keyed", Map.of("values", "events-1000", "settings", Map.of("compression.type", codec)), 6),
                 LESS_CPU);
     }
 
@@ -118,7 +104,7 @@ record EverydayBenchmark(String name, String what, Load load, Goal cpuGoal) impl
         if (load.replicas > 1) {
             stand.startCluster();
         }
-        Work.call(stand, "createTopic", TOPIC, Map.of("partitions", load.partitions, "configs", load.configs));
+        Work.call(stand, "createTopic", TOPIC, Map.of("partitions", load.partitions));
     }
 
     @Override

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 
 /** The broker's CPU time if many consumers read the records of one producer. */
-final class FanOutBenchmark implements Benchmark {
+final class FanOutBenchmark implements WritingBenchmark {
     private static final String NAME = "fan-out";
     private static final int[] CONSUMERS = {1, 10, 50};
     private static final int RATE = 10_000;

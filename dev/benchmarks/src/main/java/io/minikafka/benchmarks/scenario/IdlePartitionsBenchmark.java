@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 
 /** The CPU time that the broker needs for idle partitions of a consumer. */
-final class IdlePartitionsBenchmark implements Benchmark {
+final class IdlePartitionsBenchmark implements WritingBenchmark {
     private static final String NAME = "kafka-partitions-1000";
     private static final String ONE = "1 partition";
     private static final String MANY = "1,000 partitions";

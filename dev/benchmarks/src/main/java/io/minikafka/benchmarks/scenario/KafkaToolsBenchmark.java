@@ -13,7 +13,7 @@ import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 
 /** What a user measures first: Kafka's own tools, against brokers with the options of their own start scripts. */
-final class KafkaToolsBenchmark implements Benchmark {
+final class KafkaToolsBenchmark implements WritingBenchmark {
     private static final String PRODUCED = "produced";
     private static final String PRODUCE_CPU = "broker CPU to produce";
     private static final String CONSUMED = "consumed";

@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /** The latency of single records. */
-final class LatencyBenchmark implements Benchmark {
+final class LatencyBenchmark implements WritingBenchmark {
     private final String name;
     private final String what;
     private final String task;

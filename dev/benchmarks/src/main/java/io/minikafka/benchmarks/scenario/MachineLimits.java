@@ -19,7 +19,7 @@ public final class MachineLimits implements Benchmark {
     private static final String NAME = "machine";
     private static final String LOOPBACK = "loopback TCP";
     private static final String CRC = "CRC-32C from cache";
-    private static final String FSYNC = "append of 4 KiB and fdatasync";
+    private static final String FSYNC = "overwrite of 4 KiB and fdatasync";
     private static final String WRITE = "page cache, new file";
     private static final String WRITE_AGAIN = "page cache, in the place of a file just deleted";
 
@@ -78,18 +78,22 @@ public final class MachineLimits implements Benchmark {
         return bytes / seconds(startNanos);
     }
 
-    private static double fsyncMicros(Path folder) throws IOException {
-        try (FileChannel file =
-                FileChannel.open(folder.resolve("synced"), StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
+    /** The least that a synced write costs: the file system has no metadata to write for it. */
+    static double fsyncMicros(Path folder) throws IOException {
+        Path path = Files.write(folder.resolve("synced"), new byte[SYNCED]);
+        try (FileChannel file = FileChannel.open(path, StandardOpenOption.WRITE)) {
+            file.force(true);
             ByteBuffer page = ByteBuffer.allocateDirect(SYNCED);
             long startNanos = System.nanoTime();
             int count = 0;
-            while (System.nanoTime() - startNanos < ROUND_NANOS) {
-                file.write(page.clear());
+            while (System.nanoTime() - startNanos < ROUND_NANOS / 4) {
+                file.write(page.clear(), 0);
                 file.force(false);
                 count++;
             }
             return seconds(startNanos) * 1e6 / count;
+        } finally {
+            Files.delete(path);
         }
     }
 

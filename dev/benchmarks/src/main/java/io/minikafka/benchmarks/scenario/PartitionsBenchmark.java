@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 
 /** How the throughput of produce-100 changes with the number of partitions. */
-final class PartitionsBenchmark implements Benchmark {
+final class PartitionsBenchmark implements WritingBenchmark {
     private static final String NAME = "partitions";
     private static final int[] COUNTS = {1, 10, 100, 1000};
     private static final String KEPT = "1000 to 10";

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 
 /** Producers send as fast as possible. */
-final class ProduceBenchmark implements Benchmark {
+final class ProduceBenchmark implements WritingBenchmark {
     private final String name;
     private final String what;
     private final Goal goal;
@@ -15,7 +15,6 @@ final class ProduceBenchmark implements Benchmark {
     private String values = "100";
     private int partitions = 6;
     private int producers = 1;
-    private boolean flushed;
     private Goal brokerCpu = Goal.NONE;
     private boolean kafkaClients;
 
@@ -43,12 +42,6 @@ final class ProduceBenchmark implements Benchmark {
 
     ProduceBenchmark producers(int count) {
         producers = count;
-        return this;
-    }
-
-    /** The broker acknowledges each record after an fsync. */
-    ProduceBenchmark flushed() {
-        flushed = true;
         return this;
     }
 
@@ -93,9 +86,7 @@ final class ProduceBenchmark implements Benchmark {
 
     @Override
     public Map<String, Double> run(Stand stand) {
-        Map<String, String> configs =
-                !flushed ? Map.of() : stand.ours() ? Map.of("flush.policy", "commit") : Map.of("flush.messages", "1");
-        String topic = Work.createTopic(stand, partitions, configs);
+        String topic = Work.createTopic(stand, partitions, Map.of());
         Map<String, Double> figures = Work.throughput(
                 stand, "produce", topic, Map.of("settings", settings, "values", values, "producers", producers));
         Work.deleteTopic(stand, topic);

@@ -3,7 +3,6 @@ package io.minikafka.benchmarks.scenario;
 import io.minikafka.benchmarks.result.Goal;
 import io.minikafka.benchmarks.result.Metric;
 import io.minikafka.benchmarks.system.BrokerSystem;
-import io.minikafka.benchmarks.system.Kafka;
 import io.minikafka.benchmarks.system.RabbitMq;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -13,7 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Workers of a queue, beside Kafka's share groups or RabbitMQ's quorum queues. */
-final class QueueBenchmark implements Benchmark {
+final class QueueBenchmark implements WritingBenchmark {
     private static final String SINGLE = "32 workers, one record each";
     private static final String FIRST = "first record of a new group";
     private static final int MOST_RECORDS = 10_000_000;
@@ -56,7 +55,7 @@ final class QueueBenchmark implements Benchmark {
     public String what() {
         return (shape == Shape.DRAIN_IN_CLUSTER ? "three brokers, 3 replicas" : "one broker")
                 + (rabbitMq.isPresent()
-                        ? ", log.flush.policy=commit, beside a quorum queue of RabbitMQ, each with its own Java client"
+                        ? ", beside a quorum queue of RabbitMQ, each with its own Java client"
                         : ", KafkaShareConsumer for both")
                 + ": 8 workers empty a queue of 100-byte records in 6 partitions, 500 a poll, with commitSync after each poll"
                 + (shape != Shape.ALL_LOADS
@@ -66,7 +65,7 @@ final class QueueBenchmark implements Benchmark {
 
     @Override
     public List<BrokerSystem> peers() {
-        return List.of(rabbitMq.orElseGet(Kafka::new));
+        return rabbitMq.map(List::of).orElseGet(WritingBenchmark.super::peers);
     }
 
     @Override
@@ -94,13 +93,7 @@ final class QueueBenchmark implements Benchmark {
 
     @Override
     public void prepare(Stand stand) throws IOException {
-        boolean syncs = stand.ours() && rabbitMq.isPresent(); // as quorum queues do
-        stands.put(
-                stand,
-                new QueueStand(
-                        stand,
-                        shape == Shape.DRAIN_IN_CLUSTER,
-                        syncs ? Map.of("log.flush.policy", "commit") : Map.of()));
+        stands.put(stand, new QueueStand(stand, shape == Shape.DRAIN_IN_CLUSTER, Map.of()));
         if (rabbitMq.isPresent() && shape == Shape.ALL_LOADS) {
             run(stand); // with the usual warm-up alone, Java still compiles during the first runs
             run(stand);

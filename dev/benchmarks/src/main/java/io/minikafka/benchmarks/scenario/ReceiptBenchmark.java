@@ -3,6 +3,7 @@ package io.minikafka.benchmarks.scenario;
 import io.minikafka.benchmarks.result.Goal;
 import io.minikafka.benchmarks.result.Metric;
 import io.minikafka.benchmarks.system.BrokerSystem;
+import io.minikafka.benchmarks.system.MiniKafka;
 import io.minikafka.benchmarks.system.Nats;
 import io.minikafka.benchmarks.system.Redis;
 import io.minikafka.benchmarks.system.Server;
@@ -32,7 +33,7 @@ final class ReceiptBenchmark implements Benchmark {
 
     @Override
     public List<BrokerSystem> peers() {
-        return List.of(new Redis(), new Nats());
+        return List.of(MiniKafka.unsynced(), MiniKafka.executable(), new Redis(), Redis.synced(), new Nats());
     }
 
     @Override
@@ -49,16 +50,17 @@ final class ReceiptBenchmark implements Benchmark {
     @Override
     public List<Metric> metrics() {
         return List.of(
-                Metric.lower(NAME, "p50 after 10 s", "µs", Goal.factor(1)),
-                Metric.lower(NAME, "p99 after 10 s", "µs", withinNats(1)),
-                Metric.lower(NAME, "p50 in the first 2 s", "µs", withinNats(2)),
-                Metric.lower(NAME, "p99 in the first 2 s", "µs", withinNats(3)),
-                Metric.lower(NAME, "p50 in the first 2 s" + WARM_SERVER, "µs", withinNats(1.5)),
-                Metric.lower(NAME, "p99 in the first 2 s" + WARM_SERVER, "µs", withinNats(2)));
+                Metric.lower(NAME, "p50 after 10 s", "µs", withinRedis(1)),
+                Metric.lower(NAME, "p99 after 10 s", "µs", withinRedis(1)),
+                Metric.lower(NAME, "p50 in the first 2 s", "µs", withinRedis(2)),
+                Metric.lower(NAME, "p99 in the first 2 s", "µs", withinRedis(3)),
+                Metric.lower(NAME, "p50 in the first 2 s" + WARM_SERVER, "µs", withinRedis(1.5)),
+                Metric.lower(NAME, "p99 in the first 2 s" + WARM_SERVER, "µs", withinRedis(2)));
     }
 
-    private static Goal withinNats(double times) {
-        return Goal.factor(1 / times).against(new Nats().name());
+    /** It is the only peer that syncs before it acknowledges, as Mini Kafka does by default. */
+    private static Goal withinRedis(double times) {
+        return Goal.factor(1 / times).against(Redis.synced().name());
     }
 
     @Override
@@ -72,7 +74,7 @@ final class ReceiptBenchmark implements Benchmark {
     }
 
     private static Map<String, Double> inNewClient(Stand stand, Server server, String topic, int warmSeconds) {
-        try (WorkerProcess worker = new WorkerProcess(stand.system().id(), Stand.HEAP, stand.logFile("worker"))) {
+        try (WorkerProcess worker = new WorkerProcess(stand.system().clients(), Stand.HEAP, stand.logFile("worker"))) {
             return worker.call("receipt", Map.of("address", server.address(), "topic", topic, "seconds", warmSeconds));
         }
     }

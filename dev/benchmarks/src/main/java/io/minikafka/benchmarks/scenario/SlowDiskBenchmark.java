@@ -10,6 +10,7 @@ import static io.minikafka.benchmarks.scenario.DiskLoad.NOTHING;
 import static io.minikafka.benchmarks.scenario.DiskLoad.OTHER_PROGRAM;
 import static io.minikafka.benchmarks.scenario.DiskLoad.REPLAY;
 import static io.minikafka.benchmarks.scenario.DiskLoad.RESTART;
+import static io.minikafka.benchmarks.scenario.DiskLoad.WRITES;
 
 import io.minikafka.benchmarks.result.Goal;
 import io.minikafka.benchmarks.result.Metric;
@@ -25,53 +26,38 @@ import java.util.stream.Collectors;
 
 /**
  * The delay of live traffic while something else keeps a slow disk busy. Each run begins with new brokers, because the disks take memory.
- *
- * @param liveConfigs of the live topics
- * @param goals for the p99 in ms
  */
-record SlowDiskBenchmark(
-        String name,
-        String about,
-        int brokers,
-        Map<String, String> liveConfigs,
-        List<DiskLoad> loads,
-        Map<DiskLoad, Integer> goals)
-        implements Benchmark {
+record SlowDiskBenchmark(String name, String about, int brokers, List<DiskLoad> loads) implements WritingBenchmark {
+    private static final Map<DiskLoad, Integer> P99_GOALS_MS =
+            Map.of(NOTHING, 12, REPLAY, 25, WRITES, 25, FLOOD, 25, COPY, 30);
+
+    /** In MB/s. The time of the writes includes the start of their producer, so they never quite reach their 60. */
+    private static final Map<DiskLoad, Integer> RATE_GOALS = Map.of(REPLAY, 90, WRITES, 57);
 
     static List<Benchmark> all() {
-        List<DiskLoad> ofClients = List.of(NOTHING, OTHER_PROGRAM, REPLAY, FLOOD);
         return List.of(
-                new SlowDiskBenchmark("slow-disk", "one broker", 1, Map.of(), ofClients, Map.of(REPLAY, 10, FLOOD, 12)),
                 new SlowDiskBenchmark(
-                        "slow-disk-replay", "only a replay", 1, Map.of(), List.of(NOTHING, REPLAY), Map.of(REPLAY, 10)),
-                new SlowDiskBenchmark(
-                        "slow-disk-synced",
-                        "live topics with flush.messages=1",
-                        1,
-                        SyncedBenchmark.SYNCED,
-                        ofClients,
-                        Map.of()),
+                        "slow-disk", "one broker", 1, List.of(NOTHING, OTHER_PROGRAM, REPLAY, WRITES, FLOOD)),
+                new SlowDiskBenchmark("slow-disk-replay", "only a replay", 1, List.of(NOTHING, REPLAY)),
                 new SlowDiskBenchmark(
                         "slow-disk-upkeep",
                         "the broker's own work",
                         1,
-                        Map.of(),
-                        List.of(OTHER_PROGRAM, CHECK, BACKUP, COMPACTION, DELETION),
-                        Map.of()),
+                        List.of(OTHER_PROGRAM, CHECK, BACKUP, COMPACTION, DELETION)),
                 new SlowDiskBenchmark(
-                        "slow-disk-cluster",
-                        "three brokers",
-                        3,
-                        Map.of(),
-                        List.of(NOTHING, REPLAY, RESTART, COPY),
-                        Map.of(REPLAY, 15, COPY, 30)));
+                        "slow-disk-cluster", "three brokers", 3, List.of(NOTHING, REPLAY, WRITES, RESTART, COPY)));
+    }
+
+    @Override
+    public Benchmark only(List<String> names) {
+        return new SlowDiskBenchmark(name, about, brokers, Loads.named(names, loads));
     }
 
     @Override
     public String what() {
         return about
                 + " on ext4 with 1 ms and 125 MB/s: the delay of 4 x 250 records a second of Kafka's clients, beside loads on"
-                + " 100 MB of old records for each of --seconds; the goals are for 20";
+                + " 100 MB of old records for each of --seconds; the goals are for 20; loads: " + Loads.names(loads);
     }
 
     @Override
@@ -79,9 +65,11 @@ record SlowDiskBenchmark(
         List<Metric> metrics = new ArrayList<>();
         for (DiskLoad load : loads) {
             metrics.add(Metric.lower(name, "p50 beside " + load.text, "ms", Goal.NONE));
-            metrics.add(Metric.lower(name, "p99 beside " + load.text, "ms", Goal.limit(goals.getOrDefault(load, 0))));
+            metrics.add(Metric.lower(
+                    name, "p99 beside " + load.text, "ms", Goal.limit(P99_GOALS_MS.getOrDefault(load, 0))));
             if (load.hasRate()) {
-                metrics.add(Metric.higher(name, "rate of " + load.text, "MB/s", Goal.NONE));
+                metrics.add(Metric.higher(
+                        name, "rate of " + load.text, "MB/s", Goal.limit(RATE_GOALS.getOrDefault(load, 0))));
             }
         }
         return metrics;
@@ -125,7 +113,7 @@ record SlowDiskBenchmark(
                 settings.putAll(Buckets.tiering(Buckets.directory(part.folder())));
             }
             SlowDiskStand on = new SlowDiskStand(part);
-            on.start(brokers, settings, liveConfigs);
+            on.start(brokers, settings);
             Map<String, Double> figures = new LinkedHashMap<>();
             for (DiskLoad load : loads) {
                 if (stand.ours() || !load.isOnlyOurs()) {

@@ -7,7 +7,6 @@ import io.minikafka.benchmarks.system.Server;
 import io.minikafka.benchmarks.system.SlowDisk;
 import io.minikafka.benchmarks.worker.WorkerProcess;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -40,11 +39,8 @@ final class SlowDiskStand {
         return 100 * stand.seconds();
     }
 
-    void start(int brokerCount, Map<String, String> settings, Map<String, String> liveConfigs) throws IOException {
-        for (int i = 0; i < brokerCount; i++) {
-            Path volume = stand.folder().resolve(brokerCount == 1 ? "data" : "data-" + i);
-            disks.add(stand.keep(SlowDisk.mountAt(volume, 4096 + 5 * oldMegabytes())));
-        }
+    void start(int brokerCount, Map<String, String> settings) throws IOException {
+        disks.addAll(stand.mountSlowDisks(brokerCount, 4096 + 5 * oldMegabytes()));
         if (brokerCount == 1) {
             stand.system().prepare(stand.folder());
             brokers.add(stand.system().start(stand.folder(), settings, Stand.HEAP));
@@ -63,21 +59,21 @@ final class SlowDiskStand {
         // and paces
         // no flood for a minute.
         if (brokerCount > 1) {
-            startLive(liveConfigs);
+            startLive();
             OLD_TOPICS.forEach(this::fill);
         } else {
             OLD_TOPICS.forEach(this::fill);
-            startLive(liveConfigs);
+            startLive();
         }
         replay(); // a warm-up
         disks.forEach(SlowDisk::slowDown);
         Pause.millis(WARM_UP_MS);
     }
 
-    private void startLive(Map<String, String> configs) {
+    private void startLive() {
         live = clients("live");
         for (int i = 0; i < LIVE_PAIRS; i++) {
-            call(live, "createTopic", "live-" + i, Map.of("partitions", 1, "configs", configs));
+            call(live, "createTopic", "live-" + i, Map.of("partitions", 1));
             call(live, "live", "live-" + i, Map.of());
         }
     }

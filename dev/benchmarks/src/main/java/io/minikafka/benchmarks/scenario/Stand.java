@@ -5,6 +5,7 @@ import io.minikafka.benchmarks.system.CpuTimes;
 import io.minikafka.benchmarks.system.Home;
 import io.minikafka.benchmarks.system.Http;
 import io.minikafka.benchmarks.system.Server;
+import io.minikafka.benchmarks.system.SlowDisk;
 import io.minikafka.benchmarks.worker.WorkerProcess;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -102,6 +103,15 @@ public final class Stand implements AutoCloseable {
                 Http.await("GET", broker.port(), "/health/in-sync");
             }
         }
+    }
+
+    /** Mounts a volume of this size as the data directory of each broker. They are unmounted after the brokers have ended. */
+    List<SlowDisk> mountSlowDisks(int brokerCount, int mebibytes) throws IOException {
+        List<SlowDisk> disks = new ArrayList<>();
+        for (int i = 0; i < brokerCount; i++) {
+            disks.add(keep(SlowDisk.mountAt(folder.resolve(brokerCount == 1 ? "data" : "data-" + i), mebibytes)));
+        }
+        return disks;
     }
 
     /** The CPU time of the broker, or of all three. */

@@ -47,7 +47,8 @@ final class SyncedLatencyBenchmark implements Benchmark {
     @Override
     public void prepare(Stand stand) {
         int partitions = SyncedBenchmark.PARTITIONS;
-        Work.call(stand, "createTopic", PLAIN_TOPIC, Map.of("partitions", partitions));
+        Map<String, String> unsynced = stand.ours() ? Map.of("flush.policy", "os") : Map.of();
+        Work.call(stand, "createTopic", PLAIN_TOPIC, Map.of("partitions", partitions, "configs", unsynced));
         Work.call(
                 stand,
                 "createTopic",

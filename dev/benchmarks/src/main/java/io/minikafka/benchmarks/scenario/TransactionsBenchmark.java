@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 
 /** The latency of commits, and what a few transactions cost the broker. */
-final class TransactionsBenchmark implements Benchmark {
+final class TransactionsBenchmark implements WritingBenchmark {
     private static final String NAME = "transactions-10x10";
     private static final String P50 = "commit, p50";
     private static final String P99 = "commit, p99";

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 
 /** One producer commits as often as the broker lets it. */
-final class TransactionsCeilingBenchmark implements Benchmark {
+final class TransactionsCeilingBenchmark implements WritingBenchmark {
     private static final String NAME = "transactions-ceiling";
     private static final String RATE = "transactions/s";
     private static final String BROKER_CPU = "broker CPU a transaction";

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 
 /** How soon a {@code KafkaConsumer} whose fetch has been waiting gets its record. A missed wake-up shows as a delay of seconds. */
-record WakeUpBenchmark(String name, String what, int minBytes, int smallSize, int size) implements Benchmark {
+record WakeUpBenchmark(String name, String what, int minBytes, int smallSize, int size) implements WritingBenchmark {
     private static final String TOPIC = "waiting";
     private static final String LONGEST = "longest";
     private static final int PAUSE_MS = 250;

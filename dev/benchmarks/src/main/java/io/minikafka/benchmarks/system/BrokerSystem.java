@@ -10,6 +10,16 @@ public interface BrokerSystem {
     /** A short id for files and command lines: for example {@code mini} or {@code kafka}. */
     String id();
 
+    /** The id of the system whose clients it serves by default. */
+    default String clients() {
+        return id();
+    }
+
+    /** Whether it syncs a record before it acknowledges it. */
+    default boolean syncs() {
+        return false;
+    }
+
     /** The name for people. */
     String name();
 

@@ -31,14 +31,39 @@ public final class Kafka implements BrokerSystem {
 
     private static final String CLUSTER_ID = "bWluaS1rYWZrYS1iZW5jaA";
 
+    private final boolean syncs;
+
+    public Kafka() {
+        this(false);
+    }
+
+    private Kafka(boolean syncs) {
+        this.syncs = syncs;
+    }
+
+    /** With {@code log.flush.interval.messages=1}. */
+    public static Kafka synced() {
+        return new Kafka(true);
+    }
+
+    @Override
+    public boolean syncs() {
+        return syncs;
+    }
+
     @Override
     public String id() {
+        return syncs ? clients() + "-synced" : clients();
+    }
+
+    @Override
+    public String clients() {
         return "kafka";
     }
 
     @Override
     public String name() {
-        return "Apache Kafka";
+        return syncs ? "Apache Kafka, synced" : "Apache Kafka";
     }
 
     @Override
@@ -59,7 +84,7 @@ public final class Kafka implements BrokerSystem {
     @Override
     public Server start(Path folder, Map<String, String> settings, List<String> jvm) {
         Node node = new Node(1, folder.resolve("data"), Ports.free(), Ports.free());
-        return start(node, node.configure(settings), jvm);
+        return start(node, node.configure(withPolicy(settings)), jvm);
     }
 
     @Override
@@ -81,7 +106,9 @@ public final class Kafka implements BrokerSystem {
                 "2",
                 "min.insync.replicas",
                 "2"));
-        all.putAll(settings);
+        all.put("transaction.state.log.replication.factor", "3");
+        all.put("transaction.state.log.min.isr", "2");
+        all.putAll(withPolicy(settings));
         return nodes.stream()
                 .map(node -> {
                     Path properties = node.configure(all);
@@ -89,6 +116,14 @@ public final class Kafka implements BrokerSystem {
                     return start(node, properties, List.of());
                 })
                 .toList();
+    }
+
+    private Map<String, String> withPolicy(Map<String, String> settings) {
+        Map<String, String> all = new TreeMap<>(settings);
+        if (syncs) {
+            all.put("log.flush.interval.messages", "1");
+        }
+        return all;
     }
 
     /** A process that is broker and controller. */
@@ -162,6 +197,9 @@ public final class Kafka implements BrokerSystem {
 
     @Override
     public String described() {
+        if (syncs) {
+            return "the same with `log.flush.interval.messages=1`. It acknowledges a record that is synced to disk";
+        }
         return "one KRaft node that is broker and controller, with the Java options of its start script: `"
                 + String.join(" ", SCRIPT_OPTIONS)
                 + "`; replication factor 1 outside a cluster, `min.insync.replicas=2` in a cluster, otherwise the default settings. It acknowledges a record that is in the page cache";

@@ -23,6 +23,8 @@ public final class MiniKafka implements BrokerSystem {
 
     public static final String BASELINE_NAME = "baseline build";
 
+    private static final String UNSYNCED = "mini-os";
+
     private final String id;
     private final String name;
     private final Build build;
@@ -35,6 +37,11 @@ public final class MiniKafka implements BrokerSystem {
         this.id = id;
         this.name = name;
         this.build = build;
+    }
+
+    /** With {@code log.flush.policy=os}, as a peer. */
+    public static MiniKafka unsynced() {
+        return new MiniKafka(UNSYNCED, Measurement.UNSYNCED, Build.own());
     }
 
     /** Another build, as a peer. */
@@ -105,6 +112,16 @@ public final class MiniKafka implements BrokerSystem {
     @Override
     public String name() {
         return name;
+    }
+
+    @Override
+    public String clients() {
+        return "mini"; // also for other builds
+    }
+
+    @Override
+    public boolean syncs() {
+        return !id.equals(UNSYNCED);
     }
 
     @Override
@@ -188,6 +205,10 @@ public final class MiniKafka implements BrokerSystem {
         List<String> command = new ArrayList<>(List.of("broker"));
         command.addAll(arguments);
         command.addAll(List.of("--broker-id", Integer.toString(id), "--data-dir", data.toString()));
+        // A baseline may have another default.
+        if (this.id.equals(BASELINE) || !syncs()) {
+            command.addAll(List.of("--set", "log.flush.policy=" + (syncs() ? "commit" : "os")));
+        }
         settings.forEach((key, value) -> command.addAll(List.of("--set", key + "=" + value)));
         ProcessBuilder builder = build.command(command);
         builder.environment().put("MINI_KAFKA_OPTS", String.join(" ", jvm));
@@ -200,6 +221,6 @@ public final class MiniKafka implements BrokerSystem {
         if (isExecutable()) {
             return "the [native executable](../native.md) from the builder in the table above, with the same settings and maximum heap";
         }
-        return "`./mini-kafka broker` with its Java options and the default settings, also in a cluster. It acknowledges a record that is in the page cache, which survives `kill -9`";
+        return "`./mini-kafka broker` with its Java options and the default settings, also in a cluster. It acknowledges a record that is synced to disk";
     }
 }

@@ -40,6 +40,11 @@ public final class RabbitMq implements BrokerSystem {
     }
 
     @Override
+    public boolean syncs() {
+        return true;
+    }
+
+    @Override
     public boolean ours() {
         return false;
     }
@@ -73,8 +78,8 @@ public final class RabbitMq implements BrokerSystem {
         }
         List<Server> nodes = new ArrayList<>();
         for (int i = 0; i < count; i++) { // one after the other, or they may form several clusters
-            nodes.add(startNode(folder.toAbsolutePath().resolve("data-" + i), ports.get(i), ports.get(count + i), lines)
-                    .awaitListening());
+            Path data = folder.toAbsolutePath().resolve(count == 1 ? "data" : "data-" + i);
+            nodes.add(startNode(data, ports.get(i), ports.get(count + i), lines).awaitListening());
         }
         return nodes;
     }

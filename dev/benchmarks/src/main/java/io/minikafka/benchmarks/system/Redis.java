@@ -1,5 +1,8 @@
 package io.minikafka.benchmarks.system;
 
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -9,14 +12,39 @@ import java.util.Optional;
 public final class Redis implements BrokerSystem {
     private static final Program PROGRAM = new Program("redis-server");
 
+    private final boolean syncs;
+
+    public Redis() {
+        this(false);
+    }
+
+    private Redis(boolean syncs) {
+        this.syncs = syncs;
+    }
+
+    /** With {@code appendfsync always}. */
+    public static Redis synced() {
+        return new Redis(true);
+    }
+
+    @Override
+    public boolean syncs() {
+        return syncs;
+    }
+
     @Override
     public String id() {
+        return syncs ? clients() + "-synced" : clients();
+    }
+
+    @Override
+    public String clients() {
         return "redis";
     }
 
     @Override
     public String name() {
-        return "Redis";
+        return syncs ? "Redis, synced" : "Redis";
     }
 
     @Override
@@ -39,6 +67,12 @@ public final class Redis implements BrokerSystem {
 
     @Override
     public Server start(Path folder, Map<String, String> settings, List<String> jvm) {
+        Path data = folder.resolve("data");
+        try {
+            Files.createDirectories(data);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
         int port = Ports.free();
         ProcessBuilder command = PROGRAM.command(
                 "--bind",
@@ -46,11 +80,11 @@ public final class Redis implements BrokerSystem {
                 "--port",
                 Integer.toString(port),
                 "--dir",
-                folder.toString(),
+                data.toString(),
                 "--appendonly",
                 "yes",
                 "--appendfsync",
-                "everysec",
+                syncs ? "always" : "everysec",
                 "--save",
                 "");
         return new Server(command, port, folder.resolve("redis.log"));
@@ -63,6 +97,9 @@ public final class Redis implements BrokerSystem {
 
     @Override
     public String described() {
+        if (syncs) {
+            return "a stream with `appendfsync always`, through Jedis. It acknowledges a record that is synced to disk";
+        }
         return "a stream with `appendonly yes` and `appendfsync everysec`, through Jedis (`XADD`, `XREAD BLOCK`). It acknowledges a record that is written to its file, and syncs once a second";
     }
 }

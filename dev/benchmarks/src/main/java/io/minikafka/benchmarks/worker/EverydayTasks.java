@@ -87,10 +87,27 @@ final class EverydayTasks {
         return latencies.percentiles();
     }
 
-    /** Each producer waits for the acknowledgement of a record before it sends the next. */
-    static Map<String, Double> oneAtATime(Parameters parameters) throws Exception {
+    /** Each producer waits for the acknowledgement of a record before it sends the next. Redis and RabbitMQ have their own clients. */
+    static Map<String, Double> oneAtATime(String system, Parameters parameters) throws Exception {
         Values values = parameters.values();
         String topic = parameters.topic();
+        if (system.equals("redis")) {
+            return inLoops(
+                    parameters,
+                    number -> new RedisStream(parameters.address(), topic),
+                    (stream, count) -> stream.send(values.get(count)));
+        }
+        if (system.equals("rabbit")) {
+            RabbitQueues queues = new RabbitQueues();
+            queues.create(parameters.address(), topic, 1, Map.of());
+            return inLoops(
+                    parameters,
+                    number -> queues.producer(parameters.address(), Map.of(), new Acknowledged()),
+                    (producer, count) -> {
+                        producer.send(topic, values.get(count));
+                        producer.flush();
+                    });
+        }
         return inLoops(
                 parameters,
                 number -> producer(parameters),

@@ -47,7 +47,6 @@ public final class Worker {
             Map.entry("streamsStart", (clients, parameters) -> StreamsStartTask.run(parameters)),
             Map.entry("keyed", (clients, parameters) -> EverydayTasks.keyed(parameters)),
             Map.entry("keyedAtRate", (clients, parameters) -> EverydayTasks.keyedAtRate(parameters)),
-            Map.entry("oneAtATime", (clients, parameters) -> EverydayTasks.oneAtATime(parameters)),
             Map.entry("commits", (clients, parameters) -> EverydayTasks.commits(parameters)),
             Map.entry("tail", (clients, parameters) -> EverydayTasks.tail(parameters)),
             Map.entry("catchUp", MirrorTasks::catchUp),
@@ -93,7 +92,10 @@ public final class Worker {
         String name = task.get("do").asText();
         try {
             Parameters parameters = new Parameters(task);
-            if (name.equals("receipt")) { // the only task that Redis and NATS have
+            if (name.equals("oneAtATime")) {
+                return EverydayTasks.oneAtATime(system, parameters);
+            }
+            if (name.equals("receipt")) { // with the one above, the only task that Redis and NATS have
                 return ReceiptTask.run(system, parameters);
             }
             return QUEUE_TASKS.containsKey(name)

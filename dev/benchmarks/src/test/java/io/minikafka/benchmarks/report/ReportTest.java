@@ -34,7 +34,7 @@ final class ReportTest {
         results.put(
                 "send-to-receipt",
                 entry("aaa", "p50 after 10 s", Map.of("Redis", List.of(100.0), "NATS", List.of(300.0))));
-        results.put("latency-e2e", entry("bbb", "p50", Map.of("Apache Kafka", List.of(400.0))));
+        results.put("queue-drain", entry("bbb", "records/s", Map.of("Apache Kafka", List.of(400.0))));
 
         Report.write(docs, results);
 
@@ -42,14 +42,14 @@ final class ReportTest {
                 .content(UTF_8)
                 .contains("`./mini-kafka bench` on 2026-11-27, in runs of 3 s.", "The stored rule.")
                 .containsOnlyOnce(
-                        "`latency-e2e` was measured on 2026-11-27, in runs of 3 s, with a different build of Mini Kafka")
+                        "`queue-drain` was measured on 2026-11-27, in runs of 3 s, with a different build of Mini Kafka")
                 .contains("| `send-to-receipt`, 3 runs | Mini Kafka | NATS | Redis | factor |\n")
                 .contains("| p50 after 10 s, µs | 200 | 300 | 100 | 0.5 x |\n")
-                .contains("have no figures yet: produce-all, consume-100, kafka-keyed-200,")
+                .contains("have no figures yet: local-disk, cloud-disk,")
                 .containsSubsequence(
                         "benchmarks.svg",
                         "## Warm brokers",
-                        "`latency-e2e`",
+                        "`queue-drain`",
                         "## New processes",
                         "`send-to-receipt`",
                         "## Method")
@@ -59,8 +59,8 @@ final class ReportTest {
                         "commit aaa",
                         "p50 after 10 s, µs: 200, NATS 300, Redis 100; factor: 0.5 x; goal: 1 x as good, not reached",
                         "commit bbb",
-                        "p50, µs: 200, Apache Kafka 400; factor: 2 x; goal: 1 x as good, reached");
-        assertThat(readme).content(UTF_8).contains("own clients, µs | 200 | 400 |", "µs | 200 | Redis: 100 |");
+                        "records/s, µs: 200, Apache Kafka 400; factor: 2 x; goal: 1 x as good, reached");
+        assertThat(readme).content(UTF_8).contains("clients, µs | 200 | 400 |", "µs | 200 | Redis: 100 |");
         assertThat(docs.resolve("images/benchmarks.svg"))
                 .content(UTF_8)
                 .contains(">Apache Kafka: 400<", ">Redis: 100<");
@@ -104,7 +104,14 @@ final class ReportTest {
 
         assertThat(pageOf(results).split("\\s+")).hasSizeLessThan(2700);
         assertThat(ReadmeFigures.table(results))
-                .contains("Writing, each with its own", "synced", "queue", "replay", "Startup", "memory", "Redis: ")
+                .contains(
+                        "cloud volume, ms | 1.5 | 3 | 3 |",
+                        "Writing, each with its own",
+                        "queue",
+                        "replay",
+                        "Startup",
+                        "memory",
+                        "Redis: ")
                 .doesNotContain("†");
     }
 
