@@ -16,7 +16,6 @@ import io.minikafka.broker.metrics.DiskMetrics;
 import io.minikafka.broker.overload.BudgetWatch.Size;
 import io.minikafka.broker.overload.BudgetWatch.Watched;
 import io.minikafka.broker.storage.DataFolder;
-import io.minikafka.broker.storage.FolderFeature;
 import io.minikafka.broker.topic.LogDirs;
 import io.minikafka.broker.topic.LostRecords;
 import io.minikafka.broker.topic.PartitionLosses;
@@ -131,9 +130,8 @@ final class LogsStart {
     void recovered() {
         if (local != null) {
             logsWithLosses(true).forEach(this::noteLostState);
-        }
-        if (local != null && folder.mayHave(FolderFeature.SHARE_GROUPS)) { // other folders keep their older format
-            LostRecords.beginEpochs(context.config.brokerId(), local, logs, folder.lostLastWrites());
+
+            LostRecords.beginEpochs(context.config.brokerId(), local, logs, !folder.stoppedCleanly());
         }
         context.teardown.onClose("clean stop", logs::closeCleanly);
         Duration interval = context.config.checkpointInterval();

@@ -6,7 +6,9 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentSkipListMap;
@@ -18,6 +20,7 @@ public final class RatisCluster implements AutoCloseable {
     private final Path folder;
     private final List<Integer> ports;
     private final List<String> settings;
+    private final Map<Integer, List<String>> ownSettings = new HashMap<>();
     private final NavigableMap<Integer, Broker> running = new ConcurrentSkipListMap<>();
 
     /** @param settings of all brokers, of the form {@code key=value} */
@@ -25,6 +28,11 @@ public final class RatisCluster implements AutoCloseable {
         this.folder = folder;
         this.ports = ports;
         this.settings = List.of(settings);
+    }
+
+    /** Gives one broker further settings. */
+    public void set(int id, String... own) {
+        ownSettings.put(id, List.of(own));
     }
 
     /** Starts these brokers at the same time, and returns when all run. */
@@ -39,6 +47,7 @@ public final class RatisCluster implements AutoCloseable {
 
     private Broker started(int id) {
         List<String> all = new ArrayList<>(settings);
+        all.addAll(ownSettings.getOrDefault(id, List.of()));
         all.add("broker.id=" + id);
         all.add("port=" + ports.get(id - 1));
         all.add("cluster.brokers="

@@ -147,6 +147,9 @@ public final class MetadataFeatures {
         if (format >= MetadataFormat.TWELFTH) {
             features.add(FolderFeature.METADATA_FORMAT_12);
         }
+        if (format >= MetadataFormat.NEWEST) {
+            features.add(FolderFeature.METADATA_FORMAT_13);
+        }
     }
 
     /** @param configs of a topic */

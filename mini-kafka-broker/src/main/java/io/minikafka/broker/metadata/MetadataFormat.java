@@ -113,10 +113,13 @@ public final class MetadataFormat {
     /** An ACL can name a group of users, and a {@link GroupConfigs#DEAD_LETTER_USER} can have groups. */
     static final int USER_GROUPS = 12;
 
-    public static final int NEWEST = TWELFTH;
+    /** Transaction coordinators read the partitions that a transactional id has reserved. */
+    public static final int RESERVED_PARTITIONS = 13;
+
+    public static final int NEWEST = 13;
 
     /** For each format of a data folder, from 1 on: the format that a broker needs for whatever such a folder may have. */
-    private static final int[] OF_FOLDERS = {FIRST, FIRST, MIRRORS, STORED_FORMAT, TENTH, ELEVENTH, TWELFTH};
+    private static final int[] OF_FOLDERS = {FIRST, FIRST, MIRRORS, STORED_FORMAT, TENTH, ELEVENTH, TWELFTH, NEWEST};
 
     private MetadataFormat() {}
 

@@ -222,14 +222,27 @@ public final class DataFolder implements AutoCloseable {
         }
     }
 
-    /** The format version of the folder; see {@link FolderFeature}. */
-    public int format() {
-        return meta.formatVersion();
+    /** Whether the folder may have a journal that needs its replay. */
+    public boolean hasJournal() {
+        return meta.hasJournal();
     }
 
-    /** Whether the format of the folder is such that {@code feature} may have stored something. */
-    public boolean mayHave(FolderFeature feature) {
-        return meta.allows(feature);
+    /**
+     * Stores that durably. While it is true, the previous release refuses the folder, because it would misread the journal.
+     *
+     * @throws BrokerException KAFKA_STORAGE_ERROR
+     */
+    public void setHasJournal(boolean has) {
+        synchronized (metaLock) {
+            if (meta.hasJournal() != has) {
+                change(before -> before.withJournal(has));
+            }
+        }
+    }
+
+    /** The format version of the folder, apart from its journal; see {@link FolderFeature}. */
+    public int format() {
+        return meta.formatVersion();
     }
 
     /** Has the folder belong to a single broker from now on, and deletes what only a cluster needs. */

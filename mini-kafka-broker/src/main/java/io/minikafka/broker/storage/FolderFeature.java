@@ -40,7 +40,9 @@ public enum FolderFeature {
     KAFKA_4_4_CONFIGS(6, "a topic or group config that Kafka 4.4 introduced"),
     METADATA_FORMAT_11(6, "metadata of format 11"),
     USER_GROUPS(7, "a group of users in an ACL, or among those of the user who named a dead-letter topic"),
-    METADATA_FORMAT_12(7, "metadata of format 12");
+    METADATA_FORMAT_12(7, "metadata of format 12"),
+    RESERVED_PARTITIONS(8, "a transaction that reserves partitions for the next one"),
+    METADATA_FORMAT_13(8, "metadata of format 13");
 
     private final int format;
     private final String description;

@@ -21,13 +21,24 @@ import java.util.zip.CRC32C;
  * @param formatVersion at least that of each {@link FolderFeature} which the folder has had
  * @param folderId that was created with the folder. A single broker has it as its cluster id, too
  * @param clusterName empty without one
+ * @param hasJournal while it is true, the file states at least {@link #JOURNAL_FORMAT}
  */
 record FolderMeta(
-        int formatVersion, int brokerId, String folderId, boolean isInCluster, String clusterId, String clusterName) {
+        int formatVersion,
+        int brokerId,
+        String folderId,
+        boolean isInCluster,
+        String clusterId,
+        String clusterName,
+        boolean hasJournal) {
     static final String FILE = "meta.json";
 
     private static final String CHECKSUM = "idChecksum";
+    private static final String WITHOUT_JOURNAL = "formatWithoutJournal";
     private static final int FIRST_FORMAT = 1;
+
+    /** Earlier formats have a journal of another layout. */
+    private static final int JOURNAL_FORMAT = 8;
 
     /** The versions that know no later format take this one to mean that the folder is in a cluster. */
     private static final int CLUSTER_FORMAT = 2;
@@ -35,17 +46,21 @@ record FolderMeta(
     /** For a new folder, with a cluster id of its own. */
     static FolderMeta create(int brokerId) {
         String id = newId();
-        return new FolderMeta(FIRST_FORMAT, brokerId, id, false, id, "");
+        return new FolderMeta(FIRST_FORMAT, brokerId, id, false, id, "", false);
     }
 
     FolderMeta in(String newClusterId, String newClusterName) {
-        return new FolderMeta(formatVersion, brokerId, folderId, true, newClusterId, newClusterName)
+        return new FolderMeta(formatVersion, brokerId, folderId, true, newClusterId, newClusterName, hasJournal)
                 .with(FolderFeature.CLUSTER);
     }
 
     /** For a single broker. It gets a new cluster id, since the other brokers may still have the old one. */
     FolderMeta alone() {
-        return create(brokerId).withFormat(formatVersion);
+        return create(brokerId).withFormat(formatVersion).withJournal(hasJournal);
+    }
+
+    FolderMeta withJournal(boolean has) {
+        return new FolderMeta(formatVersion, brokerId, folderId, isInCluster, clusterId, clusterName, has);
     }
 
     boolean allows(FolderFeature feature) {
@@ -59,7 +74,7 @@ record FolderMeta(
     /** A single broker skips the format that only clusters can have. */
     private FolderMeta withFormat(int least) {
         int format = least == CLUSTER_FORMAT && !isInCluster ? CLUSTER_FORMAT + 1 : least;
-        return new FolderMeta(format, brokerId, folderId, isInCluster, clusterId, clusterName);
+        return new FolderMeta(format, brokerId, folderId, isInCluster, clusterId, clusterName, hasJournal);
     }
 
     /** @throws BrokerException KAFKA_STORAGE_ERROR if the folder belongs to another broker id or a newer version */
@@ -78,6 +93,8 @@ record FolderMeta(
 
     private static FolderMeta parse(Path file, byte[] json) throws IOException {
         int version = -1;
+        int withoutJournal = -1;
+        boolean hasJournal = false;
         int brokerId = -1;
         String folderId = "";
         boolean inCluster = false;
@@ -91,6 +108,8 @@ record FolderMeta(
                 parser.nextToken();
                 switch (name) {
                     case "formatVersion" -> version = parser.getIntValue();
+                    case WITHOUT_JOURNAL -> withoutJournal = parser.getIntValue();
+                    case "journal" -> hasJournal = parser.getBooleanValue();
                     case "brokerId" -> brokerId = parser.getIntValue();
                     case "folderId" -> folderId = parser.getText();
                     case "inCluster" -> inCluster = parser.getBooleanValue();
@@ -112,12 +131,13 @@ record FolderMeta(
                     + " If you have changed an id on purpose, remove " + CHECKSUM);
         }
         return new FolderMeta(
-                version,
+                version == JOURNAL_FORMAT && withoutJournal > 0 ? withoutJournal : version,
                 brokerId,
                 folderId.isEmpty() ? clusterId : folderId,
                 inCluster || version == CLUSTER_FORMAT,
                 clusterId,
-                clusterName);
+                clusterName,
+                hasJournal);
     }
 
     /** A broker with a wrong cluster id would tell the healthy brokers that they are in the wrong cluster. */
@@ -132,7 +152,12 @@ record FolderMeta(
         try (JsonGenerator json = new JsonFactory().createGenerator(bytes)) {
             json.useDefaultPrettyPrinter();
             json.writeStartObject();
-            json.writeNumberField("formatVersion", formatVersion);
+            json.writeNumberField(
+                    "formatVersion", hasJournal ? Math.max(formatVersion, JOURNAL_FORMAT) : formatVersion);
+            if (hasJournal) {
+                json.writeBooleanField("journal", true);
+                json.writeNumberField(WITHOUT_JOURNAL, formatVersion);
+            }
             json.writeNumberField("brokerId", brokerId);
             json.writeStringField("clusterId", clusterId);
             if (isInCluster) {

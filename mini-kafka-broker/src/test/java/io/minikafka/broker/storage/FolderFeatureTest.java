@@ -47,6 +47,26 @@ final class FolderFeatureTest {
     }
 
     @Test
+    void aJournalRaisesTheFormatOnlyWhileItExists() throws IOException {
+        try (DataFolder folder = open()) {
+            folder.require(FolderFeature.USER_GROUPS);
+            folder.setHasJournal(true);
+            assertFormat(8);
+        }
+
+        try (DataFolder folder = open()) {
+            assertThat(folder.hasJournal()).isTrue();
+            folder.setHasJournal(false);
+            assertFormat(7);
+
+            folder.setHasJournal(true);
+            folder.require(FolderFeature.METADATA_FORMAT_13);
+            folder.setHasJournal(false);
+            assertFormat(8);
+        }
+    }
+
+    @Test
     void aClusterKeepsItsFormatUntilItGetsSomethingNewer() throws IOException {
         try (DataFolder folder = open()) {
             folder.join("cluster-id", "shop");
