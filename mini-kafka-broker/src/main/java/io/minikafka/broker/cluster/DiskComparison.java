@@ -14,9 +14,7 @@ import java.util.Set;
 record DiskComparison(int self, Map<Integer, Answer> answers) {
     enum Answer {
         HEALTHY,
-        SLOW,
-        /** It does not watch its disk, but its event loop runs. That counts as healthy. */
-        OLDER_RELEASE
+        SLOW
     }
 
     /** Whether at least half of the brokers that run have a healthy disk. If not, moving partitions would not help. */
@@ -35,14 +33,9 @@ record DiskComparison(int self, Map<Integer, Answer> answers) {
         return 2 * healthy(voters) > voters.size();
     }
 
-    /** Whether this node is known to understand a heartbeat that reports a hanging disk. */
-    boolean understands(int node) {
-        return node == self || answers.getOrDefault(node, Answer.OLDER_RELEASE) != Answer.OLDER_RELEASE;
-    }
-
     private long healthy(Collection<Integer> nodes) {
         return nodes.stream()
-                .filter(node -> answers.getOrDefault(node, Answer.SLOW) != Answer.SLOW)
+                .filter(node -> answers.get(node) == Answer.HEALTHY)
                 .count();
     }
 }

@@ -12,8 +12,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
+import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -26,9 +28,12 @@ import java.util.function.Supplier;
 final class IsrProposals implements IsrRequests {
     static final int MAX_IN_REQUEST = 1_000;
 
+    /** A connection extends the timeout of a request while other responses arrive. Nothing extends this one. */
+    static final long DEADLINE_MS = 5_000;
+
     private record Waiting(AlterPartitions.Partition wanted, CompletableFuture<Void> answer) {}
 
-    private final Executor loop;
+    private final ScheduledExecutorService loop;
     private final Supplier<MetadataImage> newest;
     private final Function<List<AlterPartitions.Partition>, CompletableFuture<AlterPartitions.Result>> controller;
     private final Queue<Waiting> waiting = new ArrayDeque<>();
@@ -36,7 +41,7 @@ final class IsrProposals implements IsrRequests {
 
     /** @param newest the metadata, which the leaders may not know yet */
     IsrProposals(
-            Executor loop,
+            ScheduledExecutorService loop,
             Supplier<MetadataImage> newest,
             Function<List<AlterPartitions.Partition>, CompletableFuture<AlterPartitions.Result>> controller) {
         this.loop = loop;
@@ -67,10 +72,21 @@ final class IsrProposals implements IsrRequests {
         List<Waiting> sent = takeNext();
         sending = !sent.isEmpty();
         if (sending) {
-            CompletableFuture.completedFuture(sent.stream().map(Waiting::wanted).toList())
-                    .thenCompose(controller) // so that an exception fails this request only
-                    .thenAcceptAsync(result -> answer(sent, result), loop)
-                    .whenCompleteAsync((answered, failure) -> ended(sent, failure), loop);
+            CompletableFuture<AlterPartitions.Result> response = CompletableFuture.completedFuture(
+                            sent.stream().map(Waiting::wanted).toList())
+                    .thenCompose(controller); // so that an exception fails this request only
+            Future<?> deadline = loop.schedule(
+                    () -> response.completeExceptionally(
+                            new BrokerException(ErrorCode.REQUEST_TIMED_OUT, "the controller does not answer")),
+                    DEADLINE_MS,
+                    TimeUnit.MILLISECONDS);
+            response.thenAcceptAsync(result -> answer(sent, result), loop)
+                    .whenCompleteAsync(
+                            (answered, failure) -> {
+                                deadline.cancel(false);
+                                ended(sent, failure);
+                            },
+                            loop);
         }
     }
 

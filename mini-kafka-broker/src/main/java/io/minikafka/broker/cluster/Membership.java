@@ -42,8 +42,6 @@ final class Membership {
         NORMAL,
         /** Its disk hangs, and its heartbeats say so. */
         ASIDE,
-        /** Its disk hangs, and it sends no heartbeats, so that a controller of an earlier release fences it. */
-        SILENT,
         /** The network fails between it and other brokers, and its heartbeats say so. */
         UNFIT,
         /** The same, once it knows that it leads only what no other broker can. It has a lease for that. */
@@ -123,7 +121,7 @@ final class Membership {
     }
 
     private void send() {
-        if (mayStop.isDone() || (standing == Standing.SILENT && !stopping)) {
+        if (mayStop.isDone()) {
             return;
         }
         if (inFlight) {

@@ -8,12 +8,9 @@ import io.minikafka.broker.metadata.MetadataImage;
 import io.minikafka.broker.storage.DiskWatch;
 import io.minikafka.common.api.DescribeDisks;
 import io.minikafka.common.api.DescribeDisks.Hang;
-import io.minikafka.common.error.BrokerException;
-import io.minikafka.common.error.ErrorCode;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import org.slf4j.Logger;
@@ -101,8 +98,7 @@ final class StepAside {
     private CompletableFuture<Optional<Answer>> ask(int id, Hang hang) {
         return peers.ask(id, new DescribeDisks.Request(Optional.of(hang)), TIMEOUT)
                 .thenApply(answer -> Optional.of(answer.slow ? Answer.SLOW : Answer.HEALTHY))
-                .exceptionally(failure -> Optional.of(Answer.OLDER_RELEASE)
-                        .filter(older -> BrokerException.of(failure).code() == ErrorCode.METHOD_NOT_FOUND));
+                .exceptionally(failure -> Optional.empty());
     }
 
     private void act(DiskComparison others) {
@@ -116,7 +112,7 @@ final class StepAside {
             resign();
         }
         disks.setAside(aside);
-        forDisk = aside ? standing(others) : Standing.NORMAL;
+        forDisk = aside ? Standing.ASIDE : Standing.NORMAL;
         stand();
         if (aside && !wasAside) {
             LOG.error("This broker leaves its partitions to the others, because its disk hangs: {}", hang.get());
@@ -131,11 +127,6 @@ final class StepAside {
 
     private void stand() {
         membership.stand(forDisk != Standing.NORMAL ? forDisk : forLinks);
-    }
-
-    private Standing standing(DiskComparison others) {
-        OptionalInt controller = metadata.controller();
-        return controller.isEmpty() || others.understands(controller.getAsInt()) ? Standing.ASIDE : Standing.SILENT;
     }
 
     /** Not on the event loop, because the metadata log may wait for the disk. After a failure, the next round tries it again. */

@@ -50,6 +50,7 @@ public final class WaitingFetch implements Runnable {
     private Future<?> timer; // null before the start
     private long availableOffsets = Long.MAX_VALUE; // at the last read; the first one starts no pause
     private boolean isDue; // it waits only for the disk
+    private boolean isReading; // its response may be leaving, which serves the client's next request at once
     private boolean done;
 
     private WaitingFetch(Client client, Attempt attempt) {
@@ -109,12 +110,17 @@ public final class WaitingFetch implements Runnable {
         if (done || paused || isDue) { // the end of the pause looks again
             return;
         }
+        if (isReading) {
+            client.later(this::lookAgain);
+            return;
+        }
         if (!client.inFlight().isWritable()) {
             client.inFlight().whenWritable(() -> client.loopShare().run(this::lookAgain)); // there may be a thousand
             return;
         }
         woken.set(false);
         long startNanos = nowNanos();
+        isReading = true;
         try {
             // First listen, then read: what is appended in between wakes this fetch again.
             attempt.listen(this);
@@ -131,6 +137,8 @@ public final class WaitingFetch implements Runnable {
             }));
         } catch (Throwable t) { // the dispatcher has returned, and would not catch it
             fail(t);
+        } finally {
+            isReading = false;
         }
     }
 
@@ -142,6 +150,10 @@ public final class WaitingFetch implements Runnable {
 
     private void answer() {
         if (done) {
+            return;
+        }
+        if (isReading) { // a session would count a second response as sent, and never send its records again
+            client.later(this::answer);
             return;
         }
         if (!client.inFlight().isWritable()) {

@@ -1,7 +1,6 @@
 package io.minikafka.broker.cluster;
 
 import static io.minikafka.broker.cluster.DiskComparison.Answer.HEALTHY;
-import static io.minikafka.broker.cluster.DiskComparison.Answer.OLDER_RELEASE;
 import static io.minikafka.broker.cluster.DiskComparison.Answer.SLOW;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -32,7 +31,7 @@ final class DiskComparisonTest {
     void halfOfTheRunningBrokersMustHaveAnsweredThatTheyAreHealthy() {
         assertThat(canOthersLead(Map.of(), broker(1))).isFalse();
         assertThat(canOthersLead(Map.of(2, HEALTHY), broker(1), broker(2))).isTrue();
-        assertThat(canOthersLead(Map.of(2, HEALTHY, 3, OLDER_RELEASE), broker(1), broker(2), broker(3)))
+        assertThat(canOthersLead(Map.of(2, HEALTHY, 3, HEALTHY), broker(1), broker(2), broker(3)))
                 .isTrue();
         assertThat(canOthersLead(Map.of(2, HEALTHY, 3, SLOW), broker(1), broker(2), broker(3)))
                 .isFalse();

@@ -11,27 +11,27 @@ import io.minikafka.common.api.AlterPartitions;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import io.minikafka.common.rpc.RpcError;
+import io.netty.channel.embedded.EmbeddedChannel;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 final class IsrProposalsTest {
     private static final int PARTITION_EPOCH = 4;
 
-    private record Request(int size, CompletableFuture<AlterPartitions.Result> answer) {
-        void accept() {
-            answer.complete(new AlterPartitions.Result(Collections.nCopies(size, Optional.empty())));
-        }
-    }
+    private record Request(int size, CompletableFuture<AlterPartitions.Result> answer) {}
 
+    private final EmbeddedChannel channel = new EmbeddedChannel();
     private final List<Request> requests = new ArrayList<>();
     private MetadataImage newest = image(PARTITION_EPOCH);
-    private final IsrProposals proposals = new IsrProposals(Runnable::run, () -> newest, partitions -> {
+    private final IsrProposals proposals = new IsrProposals(channel.eventLoop(), () -> newest, partitions -> {
         Request request = new Request(partitions.size(), new CompletableFuture<>());
         requests.add(request);
         return request.answer;
@@ -47,10 +47,22 @@ final class IsrProposalsTest {
     }
 
     private List<CompletableFuture<Void>> propose(int count) {
-        return IntStream.range(0, count)
+        List<CompletableFuture<Void>> answers = IntStream.range(0, count)
                 .mapToObj(i -> proposals.propose(
                         new TopicPartition("orders", i), new IsrProposal(0, PARTITION_EPOCH, Map.of(1, 0L))))
                 .toList();
+        channel.runPendingTasks();
+        return answers;
+    }
+
+    private void accept(Request request) {
+        request.answer.complete(new AlterPartitions.Result(Collections.nCopies(request.size, Optional.empty())));
+        channel.runPendingTasks();
+    }
+
+    @BeforeEach
+    void freezeTime() {
+        channel.freezeTime();
     }
 
     private static ErrorCode code(CompletableFuture<Void> answer) {
@@ -64,7 +76,7 @@ final class IsrProposalsTest {
 
         for (int i = 0; i < 3; i++) {
             assertThat(requests).hasSize(i + 1);
-            requests.get(i).accept();
+            accept(requests.get(i));
         }
 
         assertThat(requests).extracting(Request::size).containsExactly(1, IsrProposals.MAX_IN_REQUEST, 499);
@@ -74,10 +86,11 @@ final class IsrProposalsTest {
     @Test
     void eachProposalGetsItsOwnAnswer() {
         List<CompletableFuture<Void>> answers = propose(3);
-        requests.get(0).accept();
+        accept(requests.get(0));
 
         RpcError refusal = RpcError.of(new BrokerException(ErrorCode.INELIGIBLE_REPLICA, "refused by the test"));
         requests.get(1).answer.complete(new AlterPartitions.Result(List.of(Optional.of(refusal), Optional.empty())));
+        channel.runPendingTasks();
 
         assertThat(code(answers.get(1))).isEqualTo(ErrorCode.INELIGIBLE_REPLICA);
         assertThat(answers.get(2)).isCompleted();
@@ -88,7 +101,7 @@ final class IsrProposalsTest {
         List<CompletableFuture<Void>> answers = propose(2);
 
         newest = image(PARTITION_EPOCH + 1);
-        requests.get(0).accept();
+        accept(requests.get(0));
 
         assertThat(requests).hasSize(1);
         assertThat(code(answers.get(1))).isEqualTo(ErrorCode.INVALID_UPDATE_VERSION);
@@ -98,7 +111,9 @@ final class IsrProposalsTest {
     void nothingWaitsForAControllerThatDoesNotAnswer() {
         List<CompletableFuture<Void>> answers = propose(3);
 
-        requests.get(0).answer.completeExceptionally(new BrokerException(ErrorCode.REQUEST_TIMED_OUT, "frozen"));
+        channel.advanceTimeBy(IsrProposals.DEADLINE_MS, TimeUnit.MILLISECONDS);
+        channel.runPendingTasks();
+        channel.runPendingTasks();
         propose(1);
 
         assertThat(answers).extracting(IsrProposalsTest::code).containsOnly(ErrorCode.REQUEST_TIMED_OUT);

@@ -3,8 +3,6 @@ package io.minikafka.cli.doctor;
 import io.minikafka.cli.connection.Session;
 import io.minikafka.cli.failure.CliException;
 import io.minikafka.common.api.DescribeDisks;
-import io.minikafka.common.error.BrokerException;
-import io.minikafka.common.error.ErrorCode;
 import java.util.List;
 
 /** Names the brokers whose disk hangs. Any broker of a cluster knows them. */
@@ -22,9 +20,7 @@ final class HangingDiskCheck {
                     .map(HangingDiskCheck::finding)
                     .toList();
         } catch (CliException e) {
-            return e.getCause() instanceof BrokerException cause && cause.code() == ErrorCode.METHOD_NOT_FOUND
-                    ? List.of() // an older release
-                    : List.of(Finding.warn(CHECK, "hanging disks cannot be listed: " + e.getMessage(), e.next()));
+            return List.of(Finding.warn(CHECK, "hanging disks cannot be listed: " + e.getMessage(), e.next()));
         }
     }
 

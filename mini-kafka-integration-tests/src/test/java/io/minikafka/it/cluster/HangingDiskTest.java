@@ -12,12 +12,6 @@ import io.minikafka.broker.config.BrokerConfig;
 import io.minikafka.broker.disk.HangingDisk;
 import io.minikafka.broker.metadata.BrokerImage;
 import io.minikafka.broker.metadata.PartitionImage;
-import io.minikafka.broker.request.Exchange;
-import io.minikafka.broker.request.RequestHook;
-import io.minikafka.common.api.BrokerHeartbeat;
-import io.minikafka.common.api.DescribeDisks;
-import io.minikafka.common.error.BrokerException;
-import io.minikafka.common.error.ErrorCode;
 import io.minikafka.doubles.RawClient;
 import io.minikafka.doubles.RawHttp;
 import io.minikafka.it.BrokerTestBase;
@@ -34,7 +28,6 @@ import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Future;
-import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
@@ -68,7 +61,6 @@ final class HangingDiskTest {
     private final Map<Integer, HangingDisk> disks =
             Map.of(1, new HangingDisk(), 2, new HangingDisk(), 3, new HangingDisk());
     private final Queue<PartitionImage> decided = new ConcurrentLinkedQueue<>();
-    private final Queue<Class<?>> refused = new ConcurrentLinkedQueue<>();
     private TestCluster cluster;
     private KafkaProducer<String, String> producer;
     private int rounds;
@@ -245,23 +237,6 @@ final class HangingDiskTest {
     }
 
     @Tag("process")
-    @Test
-    void aControllerOfAnEarlierReleaseFencesTheBroker() throws Exception {
-        prepare("os");
-        BROKERS.forEach(id -> cluster.withHook(id, new EarlierRelease()));
-        start();
-        int stalled = others(controller()).get(0);
-
-        disks.get(stalled).hang(WRITE, SYNC);
-
-        awaitAcknowledged(sendToEachPartition());
-        disks.get(stalled).recover();
-        awaitAllInSync();
-        assertEachRecordIsReadOnce();
-        assertThat(refused).containsOnly(DescribeDisks.Request.class);
-    }
-
-    @Tag("process")
     @ParameterizedTest
     @CsvSource({"SYNC, commit", "WRITE, os"})
     void nothingChangesIfAllDisksHang(HangingDisk.Operation operation, String policy) throws Exception {
@@ -352,20 +327,6 @@ final class HangingDiskTest {
             assertThat(http.get("/metrics").body()).contains(hanging(id));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
-        }
-    }
-
-    /** It knows neither {@code describeDisks} nor the report in a heartbeat. */
-    private final class EarlierRelease implements RequestHook {
-        @Override
-        public <R> void serve(String clientId, Object request, Exchange<R> exchange, Consumer<Exchange<R>> handler) {
-            if (request instanceof DescribeDisks.Request
-                    || (request instanceof BrokerHeartbeat.Request heartbeat && heartbeat.diskHangs)) {
-                refused.add(request.getClass());
-                exchange.fail(new BrokerException(ErrorCode.METHOD_NOT_FOUND, "unknown"));
-            } else {
-                handler.accept(exchange);
-            }
         }
     }
 }

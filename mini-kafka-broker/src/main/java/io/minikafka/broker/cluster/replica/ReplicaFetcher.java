@@ -19,7 +19,7 @@ import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -27,6 +27,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
@@ -50,12 +51,18 @@ final class ReplicaFetcher implements AutoCloseable {
     private static final int MAX_WAIT_MS = 100;
 
     private static final int MAX_BYTES = 10 << 20;
-    private static final int MAX_PARTITION_BYTES = 1 << 20;
     private static final int MAX_REQUESTS = 2;
     private static final int RETRY_MS = 50;
     private static final int FIRST_RETRY_MS = 2; // the leader may not know yet that it is elected, and clients wait
     private static final int LONG_RETRY_MS = 1000; // after what will hardly end soon
-    private static final Duration TIMEOUT = Duration.ofSeconds(3);
+    private static final Duration TIMEOUT = Duration.ofSeconds(3); // of a request, and of the fetch of a partition
+    private static final int MAX_RENEWALS =
+            16; // in a request, so that idle partitions cost little however many there are
+
+    /** After a small response, the next request waits so long for the fsync. It can then report it, which saves a further request. */
+    private static final int SYNC_WAIT_MS = 1;
+
+    private static final int SMALL_RESPONSE_BYTES = 64 << 10;
 
     private final int leader;
     private final InetSocketAddress address;
@@ -65,33 +72,18 @@ final class ReplicaFetcher implements AutoCloseable {
     private final Executor cleaner;
     private final ReplicaFetcher main; // this one, unless it is that for catching up
     private final ReplicaFetcher other;
-    private final Map<TopicPartition, Copy> copies = new HashMap<>();
+    private final Map<TopicPartition, Copy> copies = new LinkedHashMap<>(); // in the order in which they were named
     private final Set<Copy> changed = new LinkedHashSet<>(); // to be named in the next request
     private final Set<TopicPartition> forgotten = new LinkedHashSet<>();
     private final OncePerMinute failedDeletions = new OncePerMinute();
     private Optional<Connection> connection = Optional.empty();
+    private Future<?> syncWait; // null unless the next request waits for an fsync
     private boolean connecting;
     private boolean closed;
     private int open; // requests
     private long sent; // requests
     private boolean hasHandedOver;
     private boolean unreachable; // already logged
-
-    /** One partition. */
-    private static final class Copy {
-        final FollowerRole role;
-        long namedIn = Long.MAX_VALUE; // the last request with it; earlier answers are outdated
-        long start; // of the leader's log
-        long namedStart; // of this replica's log, in the last request
-        boolean paused; // it is being truncated, or has failed
-        boolean gotRecords; // since it was last named
-        boolean failing; // already logged
-        int refusals; // in a row
-
-        Copy(FollowerRole role) {
-            this.role = role;
-        }
-    }
 
     /** @param catchUpLoop copies the partitions that catch up */
     ReplicaFetcher(
@@ -135,7 +127,7 @@ final class ReplicaFetcher implements AutoCloseable {
         loop.execute(() -> {
             if (role.isCopiedBy(main)) {
                 Copy copy = new Copy(role);
-                copies.put(role.id(), copy);
+                changed.remove(copies.put(role.id(), copy));
                 name(copy);
             }
         });
@@ -150,7 +142,9 @@ final class ReplicaFetcher implements AutoCloseable {
     void synced(TopicPartition partition) {
         loop.execute(() -> {
             Copy copy = copies.get(partition);
-            if (copy != null && !copy.paused) {
+            if (copy != null
+                    && !copy.paused
+                    && copy.namedStored != copy.role.log().durability().storedOffset()) {
                 name(copy);
             }
         });
@@ -209,6 +203,10 @@ final class ReplicaFetcher implements AutoCloseable {
 
     private void fetch() {
         assert loop.inEventLoop();
+        if (syncWait != null) {
+            syncWait.cancel(false);
+            syncWait = null;
+        }
         if (closed || connecting || copies.isEmpty() || open == MAX_REQUESTS || (open > 0 && changed.isEmpty())) {
             return;
         }
@@ -220,11 +218,11 @@ final class ReplicaFetcher implements AutoCloseable {
         }
         long number = ++sent;
         List<Fetch.Partition> asked = new ArrayList<>(changed.size());
+        long nowMs = context.nowMs().getAsLong();
         for (Copy copy : changed) {
-            copy.namedIn = number;
-            copy.gotRecords = false;
-            copy.namedStart = copy.role.log().storedStartOffset();
-            asked.add(next(copy.role, copy.namedStart));
+            asked.add(copy.nameIn(number, this == main, nowMs));
+            copies.remove(copy.role.id());
+            copies.put(copy.role.id(), copy);
             forgotten.remove(copy.role.id());
         }
         Fetch.Replica replica = new Fetch.Replica(context.brokerId(), context.brokerEpoch(), List.copyOf(forgotten));
@@ -236,17 +234,21 @@ final class ReplicaFetcher implements AutoCloseable {
                 .whenComplete((reply, failure) -> answered(on, number, reply, failure));
     }
 
-    /** A single batch shows whether a partition that is not in sync is far behind. */
-    private Fetch.Partition next(FollowerRole role, long start) {
-        FollowerFetch fetch = role.nextFetch();
-        return new Fetch.Partition(
-                role.id(),
-                Optional.of(role.topicId()),
-                fetch.offset(),
-                this == main && role.mayBeBehind() ? 1 : MAX_PARTITION_BYTES,
-                new Fetch.Epochs(fetch.leaderEpoch(), fetch.lastEpoch()),
-                fetch.storedOffset() < fetch.offset() ? fetch.storedOffset() : -1,
-                start);
+    /**
+     * Begins the oldest fetches again. Each side tells the other only once of a partition, so one lost word would stall it for good. Not after a
+     * large response, because a partition may then wait for its turn, and would lose its place.
+     */
+    private void renew() {
+        long dueMs = context.nowMs().getAsLong() - TIMEOUT.toMillis();
+        int left = MAX_RENEWALS;
+        for (Copy copy : copies.values()) {
+            if (!copy.paused) {
+                if (copy.namedMs > dueMs || left-- == 0) {
+                    return;
+                }
+                changed.add(copy);
+            }
+        }
     }
 
     private void connect() {
@@ -286,36 +288,53 @@ final class ReplicaFetcher implements AutoCloseable {
             }
             return;
         }
+        boolean waitsForSync = false;
         try (reply) {
-            if (connection.filter(now -> now == on).isEmpty()) {
-                return;
-            }
-            open--;
-            unreachable = false;
-            int position = reply.attachment().readerIndex();
-            PartitionLog gathering = null; // unless syncs wait for the end of this response
-            for (Fetch.Records element : reply.result().partitions) {
-                Copy copy = copies.get(element.partition);
-                if (copy != null && copy.namedIn <= number) {
-                    PartitionLog log = copy.role.log();
-                    if (element.size > 0
-                            && log.durability()
-                                    .gatherSyncs(reply.result().partitions.size())) {
-                        gathering = log;
-                    }
-                    try {
-                        take(copy, element, reply.attachment().slice(position, element.size));
-                    } catch (RuntimeException e) { // the other partitions go on
-                        refused(copy, e);
-                    }
+            if (connection.filter(now -> now == on).isPresent()) {
+                open--;
+                unreachable = false;
+                int bytes = reply.attachment().readableBytes();
+                takeAll(number, reply);
+                waitsForSync = open == 0
+                        && bytes <= SMALL_RESPONSE_BYTES
+                        && !changed.isEmpty()
+                        && changed.stream().allMatch(Copy::awaitsSync);
+                if (bytes < MAX_BYTES / 2) {
+                    renew();
                 }
-                position += element.size;
             }
-            if (gathering != null) {
-                gathering.durability().startGatheredSyncs();
+        } finally {
+            if (waitsForSync) {
+                syncWait = loop.schedule(this::fetch, SYNC_WAIT_MS, TimeUnit.MILLISECONDS);
+            } else {
+                fetch();
             }
         }
-        fetch();
+    }
+
+    private void takeAll(long number, Reply<Fetch.Result> reply) {
+        int position = reply.attachment().readerIndex();
+        PartitionLog gathering = null; // unless syncs wait for the end of this response
+        for (Fetch.Records element : reply.result().partitions) {
+            Copy copy = copies.get(element.partition);
+            if (copy != null && copy.namedIn <= number) {
+                PartitionLog log = copy.role.log();
+                if (element.size > 0
+                        && log.durability()
+                                .gatherSyncs(reply.result().partitions.size())) {
+                    gathering = log;
+                }
+                try {
+                    take(copy, element, reply.attachment().slice(position, element.size));
+                } catch (RuntimeException e) { // the other partitions go on
+                    refused(copy, e);
+                }
+            }
+            position += element.size;
+        }
+        if (gathering != null) {
+            gathering.durability().startGatheredSyncs();
+        }
     }
 
     private void take(Copy copy, Fetch.Records element, ByteBuf records) {
@@ -361,7 +380,7 @@ final class ReplicaFetcher implements AutoCloseable {
             byte[] batches = ByteBufUtil.getBytes(records);
             slowly(copy, () -> copy.role.appendSlowly(ByteBuffer.wrap(batches), element), pauseMs);
         } else if (records.isReadable()) {
-            goesOn(copy);
+            copy.goesOn();
             if (pauseMs > 0 || copy.role.isHeldBack()) {
                 retryLater(copy, pauseMs);
             } else if (!changesSides(copy) && !isPaced(copy)) {
@@ -425,28 +444,17 @@ final class ReplicaFetcher implements AutoCloseable {
                 Integer.MAX_VALUE, TimeUnit.NANOSECONDS.toMillis(context.moves().take(bytes, nowNanos)));
     }
 
-    private static void goesOn(Copy copy) {
-        if (copy.failing) {
-            copy.failing = false;
-            LOG.info("{} is copied again", copy.role.id());
-        }
-    }
-
     private void refused(Copy copy, Throwable failure) {
         if (copy.role.isOffline() || copy.role.isOutOfService()) {
             LOG.error("{} is offline on this broker: {}", copy.role.id(), failure.getMessage());
             leave(copy.role);
             return;
         }
-        if (!copy.failing) {
-            copy.failing = true;
-            LOG.warn(
-                    "{} cannot be copied now: {}",
-                    copy.role.id(),
-                    BrokerException.of(failure).getMessage());
-        }
+        copy.fails(failure);
         copy.start = 0; // the failed work may have left the log with an earlier start
-        forgotten.add(copy.role.id()); // its leader must not wait for this replica
+        if (copies.get(copy.role.id()) == copy) {
+            forgotten.add(copy.role.id()); // its leader must not wait for this replica
+        }
         retryLater(copy, LONG_RETRY_MS);
     }
 

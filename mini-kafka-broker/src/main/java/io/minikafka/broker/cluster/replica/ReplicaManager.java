@@ -178,7 +178,7 @@ public final class ReplicaManager implements ReplicaRoles, AutoCloseable {
                 () -> refusal(replica.id(), next),
                 state,
                 logs,
-                new TombstoneGuard(replica, next, image, context.nowMs()),
+                new TombstoneGuard(replica, next),
                 context);
         follower.apply(next, followerThrottle.covering(topic, replica.id()));
         replica.follow(next.leaderEpoch(), follower);

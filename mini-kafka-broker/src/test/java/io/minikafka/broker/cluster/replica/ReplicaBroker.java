@@ -8,6 +8,7 @@ import io.minikafka.broker.disk.FaultyDisk;
 import io.minikafka.broker.feature.bucket.BucketFeature;
 import io.minikafka.broker.log.LogContext;
 import io.minikafka.broker.log.LogManager;
+import io.minikafka.broker.log.LogRegion;
 import io.minikafka.broker.log.sync.FlushThreads;
 import io.minikafka.broker.metadata.MetadataImage;
 import io.minikafka.broker.network.NetworkConfig;
@@ -19,7 +20,10 @@ import io.minikafka.broker.records.BatchWriter;
 import io.minikafka.broker.records.FollowerFetches;
 import io.minikafka.broker.records.RecordHandlers;
 import io.minikafka.broker.request.Dispatcher;
+import io.minikafka.broker.request.Exchange;
 import io.minikafka.broker.request.Offload;
+import io.minikafka.broker.request.RequestHook;
+import io.minikafka.broker.request.Responder;
 import io.minikafka.broker.request.WaitingRequests;
 import io.minikafka.broker.rpc.JsonRpc;
 import io.minikafka.broker.rpc.RpcService;
@@ -32,6 +36,9 @@ import io.minikafka.broker.topic.config.InternalConfigs;
 import io.minikafka.broker.topic.config.TopicConfig;
 import io.minikafka.broker.topic.config.TopicDefaults;
 import io.minikafka.common.TopicPartition;
+import io.minikafka.common.api.Fetch;
+import io.minikafka.common.error.BrokerException;
+import io.minikafka.common.error.ErrorCode;
 import io.netty.channel.EventLoopGroup;
 import io.netty.util.concurrent.DefaultEventExecutor;
 import io.netty.util.concurrent.EventExecutor;
@@ -45,6 +52,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 
 /**
  * The logs, replicas and port of a broker that belongs to a cluster. A test gives it each image by hand. It serves produce, fetch
@@ -55,6 +64,13 @@ public final class ReplicaBroker {
     public final TopicRegistry registry;
     final int port;
     final FaultyDisk disk;
+
+    /** How many it has begun to serve. */
+    final AtomicInteger requests = new AtomicInteger();
+
+    /** How many of the next responses with records reach the follower without them. */
+    final AtomicInteger responsesToLose = new AtomicInteger();
+
     private final ReplicaManager replicas;
     private final DataFolder folder;
     private final LogManager logs;
@@ -121,6 +137,7 @@ public final class ReplicaBroker {
                         new RecordHandlers.RecordLimits(false, 100 << 20, () -> 1L << 30),
                         BrokerClock.system())
                 .withFollowers(new FollowerFetches(registry, other -> CompletableFuture.completedFuture(true))));
+        dispatcher.with(new Requests());
         RpcService rpc = new RpcService(new JsonRpc(dispatcher), 100 << 20);
         server = new NetworkServer(
                 network,
@@ -131,6 +148,48 @@ public final class ReplicaBroker {
         port = server.listen(
                         network.host(), network.port(), TestListener.of(new Protocols(rpc, rpc, rpc, Optional.empty())))
                 .getPort();
+    }
+
+    private final class Requests implements RequestHook {
+        @Override
+        public <R> void serve(String clientId, Object request, Exchange<R> exchange, Consumer<Exchange<R>> handler) {
+            requests.incrementAndGet();
+            handler.accept(responsesToLose.get() > 0 ? exchange.answeredTo(new Losing<>(exchange)) : exchange);
+        }
+    }
+
+    private final class Losing<R> implements Responder<R> {
+        private final Exchange<R> exchange;
+
+        Losing(Exchange<R> exchange) {
+            this.exchange = exchange;
+        }
+
+        @Override
+        @SuppressWarnings("unchecked") // only fetches have regions
+        public Optional<ErrorCode> result(R result, List<LogRegion> regions) {
+            if (!regions.isEmpty() && responsesToLose.getAndDecrement() > 0) {
+                regions.forEach(LogRegion::close);
+                exchange.reply((R) new Fetch.Result(List.of()));
+            } else {
+                exchange.reply(result, regions);
+            }
+            return Optional.empty();
+        }
+
+        @Override
+        public void error(BrokerException failure) {
+            exchange.fail(failure);
+        }
+
+        @Override
+        public void none() {
+            exchange.abandon();
+        }
+    }
+
+    void onEventLoop(Runnable task) {
+        loops.submit(task).syncUninterruptibly();
     }
 
     void apply(MetadataImage next) {

@@ -41,9 +41,6 @@ final class ReplicaCluster implements AutoCloseable {
     /** Whether leaders may change the ISR. */
     volatile boolean altersIsr = true;
 
-    /** The metadata format that the brokers report in the next image. */
-    volatile int format = MetadataFormat.NEWEST;
-
     ReplicaCluster(Path path, Duration lagTimeMax, Map<String, String> configs, Integer... ids) throws Exception {
         this.path = path;
         this.lagTimeMax = lagTimeMax;
@@ -113,7 +110,15 @@ final class ReplicaCluster implements AutoCloseable {
         ports.forEach((id, port) -> known.put(
                 id,
                 new BrokerImage(
-                        id, "folder-" + id, 1, "127.0.0.1", port, "", format, BrokerImage.State.ACTIVE, false)));
+                        id,
+                        "folder-" + id,
+                        1,
+                        "127.0.0.1",
+                        port,
+                        "",
+                        MetadataFormat.NEWEST,
+                        BrokerImage.State.ACTIVE,
+                        false)));
         image = new MetadataImage(
                 image.version() + 1,
                 Map.of(topic.name(), topic.withReplicas(List.of(change.apply(partition())))),

@@ -7,12 +7,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.minikafka.broker.log.Keyed;
 import io.minikafka.broker.log.PartitionLog;
-import io.minikafka.broker.log.segment.CompactionConfig;
-import io.minikafka.broker.metadata.BrokerImage;
-import io.minikafka.broker.metadata.MetadataFormat;
-import io.minikafka.broker.metadata.MetadataImage;
 import io.minikafka.broker.metadata.PartitionImage;
-import io.minikafka.broker.security.SecurityImage;
 import io.minikafka.common.api.Fetch;
 import io.minikafka.common.record.RecordBatch;
 import java.io.File;
@@ -22,7 +17,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -228,14 +222,6 @@ final class ResumedCopyTest {
     }
 
     @Test
-    void aLeaderOfAnOlderReleaseMayHaveRemovedAnyTombstone() throws Exception {
-        writeToFollower();
-        cluster.format = MetadataFormat.MIRRORS;
-
-        assertThat(copyFromSecondLeader(2)).isEqualTo(COPIED_AGAIN);
-    }
-
-    @Test
     void aReplicaWarnsItsOwnFollowersOfTheGapsThatItHasCopied() throws Exception {
         log(2).replica().removed().expireBefore(4);
         copyFromSecondLeader(2);
@@ -258,73 +244,7 @@ final class ResumedCopyTest {
     }
 
     @Test
-    void aReplicaThatFallsBehindAnOlderLeaderStartsAgainInTheSameEpoch() {
-        cluster.format = MetadataFormat.MIRRORS;
-        copyFromFirstLeader(1, 3);
-        cluster.kill(1);
-        cluster.change(now -> new PartitionImage(
-                now.replicas(),
-                List.of(),
-                List.of(),
-                List.of(1),
-                List.of(),
-                List.of(),
-                1,
-                now.leaderEpoch(),
-                now.partitionEpoch() + 1,
-                -1));
-
-        sendGap(0, 4);
-
-        assertThat(log(3).logEndOffset()).isZero();
-    }
-
-    @Test
-    void aCopyFromAnOlderLeaderStopsAtAGapAfterTheRetentionTime() {
-        cluster.format = MetadataFormat.MIRRORS;
-        copyFromFirstLeader(1);
-        cluster.kill(1);
-
-        assertThatThrownBy(() -> sendGap(0, 4)).hasMessageContaining("longer than delete.retention.ms");
-
-        assertThat(log(3).logEndOffset()).isEqualTo(2);
-    }
-
-    @Test
-    void aRaisedRetentionTimeCountsOnlyForTheNextCopyFromAnOlderLeader() {
-        AtomicLong nowMs = new AtomicLong();
-        BrokerImage older =
-                new BrokerImage(1, "", 1, "", 0, "", MetadataFormat.MIRRORS, BrokerImage.State.ACTIVE, false);
-        TombstoneGuard guard = new TombstoneGuard(
-                cluster.broker(3).replica(PARTITION),
-                PartitionImage.create(List.of(1)),
-                new MetadataImage(1, Map.of(), Map.of(1, older), 0, SecurityImage.EMPTY),
-                nowMs::get);
-        ByteBuffer batch = Keyed.batch(0, "later=1");
-        RecordBatch.at(batch, 0).assign(9, 0);
-        Fetch.Records answer = Fetch.Records.ofReplica(PARTITION, new Fetch.Offsets(10, 10, 0), batch.limit(), false);
-        retainFor(100);
-        for (long retentionMs : List.of(100L, 200L)) {
-            assertThat(guard.mayMissTombstones(batch, answer)).isFalse();
-            write(3, log(3).logEndOffset(), "kept=1");
-            retainFor(2 * retentionMs);
-            nowMs.addAndGet(retentionMs - 1);
-            assertThat(guard.mayMissTombstones(batch, answer)).isFalse();
-
-            nowMs.incrementAndGet();
-
-            assertThatThrownBy(() -> guard.mayMissTombstones(batch, answer))
-                    .hasMessageContaining("delete.retention.ms");
-            follower().deleteBefore(log(3).logEndOffset());
-        }
-    }
-
-    private void retainFor(long deleteRetentionMs) {
-        log(3).reconfigure(log(3).config().with(new CompactionConfig(deleteRetentionMs, 0, 0, Long.MAX_VALUE)));
-    }
-
-    @Test
-    void aCopyFromOneUpgradedLeaderMayTakeAnyTime() {
+    void aCopyFromOneLeaderMayTakeAnyTime() {
         copyFromFirstLeader(1);
         cluster.kill(1);
 

@@ -1,6 +1,7 @@
 package io.minikafka.broker.cluster.replica;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.minikafka.broker.log.Batches;
 import io.minikafka.broker.log.producer.TransactionMarker;
@@ -21,6 +22,8 @@ import io.netty.channel.EventLoopGroup;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -34,6 +37,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** The test is broker 2, and fetches with a timeout of an hour. It must get each batch, whatever has woken its fetch before. */
 final class WaitingFollowerTest {
     private static final TopicPartition ORDERS = new TopicPartition("orders", 0);
+    private static final TopicPartition SECOND = new TopicPartition("orders", 1);
+    private static final int MAX_UNANSWERED = 1000;
     private static final Duration HOUR = Duration.ofHours(1);
     private static final int STEPS = 300;
 
@@ -72,6 +77,61 @@ final class WaitingFollowerTest {
         }
     }
 
+    /**
+     * The broker serves a request that has queued up as soon as it has answered another one. Here it has queued behind the limit of
+     * unanswered requests; on a busy broker, it waits for a time slice.
+     */
+    @Test
+    void aRequestThatIsServedDuringAResponseLosesNoPartition() throws Exception {
+        ReplicaBroker leader = new ReplicaBroker(1, 0, path, image("os"), (id, isr) -> new CompletableFuture<>(), HOUR);
+        EventLoopGroup loops = ReplicaThreads.newLoops(1);
+        try {
+            InetSocketAddress address = InetSocketAddress.createUnresolved("127.0.0.1", leader.port);
+            Connection follower = Connection.open(loops.next(), address, HOUR, 1 << 20, (method, params) -> {})
+                    .join();
+            CompletableFuture<Reply<Fetch.Result>> first =
+                    call(follower, ofReplica(1, List.of(from(ORDERS, 0), from(SECOND, 0))));
+            Fetch.Request idle = new Fetch.Request(
+                    (int) HOUR.toMillis(),
+                    1,
+                    1,
+                    IsolationLevel.READ_UNCOMMITTED,
+                    false,
+                    List.of(new Fetch.Partition(ORDERS, Optional.empty(), 0, 1)));
+            for (int waiting = 1; waiting < MAX_UNANSWERED - 1; waiting++) {
+                call(follower, idle).thenAccept(Reply::close);
+            }
+            awaitRead(follower);
+            CompletableFuture<Reply<Fetch.Result>> second = loops.submit(
+                            () -> { // in one packet
+                                call(follower, idle).thenAccept(Reply::close);
+                                return call(follower, ofReplica(1, List.of()));
+                            })
+                    .get();
+            await().until(() -> leader.requests.get() > MAX_UNANSWERED);
+
+            List<Runnable> wakeUps = new ArrayList<>();
+            leader.replica(ORDERS).append(Batches.batch(1000, "a"), wakeUps::add);
+            leader.replica(SECOND).append(Batches.batch(1000, "b"), wakeUps::add);
+            leader.onEventLoop(() -> wakeUps.forEach(Runnable::run));
+
+            assertThat(withRecords(first)).containsExactly(ORDERS);
+            assertThat(withRecords(second)).containsExactly(SECOND);
+        } finally {
+            loops.shutdownGracefully(0, 10, TimeUnit.SECONDS).syncUninterruptibly();
+            leader.kill();
+        }
+    }
+
+    private static List<TopicPartition> withRecords(CompletableFuture<Reply<Fetch.Result>> request) throws Exception {
+        try (Reply<Fetch.Result> reply = request.get(20, TimeUnit.SECONDS)) {
+            return reply.result().partitions.stream()
+                    .filter(element -> element.size > 0)
+                    .map(element -> element.partition)
+                    .toList();
+        }
+    }
+
     /** Appends one batch at most. A marker without an open transaction writes nothing, but wakes the fetch. */
     private void step(ReplicaBroker leader) {
         Partition partition = leader.replica(ORDERS);
@@ -94,24 +154,37 @@ final class WaitingFollowerTest {
         TopicImage topic = new TopicImage(
                 ORDERS.topic(),
                 TopicIds.text(new UUID(1, 1)),
-                List.of(PartitionImage.create(List.of(1, 2))),
+                Collections.nCopies(2, PartitionImage.create(List.of(1, 2))),
                 2,
                 Map.of("flush.policy", flushPolicy),
                 0);
         return new MetadataImage(++version, Map.of(topic.name(), topic), Map.of(), 0, SecurityImage.EMPTY);
     }
 
-    /** Returns when the leader has read the request, because it has answered a later one. */
     private static CompletableFuture<Reply<Fetch.Result>> fetch(Connection follower, long offset) {
-        Fetch.Epochs epochs = new Fetch.Epochs(0, offset == 0 ? -1 : 0);
-        Fetch.Request request = Fetch.Request.ofReplica(
-                new Fetch.Replica(2, 1, List.of()),
-                (int) HOUR.toMillis(),
-                1 << 20,
-                List.of(new Fetch.Partition(ORDERS, Optional.empty(), offset, 1 << 20, epochs, -1)));
-        CompletableFuture<Reply<Fetch.Result>> reply = follower.call(request, Unpooled.EMPTY_BUFFER, HOUR);
-        Fetch.Request nothing = new Fetch.Request(0, 0, 0, IsolationLevel.READ_UNCOMMITTED, false, List.of());
-        follower.call(nothing, Unpooled.EMPTY_BUFFER, HOUR).join().close();
+        CompletableFuture<Reply<Fetch.Result>> reply =
+                call(follower, ofReplica(1 << 20, List.of(from(ORDERS, offset))));
+        awaitRead(follower);
         return reply;
+    }
+
+    /** Returns when the leader has read all requests, because it has answered a later one. */
+    private static void awaitRead(Connection follower) {
+        call(follower, new Fetch.Request(0, 0, 0, IsolationLevel.READ_UNCOMMITTED, false, List.of()))
+                .join()
+                .close();
+    }
+
+    private static CompletableFuture<Reply<Fetch.Result>> call(Connection follower, Fetch.Request request) {
+        return follower.call(request, Unpooled.EMPTY_BUFFER, HOUR);
+    }
+
+    private static Fetch.Request ofReplica(int maxBytes, List<Fetch.Partition> partitions) {
+        return Fetch.Request.ofReplica(new Fetch.Replica(2, 1, List.of()), (int) HOUR.toMillis(), maxBytes, partitions);
+    }
+
+    private static Fetch.Partition from(TopicPartition partition, long offset) {
+        Fetch.Epochs epochs = new Fetch.Epochs(0, offset == 0 ? -1 : 0);
+        return new Fetch.Partition(partition, Optional.empty(), offset, 1 << 20, epochs, -1);
     }
 }
