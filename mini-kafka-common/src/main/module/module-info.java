@@ -27,12 +27,10 @@ module mini.kafka.common {
     exports io.minikafka.common.error;
     exports io.minikafka.common.filter;
     exports io.minikafka.common.formats;
-    exports io.minikafka.common.loss;
     exports io.minikafka.common.metrics;
     exports io.minikafka.common.micrometer;
     exports io.minikafka.common.mirror;
     exports io.minikafka.common.opentelemetry;
-    exports io.minikafka.common.queue;
     exports io.minikafka.common.record;
     exports io.minikafka.common.rpc;
     exports io.minikafka.common.sasl;
