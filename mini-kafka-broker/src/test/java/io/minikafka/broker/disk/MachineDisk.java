@@ -3,27 +3,23 @@ package io.minikafka.broker.disk;
 import io.minikafka.broker.storage.FileSystem;
 import io.minikafka.broker.storage.OpenFiles;
 import java.io.IOException;
-import java.io.SyncFailedException;
-import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
-import java.nio.channels.WritableByteChannel;
-import java.nio.file.Files;
+import java.nio.file.DirectoryNotEmptyException;
+import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.OpenOption;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
-import java.util.Collections;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
+import java.util.Random;
 import java.util.function.LongSupplier;
-import java.util.stream.Stream;
+import java.util.function.Predicate;
 
 /**
- * The disk of a simulated machine, which outlives processes and power cuts. It shows a {@link PowerLossDisk} under {@link #ROOT} and with
- * simulated modification times, so that nothing of the real machine can influence a broker.
+ * The disk of a simulated machine, which outlives processes and power cuts. Its files are in memory, below {@link #ROOT}. {@link UnsyncedFile}
+ * and {@link UnsyncedFolder} say what a power cut or a failed fsync leaves of them.
  *
  * <p>Threads: one at a time.
  */
@@ -34,14 +30,13 @@ public final class MachineDisk implements FileSystem {
     private static final int MAX_OPEN_FILES = 10_000;
     private static final long TOTAL_BYTES = 1L << 30;
 
-    private final Path folder;
+    private final Random random;
     private final LongSupplier clockMs;
-    private final Map<Path, Inode> inodes = new HashMap<>();
-    private final List<FileChannel> channels = new ArrayList<>();
+    private final Predicate<Path> syncs;
+    private final Folder root = new Folder(0);
     private OpenFiles openFiles = new OpenFiles(MAX_OPEN_FILES);
     private Interceptor interceptor = Interceptor.NONE;
-    private PowerLossDisk disk;
-    private int powerCuts;
+    private long bootId;
     private boolean full;
 
     /** Creating, renaming and deleting a file count as writes. */
@@ -61,41 +56,47 @@ public final class MachineDisk implements FileSystem {
     /** A file in a directory listing. */
     public record Entry(Path path, long size, long modifiedMs) {}
 
-    /** What follows a file when it is renamed. */
-    private static final class Inode {
-        final BadSectors badSectors = new BadSectors();
+    private static final class Folder {
+        final UnsyncedFolder names = new UnsyncedFolder();
         long modifiedMs;
 
-        Inode(long modifiedMs) {
+        Folder(long modifiedMs) {
             this.modifiedMs = modifiedMs;
         }
     }
 
-    /** @param folder an empty real folder */
-    public MachineDisk(long seed, Path folder, LongSupplier clockMs) {
-        this.folder = folder;
+    /** @param syncs runs during each fsync, and may block. If it returns false, the fsync has no effect */
+    public MachineDisk(long seed, LongSupplier clockMs, Predicate<Path> syncs) {
+        this.random = new Random(seed);
         this.clockMs = clockMs;
-        this.disk = new PowerLossDisk(seed, folder.resolve("0"));
+        this.syncs = syncs;
+        this.bootId = seed;
     }
 
-    /** Closes the files of a process that has ended, which releases its locks. */
+    /** Forgets the open files of a process that has ended. */
     public void closeFiles() {
-        try {
-            while (!channels.isEmpty()) {
-                channels.get(0).close();
-            }
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
         openFiles = new OpenFiles(MAX_OPEN_FILES);
     }
 
+    /** To be called after the process has ended. */
     public void cutPower() {
-        disk = disk.cut(folder.resolve(Integer.toString(++powerCuts)));
+        bootId++;
+        cutPower(root, Survival.any(random), Survival.any(random));
+    }
+
+    private void cutPower(Folder folder, Survival ofNames, Survival ofContents) {
+        folder.names.cutPower(ofNames, random);
+        for (String name : folder.names.list()) {
+            if (folder.names.get(name) instanceof MemoryFile file) {
+                file.cutPower(ofContents, random);
+            } else {
+                cutPower((Folder) folder.names.get(name), ofNames, ofContents);
+            }
+        }
     }
 
     public String bootId() {
-        return folder.getFileName() + "-boot-" + powerCuts;
+        return "boot-" + Long.toHexString(bootId);
     }
 
     /** No file can grow while {@code meanwhile} runs, as if another program took all space that becomes free. */
@@ -115,70 +116,82 @@ public final class MachineDisk implements FileSystem {
     /** All files below a folder, sorted by name. */
     public List<Entry> listing(Path parent) {
         List<Entry> entries = new ArrayList<>();
-        try {
-            for (Path path : list(parent)) {
-                if (Files.isDirectory(real(path))) {
-                    entries.addAll(listing(path));
-                } else {
-                    entries.add(new Entry(path, size(path), lastModifiedMs(path)));
-                }
+        for (Path path : list(parent)) {
+            if (find(path) instanceof MemoryFile file) {
+                entries.add(new Entry(path, file.size(), file.modifiedMs));
+            } else {
+                entries.addAll(listing(path));
             }
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
         }
         return entries;
     }
 
     /** Also reads bad sectors. */
-    public byte[] content(Path file) throws IOException {
-        return disk.read(real(file));
+    public byte[] content(Path path) throws IOException {
+        MemoryFile file = file(path);
+        return ByteBuffer.allocate(file.size()).put(file.view(0, file.size())).array();
     }
 
     /** Changes bytes durably, and leaves the modification time as it is. */
-    public void overwrite(Path file, long position, byte[] bytes) throws IOException {
-        try (FileChannel channel = disk.open(real(file), StandardOpenOption.WRITE)) {
-            FileSystem.writeFully(channel, ByteBuffer.wrap(bytes), position);
-            channel.force(true);
-        }
+    public void overwrite(Path path, long position, byte[] bytes) throws IOException {
+        MemoryFile file = file(path);
+        file.write(ByteBuffer.wrap(bytes), position);
+        file.stored().sync(file.stored().changes());
     }
 
     /** Truncates a file durably. */
-    public void cut(Path file, long size) throws IOException {
-        try (FileChannel channel = open(file, StandardOpenOption.WRITE)) {
-            channel.truncate(size).force(true);
-        }
+    public void cut(Path path, long size) throws IOException {
+        MemoryFile file = file(path);
+        file.truncate(size);
+        file.modifiedMs = nowMs();
+        file.stored().sync(file.stored().changes());
     }
 
     /** Deletes a file or an empty folder durably. */
     public void remove(Path path) throws IOException {
         delete(path);
-        syncFolder(path.getParent());
+        folder(path.getParent()).names.sync();
+    }
+
+    /** Creates a folder directly below {@link #ROOT} durably. */
+    public void install(Path path) {
+        root.names.add(name(path), new Folder(0));
+        root.names.sync();
     }
 
     /** Reads of these bytes fail until they are written again. */
-    public void makeUnreadable(Path file, long from, long to) {
-        inode(file).badSectors.add(from, to);
+    public void makeUnreadable(Path path, long from, long to) throws IOException {
+        file(path).badSectors.add(from, to);
+    }
+
+    public boolean isFolder(Path path) {
+        return find(path) instanceof Folder;
     }
 
     @Override
-    public FileChannel open(Path file, OpenOption... options) throws IOException {
-        if (!exists(file)) {
-            if (Collections.disjoint(
-                    List.of(options), List.of(StandardOpenOption.CREATE, StandardOpenOption.CREATE_NEW))) {
-                throw new NoSuchFileException(file.toString());
+    public FileChannel open(Path path, OpenOption... options) throws IOException {
+        List<OpenOption> asked = List.of(options);
+        boolean writable = asked.contains(StandardOpenOption.WRITE);
+        if (asked.contains(StandardOpenOption.APPEND)
+                || asked.contains(StandardOpenOption.SYNC)
+                || asked.contains(StandardOpenOption.DSYNC)) {
+            throw new AssertionError("the simulated disk cannot open a file with " + asked);
+        }
+        if (asked.contains(StandardOpenOption.CREATE_NEW) && exists(path)) {
+            throw new FileAlreadyExistsException(path.toString());
+        }
+        boolean creates = asked.contains(StandardOpenOption.CREATE) || asked.contains(StandardOpenOption.CREATE_NEW);
+        if (writable && creates && !exists(path)) {
+            UnsyncedFolder names = changeName(path);
+            if (!exists(path)) { // another thread may have been faster
+                names.add(name(path), new MemoryFile(nowMs()));
             }
-            changeName(file);
-            existing(file.getParent());
         }
-        // Whether the real file system allows direct I/O must not influence a run.
-        OpenOption[] standard =
-                Stream.of(options).filter(StandardOpenOption.class::isInstance).toArray(OpenOption[]::new);
-        FileChannel channel = new OpenFile(file, disk.open(real(file), standard));
-        if (List.of(options).contains(StandardOpenOption.TRUNCATE_EXISTING)) {
-            inode(file).badSectors.replace(0, Long.MAX_VALUE);
+        MemoryFile file = file(path);
+        if (writable && asked.contains(StandardOpenOption.TRUNCATE_EXISTING)) {
+            file.truncate(0);
         }
-        channels.add(channel);
-        return channel;
+        return new MemoryChannel(this, path, file, writable);
     }
 
     @Override
@@ -187,30 +200,30 @@ public final class MachineDisk implements FileSystem {
     }
 
     @Override
-    public List<Path> list(Path parent) throws IOException {
-        return disk.list(real(parent)).stream()
-                .map(path -> parent.resolve(path.getFileName()))
-                .toList();
+    public List<Path> list(Path parent) {
+        return find(parent) instanceof Folder folder
+                ? folder.names.list().stream().map(parent::resolve).toList()
+                : List.of();
     }
 
     @Override
     public boolean exists(Path path) {
-        return disk.exists(real(path));
+        return find(path) != null;
     }
 
     @Override
-    public long size(Path file) throws IOException {
-        return disk.size(real(existing(file)));
+    public long size(Path path) throws IOException {
+        return isFolder(path) ? 0 : file(path).size();
     }
 
     @Override
-    public long lastModifiedMs(Path file) throws IOException {
-        return inode(existing(file)).modifiedMs;
+    public long lastModifiedMs(Path path) throws IOException {
+        return find(path) instanceof Folder folder ? folder.modifiedMs : file(path).modifiedMs;
     }
 
     @Override
-    public void setLastModifiedMs(Path file, long timeMs) throws IOException {
-        inode(existing(file)).modifiedMs = timeMs;
+    public void setLastModifiedMs(Path path, long timeMs) throws IOException {
+        file(path).modifiedMs = timeMs;
     }
 
     @Override
@@ -226,140 +239,121 @@ public final class MachineDisk implements FileSystem {
     @Override
     public void createFolders(Path path) throws IOException {
         if (!exists(path)) {
-            access(Access.WRITE, path);
+            createFolders(path.getParent());
+            UnsyncedFolder names = changeName(path);
+            if (!exists(path)) { // another thread may have been faster
+                names.add(name(path), new Folder(nowMs()));
+            }
         }
-        disk.createFolders(real(path));
     }
 
     @Override
     public void rename(Path from, Path to) throws IOException {
-        changeName(from);
-        disk.rename(real(existing(from)), real(to));
-        for (Path moved :
-                inodes.keySet().stream().filter(path -> path.startsWith(from)).toList()) {
-            inodes.put(to.resolve(from.relativize(moved)), inodes.remove(moved));
+        if (!from.getParent().equals(to.getParent())) {
+            throw new AssertionError("the simulated disk cannot move " + from + " to another folder: " + to);
         }
+        UnsyncedFolder names = changeName(from);
+        if (!exists(from)) {
+            throw new NoSuchFileException(from.toString());
+        }
+        requireNoFilesIn(to);
+        names.rename(name(from), name(to));
     }
 
     @Override
     public void delete(Path path) throws IOException {
-        changeName(path);
-        disk.delete(real(path));
-        inodes.remove(path);
+        if (exists(path)) {
+            UnsyncedFolder names = changeName(path);
+            requireNoFilesIn(path);
+            names.remove(name(path));
+        }
     }
 
     @Override
     public void syncFolder(Path path) throws IOException {
-        try {
-            sync(path, () -> disk.syncFolder(real(existing(path))));
-        } catch (SyncFailedException e) { // it names the real path
+        UnsyncedFolder names = folder(path).names;
+        long changes = names.changes();
+        if (interceptor.fails(Access.SYNC, path)) {
+            names.halfSync(random);
             throw FileSystem.syncFailed(path, ioError());
         }
+        if (syncs.test(path)) {
+            names.sync(changes);
+        }
+    }
+
+    /** What is written while an fsync is under way stays unsynced. */
+    void sync(Path path, UnsyncedFile file) throws IOException {
+        long changes = file.changes();
+        if (interceptor.fails(Access.SYNC, path)) {
+            file.halfSync(random);
+            throw ioError();
+        }
+        if (syncs.test(path)) {
+            file.sync(changes);
+        }
+    }
+
+    void access(Access access, Path path) throws IOException {
+        if (interceptor.fails(access, path)) {
+            throw ioError();
+        }
+    }
+
+    boolean isFull() {
+        return full;
+    }
+
+    long nowMs() {
+        return clockMs.getAsLong();
     }
 
     static IOException ioError() {
         return new IOException("Input/output error");
     }
 
-    private Path real(Path path) {
+    /** Returns null if there is no such file or folder. */
+    private Object find(Path path) {
         if (!path.startsWith(ROOT)) {
             throw new AssertionError(path + " is not on the simulated disk");
         }
-        return disk.root().resolve(ROOT.relativize(path));
-    }
-
-    /** The exception of the real file system would name the real path. */
-    private Path existing(Path path) throws NoSuchFileException {
-        if (!exists(path)) {
-            throw new NoSuchFileException(path.toString());
+        Object node = root;
+        for (int i = ROOT.getNameCount(); i < path.getNameCount(); i++) {
+            node = node instanceof Folder folder
+                    ? folder.names.get(path.getName(i).toString())
+                    : null;
         }
-        return path;
+        return node;
     }
 
-    private Inode inode(Path path) {
-        return inodes.computeIfAbsent(path, absent -> new Inode(clockMs.getAsLong()));
+    private MemoryFile file(Path path) throws NoSuchFileException {
+        if (find(path) instanceof MemoryFile file) {
+            return file;
+        }
+        throw new NoSuchFileException(path.toString());
     }
 
-    private void changeName(Path path) throws IOException {
+    private Folder folder(Path path) throws NoSuchFileException {
+        if (find(path) instanceof Folder folder) {
+            return folder;
+        }
+        throw new NoSuchFileException(path.toString());
+    }
+
+    private UnsyncedFolder changeName(Path path) throws IOException {
         access(Access.WRITE, path);
-        inode(path.getParent()).modifiedMs = clockMs.getAsLong();
+        Folder parent = folder(path.getParent());
+        parent.modifiedMs = nowMs();
+        return parent.names;
     }
 
-    private void access(Access access, Path path) throws IOException {
-        if (interceptor.fails(access, path)) {
-            throw ioError();
-        }
-    }
-
-    /** The disk below lets the sync fail, because that also loses some of the writes before it. */
-    private void sync(Path path, Change sync) throws IOException {
-        boolean fails = interceptor.fails(Access.SYNC, path);
-        disk.breakSync(any -> fails);
-        try {
-            sync.run();
-        } finally {
-            disk.breakSync(any -> false);
+    private void requireNoFilesIn(Path path) throws DirectoryNotEmptyException {
+        if (!list(path).isEmpty()) {
+            throw new DirectoryNotEmptyException(path.toString());
         }
     }
 
-    private final class OpenFile extends ForwardingChannel {
-        private final Path path;
-        private final Inode inode;
-
-        OpenFile(Path path, FileChannel real) {
-            super(real);
-            this.path = path;
-            this.inode = inode(path);
-        }
-
-        @Override
-        public int read(ByteBuffer target, long position) throws IOException {
-            access(Access.READ, path);
-            int limit = target.limit();
-            target.limit(target.position() + (int) inode.badSectors.readable(position, target.remaining()));
-            try {
-                return super.read(target, position);
-            } finally {
-                target.limit(limit);
-            }
-        }
-
-        @Override
-        public long transferTo(long position, long count, WritableByteChannel target) throws IOException {
-            access(Access.READ, path);
-            return super.transferTo(position, inode.badSectors.readable(position, count), target);
-        }
-
-        @Override
-        public int write(ByteBuffer source, long position) throws IOException {
-            if (full && position + source.remaining() > real.size()) {
-                throw new IOException("No space left on device");
-            }
-            changeContent(position, position + source.remaining());
-            return super.write(source, position);
-        }
-
-        @Override
-        public FileChannel truncate(long size) throws IOException {
-            changeContent(size, Long.MAX_VALUE);
-            return super.truncate(size);
-        }
-
-        @Override
-        public void force(boolean metaData) throws IOException {
-            sync(path, () -> super.force(metaData));
-        }
-
-        @Override
-        protected void implCloseChannel() throws IOException {
-            channels.remove(this);
-            super.implCloseChannel();
-        }
-
-        private void changeContent(long from, long to) throws IOException {
-            access(Access.WRITE, path);
-            inode.modifiedMs = clockMs.getAsLong();
-            inode.badSectors.replace(from, to);
-        }
+    private static String name(Path path) {
+        return path.getFileName().toString();
     }
 }

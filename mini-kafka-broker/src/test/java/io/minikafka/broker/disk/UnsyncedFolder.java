@@ -31,11 +31,16 @@ final class UnsyncedFolder {
 
     private final SortedMap<String, Object> now = new TreeMap<>();
     private final List<Change> changes = new ArrayList<>();
+    private long changesDone; // that are not in the list any more
     private SortedMap<String, Object> synced = new TreeMap<>();
 
-    /** The {@link UnsyncedFile} or {@link UnsyncedFolder} of that name, null where there is none. */
+    /** The file or folder of that name, null where there is none. */
     Object get(String name) {
         return now.get(name);
+    }
+
+    List<String> list() {
+        return List.copyOf(now.keySet());
     }
 
     void add(String name, Object node) {
@@ -57,13 +62,38 @@ final class UnsyncedFolder {
 
     void sync() {
         synced = new TreeMap<>(now);
+        forgetChanges();
+    }
+
+    /** How many changes there have been. */
+    long changes() {
+        return changesDone + changes.size();
+    }
+
+    /** An fsync that began when there had been so many changes. */
+    void sync(long upTo) {
+        List<Change> done = changes.subList(0, (int) Math.max(0, upTo - changesDone));
+        changesDone += done.size();
+        done.forEach(change -> change.applyTo(synced));
+        done.clear();
+    }
+
+    void cutPower(Survival survival, Random random) {
+        SortedMap<String, Object> left = survivors(survival, random);
+        now.clear();
+        now.putAll(left);
+        sync();
+    }
+
+    private void forgetChanges() {
+        changesDone += changes.size();
         changes.clear();
     }
 
     /** A sync that failed: some of it is on the disk, and the system counts all of it as written. */
     void halfSync(Random random) {
         synced = survivors(Survival.SOME, random);
-        changes.clear();
+        forgetChanges();
     }
 
     /** The names that a power cut leaves. */

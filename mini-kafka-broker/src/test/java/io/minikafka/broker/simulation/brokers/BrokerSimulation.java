@@ -5,8 +5,6 @@ import static io.minikafka.broker.simulation.workload.Checks.check;
 import ch.qos.logback.classic.Level;
 import io.minikafka.broker.cluster.MemoryQuorum;
 import io.minikafka.broker.metadata.TopicNames;
-import io.minikafka.broker.simulation.Disks;
-import io.minikafka.broker.simulation.runtime.Network;
 import io.minikafka.broker.simulation.runtime.Scheduler;
 import io.minikafka.broker.simulation.runtime.SimulatedProcess;
 import io.minikafka.broker.simulation.workload.Clients;
@@ -19,78 +17,86 @@ import io.minikafka.broker.simulation.workload.StoredLog;
 import io.minikafka.broker.simulation.workload.Transfers;
 import io.minikafka.broker.simulation.workload.Workload;
 import io.minikafka.common.TopicPartition;
-import java.nio.file.Path;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
 /** One run: it starts a cluster and its clients, injects faults, and checks that everything has recovered. */
 final class BrokerSimulation {
-    private static final long WARM_UP_MS = 3_000;
     private static final long FAULTS_MS = 30_000;
 
     private final Scheduler scheduler;
     private final SimulatedProcess outside;
     private final Journal journal;
     private final Set<Fault> faults;
-    private final Path folder;
-    private final boolean syncsCommits;
+    private final Setup setup;
+    private final SyncSites syncSites;
 
-    private BrokerSimulation(long seed, Set<Fault> faults, Path folder, Level logLevel) {
+    private BrokerSimulation(long seed, Set<Fault> faults, Level logLevel, String omittedSync) {
         this.scheduler = new Scheduler(seed);
-        this.outside = new SimulatedProcess(scheduler, new Network(scheduler), Network.OUTSIDE, "");
+        this.outside = new SimulatedProcess(scheduler);
         this.journal = new Journal(scheduler, logLevel);
         this.faults = faults;
-        this.folder = folder;
-        this.syncsCommits = Math.floorMod(seed, 2) == 1;
+        this.setup = Setup.of(seed);
+        this.syncSites = new SyncSites(scheduler, omittedSync);
     }
 
-    /** For {@link SimulationJvm}. The arguments are an empty folder, the faults, the log level and the seeds. It ends at the first failure. */
+    /**
+     * For {@link SimulationJvm}. The arguments are the faults, the log level, a pattern and the seeds. It ends at the first seed that fails. A
+     * seed that passes is repeated without each of its {@link SyncSites} that matches the pattern.
+     */
     public static void main(String[] args) {
+        Set<Fault> faults = Fault.parse(args[0]);
+        Level logLevel = Level.valueOf(args[1]);
         for (int i = 3; i < args.length; i++) {
             long seed = Long.parseLong(args[i]);
-            Path folder = Path.of(args[0], "run-" + i);
-            BrokerSimulation simulation =
-                    new BrokerSimulation(seed, Fault.parse(args[1]), folder, Level.valueOf(args[2]));
-            if (!simulation.passes()) {
+            BrokerSimulation simulation = new BrokerSimulation(seed, faults, logLevel, "");
+            if (simulation.run().isPresent()) {
                 System.exit(1);
             }
-            Disks.delete(folder);
+            for (String site : simulation.syncSites.reached()) {
+                if (site.matches(args[2])) {
+                    Optional<Throwable> failure = new BrokerSimulation(seed, faults, logLevel, site).run();
+                    System.out.println(SimulationJvm.WITHOUT + site + " "
+                            + failure.map(Throwable::getMessage).orElse(""));
+                }
+            }
             System.out.println(SimulationJvm.PASSED + Long.toHexString(simulation.scheduler.trace()));
         }
     }
 
-    private boolean passes() {
+    private Optional<Throwable> run() {
         journal.install();
+        journal.note("the setup is " + setup);
         Optional<Throwable> failure = Scheduler.run(outside, this::script);
         failure.ifPresent(cause -> {
             journal.note(SimulationJvm.FAILED + cause.getMessage());
             cause.printStackTrace(System.out);
         });
-        return failure.isEmpty();
+        return failure;
     }
 
     private void script() {
         try (MemoryQuorum quorum = new MemoryQuorum()) {
-            SimulatedCluster cluster = new SimulatedCluster(outside, quorum, folder, journal, syncsCommits);
+            SimulatedCluster cluster = new SimulatedCluster(outside, quorum, journal, setup, syncSites);
             cluster.found();
             quorum.onDecision((before, after) -> cluster.spawn(() -> Operations.checkMovesKeepCopies(before, after)));
             Clients clients = cluster.clients();
             List<Workload> workloads = List.of(
                     new IdempotentWrites(clients),
-                    new ExpiringWrites(clients, syncsCommits ? List.of("commit") : List.of("os", "interval", "commit")),
+                    new ExpiringWrites(
+                            clients, setup.syncsCommits() ? List.of("commit") : List.of("os", "interval", "commit")),
                     new CompactedWrites(clients),
                     new Transfers(clients),
                     new GroupMembers(clients),
                     new QueueWorker(clients));
+            FaultInjector injector = new FaultInjector(new Recovery(cluster, workloads), faults);
+            injector.disturbFirstSeconds();
+            cluster.eventually(cluster::checkHealthy);
             workloads.forEach(Workload::start);
-            scheduler.sleep(WARM_UP_MS);
 
-            new FaultInjector(cluster).run(List.copyOf(faults), FAULTS_MS);
+            injector.run(FAULTS_MS);
 
-            awaitProgress(cluster, workloads);
             cluster.eventually(() -> workloads.forEach(Workload::readAgain));
             workloads.forEach(Workload::stop);
             cluster.eventually(() -> {
@@ -99,17 +105,7 @@ final class BrokerSimulation {
             });
             journal.note("verified; progress "
                     + workloads.stream().map(Workload::progress).toList());
-            cluster.closeFiles();
         }
-    }
-
-    private static void awaitProgress(SimulatedCluster cluster, List<Workload> workloads) {
-        Map<Workload, Long> before = new LinkedHashMap<>();
-        workloads.forEach(workload -> before.put(workload, workload.progress()));
-        cluster.eventually(() -> before.forEach((workload, progress) -> check(
-                workload.progress() > progress + 1,
-                workload.getClass().getSimpleName(),
-                "makes no progress after the faults")));
     }
 
     private static void followManual(SimulatedCluster cluster) {

@@ -8,18 +8,6 @@ import java.util.Map;
 final class Damage {
     private Damage() {}
 
-    /** The peers get no reset until the machine is back. */
-    static void cutPower(Incident incident) {
-        Machine victim = incident.victim();
-        victim.haltWhileWriting();
-        victim.cutFrom(other -> true, () -> {
-            victim.kill();
-            victim.disk().cutPower();
-            incident.pause();
-        });
-        victim.start();
-    }
-
     static void loseDisk(Incident incident) {
         incident.victim().kill();
         incident.victim().loseDisk();

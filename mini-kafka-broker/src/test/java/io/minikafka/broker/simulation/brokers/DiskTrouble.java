@@ -46,7 +46,7 @@ final class DiskTrouble {
         Manual.restartIfOutOfService(incident.cluster(), victim);
         if (incident.random().nextBoolean()) {
             incident.pause();
-            Damage.cutPower(incident);
+            PowerCuts.cutOne(incident);
         }
     }
 

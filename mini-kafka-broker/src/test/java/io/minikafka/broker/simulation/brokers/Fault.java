@@ -10,6 +10,7 @@ import java.util.stream.Stream;
 /** The table of faults. */
 enum Fault {
     KILL(Scope.ANY_BROKER, Outages::kill),
+    ABSENCE(Scope.ALONE, Outages::stayAway),
     STOP(Scope.ANY_BROKER, Outages::stop),
     FREEZE(Scope.ANY_BROKER, Outages::freeze),
     ISOLATION(Scope.ANY_BROKER, Outages::isolate),
@@ -20,8 +21,8 @@ enum Fault {
     PACKET_LOSS(Scope.BAD_BROKER_ALONE, NetworkTrouble::losePackets),
     RESET_CONNECTIONS(Scope.ANY_BROKER, Outages::resetConnections),
     FULL_DISK(Scope.ANY_BROKER, Outages::fillDisk),
-    BLACKOUT(Scope.ALONE, Outages::blackOut),
-    POWER_CUT(Scope.BAD_BROKER, Damage::cutPower),
+    BLACKOUT(Scope.ALONE, PowerCuts::blackOut),
+    POWER_CUT(Scope.BAD_BROKER, PowerCuts::cutOne),
     LOST_DISK(Scope.BAD_BROKER, Damage::loseDisk),
     CHANGED_FILES(Scope.BAD_BROKER, FileDamage::change),
     CUT_FILES(Scope.BAD_BROKER, FileDamage::cut),
@@ -44,7 +45,7 @@ enum Fault {
     enum Scope {
         /** Destroys no data, and may hit all brokers at the same time. */
         ANY_BROKER,
-        /** Can destroy data, and so hits the same broker throughout a run. */
+        /** Can destroy data, and so hits the same broker throughout a run, unless its {@link Setup} has no bad broker. */
         BAD_BROKER,
         /** Reduces the redundancy, and so begins in a healthy cluster and overlaps with no other fault. */
         ALONE,

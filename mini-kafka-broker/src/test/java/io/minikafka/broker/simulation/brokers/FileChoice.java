@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
@@ -18,6 +19,7 @@ import java.util.stream.Collectors;
 record FileChoice(String description, Predicate<Path> includes) {
     static final FileChoice ALL = new FileChoice("all files", file -> true);
 
+    private static final Pattern NUMBER = Pattern.compile("\\p{XDigit}*\\d\\p{XDigit}*");
     private static final int WEIGHT_BYTES = 512;
     private static final int MAX_WEIGHT = 64;
 
@@ -85,7 +87,7 @@ record FileChoice(String description, Predicate<Path> includes) {
     }
 
     /** The name without its offset or id. */
-    private static String kind(Path file) {
-        return file.getFileName().toString().replaceAll("\\p{XDigit}*\\d\\p{XDigit}*", "*");
+    static String kind(Path file) {
+        return NUMBER.matcher(file.getFileName().toString()).replaceAll("*");
     }
 }

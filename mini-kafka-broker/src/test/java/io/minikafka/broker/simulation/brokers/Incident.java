@@ -9,7 +9,7 @@ import java.util.Random;
  *
  * @param victim no other fault hits it meanwhile
  */
-record Incident(SimulatedCluster cluster, Machine victim, RpcClient operator) {
+record Incident(SimulatedCluster cluster, Machine victim, RpcClient operator, Recovery recovery) {
     /** Long enough for a restarted broker to lead its partitions again, and to apply retention. */
     private static final long UNNOTICED_MS = 15_000;
 

@@ -16,7 +16,6 @@ import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import io.netty.util.concurrent.Future;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
@@ -27,12 +26,15 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntPredicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /** The disk, the settings and the clock of one broker, and its process. The methods block the simulated thread that calls them. */
 final class Machine {
     static final Path DATA = MachineDisk.ROOT.resolve("data");
 
+    private static final Pattern PARTITION_FOLDER = Pattern.compile("(.+)-(\\d+)");
     private static final long RESTART_MS = 1_000;
     private static final int MAX_ID = 20; // more than a run adds
 
@@ -70,6 +72,14 @@ final class Machine {
 
     static Path folder(TopicPartition partition) {
         return DATA.resolve(partition.topic() + "-" + partition.partition());
+    }
+
+    /** The partition that has this folder, if any. */
+    static Optional<TopicPartition> partitionIn(Path folder) {
+        Matcher name = PARTITION_FOLDER.matcher(folder.getFileName().toString());
+        return name.matches()
+                ? Optional.of(new TopicPartition(name.group(1), Integer.parseInt(name.group(2))))
+                : Optional.empty();
     }
 
     int id() {
@@ -111,13 +121,11 @@ final class Machine {
 
     void replaceDisk() {
         damagedFiles.clear();
-        disk = new MachineDisk(scheduler.random().nextLong(), cluster.newFolder(), () -> process.millis());
-        try {
-            disk.createFolders(DATA);
-            disk.syncFolder(MachineDisk.ROOT);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        disk = new MachineDisk(
+                scheduler.random().nextLong(),
+                () -> process.millis(),
+                path -> cluster.syncSites().sync(disk, path));
+        disk.install(DATA);
     }
 
     /** Takes effect at the next start. */
@@ -138,7 +146,7 @@ final class Machine {
     private void startAfter(long delayMs) {
         cluster.note(this + " starts");
         failedSinceStart = false;
-        process = new SimulatedProcess(scheduler, cluster.network(), id, disk.bootId());
+        process = new SimulatedProcess(scheduler, cluster.network(), id, disk);
         process.setClockError(clockError);
         process.spawn(() -> {
             scheduler.sleep(delayMs);
@@ -148,12 +156,23 @@ final class Machine {
 
     /** Stops the broker as SIGTERM does. */
     void stop() {
-        if (broker.isPresent()) {
-            Future<?> closed = process.spawn(broker.get()::close);
-            broker = Optional.empty();
-            check(scheduler.await(closed::isDone, 2, TimeUnit.MINUTES), this, "does not stop");
-        }
+        beginToStop()
+                .ifPresent(
+                        closed -> check(scheduler.await(closed::isDone, 2, TimeUnit.MINUTES), this, "does not stop"));
         kill();
+    }
+
+    /** Returns the end of the stop, unless the broker is not up. The process must be killed afterwards. */
+    Optional<Future<?>> beginToStop() {
+        Optional<Future<?>> closed = broker.map(running -> process.spawn(running::close));
+        broker = Optional.empty();
+        return closed;
+    }
+
+    void cutPower() {
+        kill();
+        disk.cutPower();
+        cluster.note(this + " has lost power");
     }
 
     void kill() {
@@ -165,19 +184,36 @@ final class Machine {
         cluster.note(this + " has ended");
     }
 
-    /** Freezes the process in the middle of a task, before one of its next changes to a partition's files. It must then be killed. */
-    void haltWhileWriting() {
-        intercept(
-                (access, file) -> {
-                    if (access == MachineDisk.Access.WRITE
-                            && !file.getParent().equals(DATA)
-                            && scheduler.random().nextInt(20) == 0) {
-                        process.freeze();
-                        scheduler.await(() -> false);
-                    }
-                    return false;
-                },
-                () -> scheduler.await(process::isFrozen, 1, TimeUnit.SECONDS));
+    /**
+     * Blocks until a moment for a crash, after which the process must be killed. Mostly that moment is shortly after an fsync, and the process is
+     * frozen in the middle of a task, before it changes a file.
+     */
+    void haltAtAnyMoment() {
+        Halt halt = new Halt();
+        intercept(halt, () -> {
+            scheduler.await(() -> halt.changesLeft >= 0, scheduler.random().nextInt(4_000), TimeUnit.MILLISECONDS);
+            scheduler.await(() -> halt.isReached, scheduler.random().nextInt(500), TimeUnit.MILLISECONDS);
+        });
+    }
+
+    private final class Halt implements MachineDisk.Interceptor {
+        private int changesLeft = -1; // until an fsync is drawn
+        private boolean isReached;
+
+        @Override
+        public boolean fails(MachineDisk.Access access, Path file) {
+            if (changesLeft < 0) {
+                if (access == MachineDisk.Access.SYNC && cluster.syncSites().draws(disk, file)) {
+                    changesLeft = scheduler.random().nextInt(scheduler.oneOf(List.of(4, 20, 200)));
+                }
+            } else if (access != MachineDisk.Access.READ && changesLeft-- == 0) {
+                changesLeft = 0;
+                isReached = true;
+                process.freeze();
+                scheduler.await(() -> false);
+            }
+            return false;
+        }
     }
 
     /** Intercepts the broker's accesses to its disk, also after a restart. */
@@ -236,10 +272,10 @@ final class Machine {
         Map<String, String> settings = new HashMap<>(SETTINGS);
         settings.put("broker.id", Integer.toString(id));
         settings.put("port", Integer.toString(Network.address(id).getPort()));
-        settings.put("cluster.brokers", cluster.addresses());
-        settings.put("log.flush.policy", cluster.syncsCommits() ? "commit" : "os");
-        // The clients write to few partitions. Broker 1 mixes both ways to sync, and the others prefer the journal.
-        settings.put("log.journal.min.partitions", id == 1 ? "2" : "1");
+        if (cluster.setup() != Setup.SINGLE) {
+            settings.put("cluster.brokers", cluster.addresses());
+        }
+        settings.put("log.flush.policy", cluster.setup().syncsCommits() ? "commit" : "os");
         if (cluster.checksOften()) {
             settings.put("log.check.interval.ms", "10000");
         }

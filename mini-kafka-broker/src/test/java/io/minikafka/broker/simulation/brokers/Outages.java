@@ -1,30 +1,24 @@
 package io.minikafka.broker.simulation.brokers;
 
-import java.util.List;
-
 /** Faults that make a broker unavailable, and destroy no acknowledged data. */
 final class Outages {
     private Outages() {}
 
     static void kill(Incident incident) {
         if (incident.random().nextBoolean()) {
-            incident.victim().haltWhileWriting();
+            incident.victim().haltAtAnyMoment();
         }
         incident.victim().kill();
         incident.restartLater();
     }
 
-    /** Kills all brokers at once. They also lose power if their flush policy promises to survive that. */
-    static void blackOut(Incident incident) {
-        List<Machine> machines = incident.cluster().members();
-        machines.forEach(Machine::kill);
-        for (Machine machine : machines) {
-            if (incident.cluster().syncsCommits()) {
-                machine.disk().cutPower();
-            }
-            incident.cluster().scheduler().sleep(incident.random().nextInt(1_000));
-            machine.start();
-        }
+    /** The others have to go on for as long as a killed broker stays away. */
+    static void stayAway(Incident incident) {
+        incident.victim().kill();
+        incident.recovery().awaitWithout(incident.victim());
+        incident.pause();
+        incident.recovery().awaitWithout(incident.victim());
+        incident.victim().start();
     }
 
     static void stop(Incident incident) {

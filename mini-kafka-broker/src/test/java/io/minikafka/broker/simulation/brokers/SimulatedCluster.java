@@ -14,9 +14,9 @@ import io.minikafka.broker.simulation.workload.Clients;
 import io.minikafka.broker.simulation.workload.StoredLog;
 import io.minikafka.common.TopicPartition;
 import io.netty.util.NetUtil;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** The machines of one run, and their metadata log. */
@@ -26,16 +26,15 @@ final class SimulatedCluster {
 
     private final SimulatedProcess outside;
     private final MemoryQuorum quorum;
-    private final Path folder;
     private final Journal journal;
-    private final boolean syncsCommits;
+    private final Setup setup;
+    private final SyncSites syncSites;
     private final boolean checksOften;
     private final Clients clients;
     private final List<Observer> observers = new ArrayList<>();
     private final List<Machine> machines = new ArrayList<>(); // also the retired ones, in the order of their ids
     private final List<Machine> members = new ArrayList<>();
     private MetadataImage image = MetadataImage.EMPTY;
-    private int folderCount;
     private int removals; // begun or completed
 
     /** Sees each change of a partition, and throws an error if it is wrong. */
@@ -43,23 +42,23 @@ final class SimulatedCluster {
         void check(TopicPartition id, PartitionImage before, PartitionImage after);
     }
 
-    SimulatedCluster(
-            SimulatedProcess outside, MemoryQuorum quorum, Path folder, Journal journal, boolean syncsCommits) {
+    SimulatedCluster(SimulatedProcess outside, MemoryQuorum quorum, Journal journal, Setup setup, SyncSites syncSites) {
         this.outside = outside;
         this.quorum = quorum;
-        this.folder = folder;
         this.journal = journal;
-        this.syncsCommits = syncsCommits;
+        this.setup = setup;
+        this.syncSites = syncSites;
         this.checksOften = outside.scheduler().random().nextBoolean();
-        this.clients = new Clients(outside.scheduler(), outside.newThread(), outside, quorum, this::ids);
+        this.clients = new Clients(
+                outside.scheduler(), outside.newThread(), outside, quorum, setup.replicas(), this::ids, this::find);
     }
 
+    /** Returns at once. */
     void found() {
         quorum.onDecision(this::decided);
-        for (int i = 0; i < Clients.REPLICAS; i++) {
+        for (int i = 0; i < setup.replicas(); i++) {
             addBroker();
         }
-        eventually(this::checkHealthy);
     }
 
     Machine addBroker() {
@@ -88,9 +87,12 @@ final class SimulatedCluster {
         }
     }
 
-    /** Whether all topics have the flush policy {@code commit}. */
-    boolean syncsCommits() {
-        return syncsCommits;
+    Setup setup() {
+        return setup;
+    }
+
+    SyncSites syncSites() {
+        return syncSites;
     }
 
     /** Whether the brokers check their logs every few seconds. Otherwise only a read finds damage, as it does for most of a real day. */
@@ -138,23 +140,30 @@ final class SimulatedCluster {
     }
 
     List<TopicPartition> partitions() {
+        if (setup == Setup.SINGLE) {
+            return machine(1).disk().list(Machine.DATA).stream()
+                    .flatMap(folder -> Machine.partitionIn(folder).stream())
+                    .toList();
+        }
         return image.topics().values().stream()
                 .flatMap(topic -> topic.partitions().stream())
                 .toList();
     }
 
     PartitionImage partition(TopicPartition id) {
-        return image.topics().get(id.topic()).replicas().get(id.partition());
+        return find(id).orElseThrow();
+    }
+
+    private Optional<PartitionImage> find(TopicPartition id) {
+        return setup == Setup.SINGLE
+                ? Optional.of(PartitionImage.create(List.of(1)))
+                : image.topic(id.topic()).map(topic -> topic.replicas().get(id.partition()));
     }
 
     List<StoredLog> readReplicas(TopicPartition id) {
         return partition(id).replicas().stream()
                 .map(replica -> machine(replica).read(id))
                 .toList();
-    }
-
-    Path newFolder() {
-        return folder.resolve("disk-" + folderCount++);
     }
 
     Journal journal() {
@@ -177,7 +186,11 @@ final class SimulatedCluster {
 
     /** Repeats a check until it passes. Its error ends the run if that takes too long. */
     void eventually(Runnable check) {
-        long deadlineMs = scheduler().nowMs() + PATIENCE_MS;
+        within(PATIENCE_MS, check);
+    }
+
+    void within(long patienceMs, Runnable check) {
+        long deadlineMs = scheduler().nowMs() + patienceMs;
         for (long pauseMs = POLL_MS; ; pauseMs += pauseMs / 8) {
             try {
                 check.run();
@@ -193,9 +206,12 @@ final class SimulatedCluster {
 
     /** Fails unless all brokers run, and the cluster could lose any of them. */
     void checkHealthy() {
+        members.forEach(machine -> check(machine.isUp(), machine, "does not complete its start"));
+        if (setup == Setup.SINGLE) {
+            return;
+        }
         for (Machine machine : members) {
             BrokerImage broker = image.brokers().get(machine.id());
-            check(machine.isUp(), machine, "does not complete its start");
             check(
                     broker != null && broker.state() == BrokerImage.State.ACTIVE && !broker.leaving(),
                     machine,
@@ -212,10 +228,6 @@ final class SimulatedCluster {
             check(partition.replicas().size() == Clients.REPLICAS, id, "stays at the replicas", partition.replicas());
             check(partition.isr().size() == Clients.REPLICAS, id, "stays out of sync:", partition);
         }
-    }
-
-    void closeFiles() {
-        machines.forEach(machine -> machine.disk().closeFiles());
     }
 
     private void decided(MetadataImage before, MetadataImage after) {

@@ -8,19 +8,22 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 
 /**
  * Runs seeds of {@link BrokerSimulation} in JVMs with the simulation's agent.
  *
- * @param folder for the disks and the output
+ * @param folder for the output
  * @param faults see {@link Fault#parse}
  */
 record SimulationJvm(Path folder, String faults, String classPath) {
     static final String PASSED = "passed with trace ";
+    static final String WITHOUT = "without the fsync ";
     static final String FAILED = "failed: ";
 
     private static final String FAULTS = "minikafka.faults";
@@ -67,7 +70,7 @@ record SimulationJvm(Path folder, String faults, String classPath) {
     private List<String> runInOneJvm(List<Long> seeds) throws IOException, InterruptedException {
         List<String> traces = new ArrayList<>();
         StringBuilder events = new StringBuilder();
-        for (String line : output(seeds).lines().toList()) {
+        for (String line : output(seeds, "").lines().toList()) {
             events.append(line).append('\n');
             if (line.startsWith(PASSED)) {
                 System.out.print("seed " + seeds.get(traces.size()) + "\n" + events);
@@ -76,13 +79,32 @@ record SimulationJvm(Path folder, String faults, String classPath) {
             }
         }
         if (traces.size() < seeds.size()) {
-            long seed = seeds.get(traces.size());
-            Matcher failure = Pattern.compile(" ms  (" + FAILED + ".*)").matcher(events);
-            String reason = failure.find() ? failure.group(1) : "hung or crashed its JVM";
-            throw new Finding(
-                    seed, "seed " + seed + " " + reason + "\nReplay it with: " + replay(seed) + "\n" + events);
+            throw finding(seeds.get(traces.size()), events.toString());
         }
         return traces;
+    }
+
+    /**
+     * Runs a seed, and then again without each of its {@link SyncSites} that matches a pattern. Returns the failure for each of those, or an empty
+     * string if the seed has passed without it.
+     *
+     * @throws Finding if the seed fails with all fsyncs
+     */
+    Map<String, String> runWithoutEachSync(long seed, String sites) throws IOException, InterruptedException {
+        String output = output(List.of(seed), sites);
+        if (!output.contains(PASSED)) {
+            throw finding(seed, output);
+        }
+        return output.lines()
+                .filter(line -> line.startsWith(WITHOUT))
+                .map(line -> line.substring(WITHOUT.length()).split(" ", 2))
+                .collect(Collectors.toMap(parts -> parts[0], parts -> parts[1]));
+    }
+
+    private Finding finding(long seed, String events) {
+        Matcher failure = Pattern.compile(" ms  (" + FAILED + ".*)").matcher(events);
+        String reason = failure.find() ? failure.group(1) : "hung or crashed its JVM";
+        return new Finding(seed, "seed " + seed + " " + reason + "\nReplay it with: " + replay(seed) + "\n" + events);
     }
 
     private String replay(long seed) {
@@ -90,7 +112,7 @@ record SimulationJvm(Path folder, String faults, String classPath) {
                 + Seeds.replay(seed) + " -D" + FAULTS + "=" + faults;
     }
 
-    private String output(List<Long> seeds) throws IOException, InterruptedException {
+    private String output(List<Long> seeds, String omittedSyncs) throws IOException, InterruptedException {
         Path own = Files.createTempDirectory(folder, "jvm");
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
@@ -99,7 +121,7 @@ record SimulationJvm(Path folder, String faults, String classPath) {
                 "-XX:TieredStopAtLevel=1", "-XX:+UnlockDiagnosticVMOptions", "-XX:-BytecodeVerificationRemote"));
         command.add("-XX:ActiveProcessorCount=2"); // a seed gives the same threads on each machine
         command.addAll(List.of("-ea", "-Duser.language=en", "-cp", classPath, BrokerSimulation.class.getName()));
-        command.addAll(List.of(own.toString(), faults, System.getProperty(LOG_LEVEL, "off")));
+        command.addAll(List.of(faults, System.getProperty(LOG_LEVEL, "off"), omittedSyncs));
         seeds.forEach(seed -> command.add(seed.toString()));
 
         Path output = own.resolve("output");

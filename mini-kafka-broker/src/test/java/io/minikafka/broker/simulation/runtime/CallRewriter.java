@@ -44,6 +44,7 @@ final class CallRewriter extends ClassVisitor {
             "java/lang/System.currentTimeMillis",
             "java/lang/System.nanoTime",
             "java/lang/management/ThreadMXBean.getCurrentThreadCpuTime",
+            "java/nio/file/Files.newInputStream",
             "java/time/Instant.now",
             "java/time/InstantSource.system",
             "java/util/UUID.randomUUID",

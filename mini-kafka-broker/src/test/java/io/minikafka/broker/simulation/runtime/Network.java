@@ -82,7 +82,7 @@ public final class Network {
 
     private SimulatedThread wire() {
         if (wire == null) {
-            wire = new SimulatedProcess(scheduler, this, OUTSIDE, "").newThread();
+            wire = new SimulatedProcess(scheduler, this, OUTSIDE, null).newThread();
         }
         return wire;
     }

@@ -16,7 +16,11 @@ import io.netty.channel.ServerChannel;
 import io.netty.util.concurrent.EventExecutor;
 import io.netty.util.concurrent.FastThreadLocal;
 import io.netty.util.concurrent.Future;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
 import java.lang.management.ThreadMXBean;
+import java.nio.file.OpenOption;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.time.Duration;
@@ -206,6 +210,12 @@ public final class Redirects {
         throw error;
     }
 
+    // Files
+
+    public static InputStream newInputStream(Path file, OpenOption... options) throws IOException {
+        return new ByteArrayInputStream(process().disk().read(file));
+    }
+
     // Identities
 
     public static UUID randomUUID() {
@@ -214,7 +224,7 @@ public final class Redirects {
     }
 
     public static String bootId() {
-        return process().bootId();
+        return process().disk().bootId();
     }
 
     public static long pid(ProcessHandle handle) {

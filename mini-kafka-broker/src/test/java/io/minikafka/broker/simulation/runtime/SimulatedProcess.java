@@ -1,6 +1,7 @@
 package io.minikafka.broker.simulation.runtime;
 
 import io.minikafka.broker.clock.BrokerClock;
+import io.minikafka.broker.disk.MachineDisk;
 import io.netty.util.concurrent.EventExecutor;
 import io.netty.util.concurrent.Future;
 import java.time.Duration;
@@ -17,16 +18,21 @@ public final class SimulatedProcess implements BrokerClock {
     private final Scheduler scheduler;
     private final Network network;
     private final int host;
-    private final String bootId;
+    private final MachineDisk disk; // null outside the brokers
     private Duration clockError = Duration.ZERO;
     private SimulatedThread timers; // null until it is needed
     private boolean frozen;
 
-    public SimulatedProcess(Scheduler scheduler, Network network, int host, String bootId) {
+    /** The process of the clients and the script, on a new network. */
+    public SimulatedProcess(Scheduler scheduler) {
+        this(scheduler, new Network(scheduler), Network.OUTSIDE, null);
+    }
+
+    public SimulatedProcess(Scheduler scheduler, Network network, int host, MachineDisk disk) {
         this.scheduler = scheduler;
         this.network = network;
         this.host = host;
-        this.bootId = bootId;
+        this.disk = disk;
     }
 
     public Scheduler scheduler() {
@@ -103,8 +109,8 @@ public final class SimulatedProcess implements BrokerClock {
         return executor.scheduleWithFixedDelay(task, delayNanos, intervalNanos, TimeUnit.NANOSECONDS);
     }
 
-    String bootId() {
-        return bootId;
+    MachineDisk disk() {
+        return disk;
     }
 
     /** The thread for the timeouts of {@code CompletableFuture}. */

@@ -1,24 +1,31 @@
 package io.minikafka.broker.simulation.workload;
 
 import io.minikafka.broker.cluster.MemoryQuorum;
+import io.minikafka.broker.metadata.PartitionImage;
 import io.minikafka.broker.simulation.runtime.Scheduler;
 import io.minikafka.broker.simulation.runtime.SimulatedThread;
 import io.minikafka.common.TopicPartition;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
  * What all clients share.
  *
  * @param brokers the ids of the brokers that a client may try
+ * @param partitions what the controller has decided about a partition. A single broker always leads in epoch 0
  */
 public record Clients(
         Scheduler scheduler,
         SimulatedThread loop,
         InstantSource clock,
         MemoryQuorum quorum,
-        Supplier<List<Integer>> brokers) {
+        int replicas,
+        Supplier<List<Integer>> brokers,
+        Function<TopicPartition, Optional<PartitionImage>> partitions) {
+    /** In a cluster. */
     public static final int REPLICAS = 3;
 
     public RpcClient newClient() {
@@ -50,12 +57,12 @@ public record Clients(
     }
 
     /** @param configs the fields of a JSON object */
-    void createTopic(String name, int partitions, String configs) {
+    void createTopic(String name, int partitionCount, String configs) {
         newClient()
-                .require(
+                .insist(
                         "createTopics",
                         "{'topics':[{'name':'%s','partitions':%d,'replicationFactor':%d,'configs':{%s}}]}"
-                                .formatted(name, partitions, REPLICAS, configs));
+                                .formatted(name, partitionCount, replicas, configs));
     }
 
     /** The JSON fields that name a partition. */

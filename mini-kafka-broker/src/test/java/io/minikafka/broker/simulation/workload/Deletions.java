@@ -24,6 +24,7 @@ final class Deletions {
 
     /** To be called before the topic is created. */
     void start() {
+        state = clients.partitions().apply(partition).orElse(null);
         clients.quorum().onDecision((before, after) -> {
             if (after.topics().containsKey(partition.topic())) {
                 decided(after.topics().get(partition.topic()).replicas().get(partition.partition()));
@@ -32,6 +33,7 @@ final class Deletions {
     }
 
     void deleteBefore(long offset, RpcClient client, Runnable then) {
+        checkLeader(); // a single broker may have restarted
         int electionsBefore = electionsOutsideIsr;
         String params = "{'forward':true,'partitions':[{%s,'offset':%d}]}".formatted(Clients.fields(partition), offset);
         client.call("deleteRecords", params, response -> {
@@ -63,8 +65,8 @@ final class Deletions {
     }
 
     private void fetchDeleted(RpcClient client, int epoch, long offset) {
-        String params = "{'maxWaitMs':0,'partitions':[{%s,'offset':%d,'leaderEpoch':%d}]}"
-                .formatted(Clients.fields(partition), offset, epoch);
+        String params = "{'maxWaitMs':0,'partitions':[{%s,'offset':%d%s}]}"
+                .formatted(Clients.fields(partition), offset, clients.replicas() == 1 ? "" : ",'leaderEpoch':" + epoch);
         client.call("fetch", params, response -> {
             check(
                     !response.succeeded(),

@@ -15,6 +15,7 @@ public final class IdempotentWrites implements Workload {
     private final Clients clients;
     private final RpcClient producer;
     private final Ledger ledger;
+    private final Ends ends;
     private long producerId;
     private int sequence;
     private boolean stopped;
@@ -23,6 +24,7 @@ public final class IdempotentWrites implements Workload {
         this.clients = clients;
         this.producer = clients.newClient();
         this.ledger = new Ledger(clients, PARTITION, Long.MAX_VALUE);
+        this.ends = new Ends(clients, PARTITION, "read_uncommitted");
     }
 
     @Override
@@ -31,9 +33,10 @@ public final class IdempotentWrites implements Workload {
                 PARTITION.topic(),
                 1,
                 "'segment.bytes':'%d','index.interval.bytes':'512'".formatted(clients.segmentBytes()));
-        producerId = producer.ask("initProducerId", "{}").result().int64("producerId");
+        producerId = producer.insist("initProducerId", "{}").result().int64("producerId");
         writeNext();
         ledger.readFrom(0);
+        ends.start();
     }
 
     @Override
@@ -79,6 +82,7 @@ public final class IdempotentWrites implements Workload {
             for (int i = 0; i < count; i++) {
                 ledger.committed(response.partition().int64("baseOffset") + i, key(i), timestampMs);
             }
+            ends.reached(response.partition().int64("baseOffset") + count);
             sequence += count;
             writeNext();
         });

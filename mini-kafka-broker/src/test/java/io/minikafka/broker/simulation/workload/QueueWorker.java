@@ -29,7 +29,7 @@ public final class QueueWorker implements Workload {
 
     @Override
     public void start() {
-        worker.require(
+        worker.insist(
                 "alterConfigs",
                 "{'groups':[{'name':'workers','set':{'share.auto.offset.reset':'earliest',"
                         + "'share.record.lock.duration.ms':'3000','share.delivery.count.limit':'25'}}]}");

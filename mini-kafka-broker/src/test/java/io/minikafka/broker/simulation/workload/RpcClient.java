@@ -35,6 +35,7 @@ import org.slf4j.LoggerFactory;
 public final class RpcClient implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(RpcClient.class);
     private static final Duration TIMEOUT = Duration.ofSeconds(2);
+    private static final long PATIENCE_MS = 60_000;
     private static final int MAX_PAUSE_MS = 400;
     private static final int MAX_FRAME_BYTES = 1 << 24;
 
@@ -93,6 +94,18 @@ public final class RpcClient implements AutoCloseable {
     void require(String method, String params) {
         Response response = ask(method, params);
         check(response.succeeded(), method, params, "failed:", response.error);
+    }
+
+    /** Blocks, and repeats a request until it has taken effect. Fails the simulation if that takes too long. */
+    Response insist(String method, String params) {
+        long deadlineMs = clients.scheduler().nowMs() + PATIENCE_MS;
+        while (true) {
+            Response response = ask(method, params);
+            if (response.succeeded() || response.failedWith(ErrorCode.TOPIC_ALREADY_EXISTS)) {
+                return response;
+            }
+            check(clients.scheduler().nowMs() < deadlineMs, method, params, "keeps failing:", response.error);
+        }
     }
 
     void call(String method, String params, Consumer<Response> then) {

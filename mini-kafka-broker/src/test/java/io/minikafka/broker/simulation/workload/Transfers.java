@@ -10,11 +10,17 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
 
-/** Each transaction writes its key to two partitions. It must take effect in both or in neither, and as the producer was told. */
+/** Each transaction writes its key to two partitions, and most commit their number as an offset. It must take effect everywhere or nowhere, and as the producer was told. */
 public final class Transfers implements Workload {
     private static final String TOPIC = "transfers";
     private static final List<TopicPartition> PARTITIONS =
             List.of(new TopicPartition(TOPIC, 0), new TopicPartition(TOPIC, 1));
+
+    private static final String KEY_PREFIX = "transfer-";
+    private static final int OFFSET_POLL_MS = 500;
+    private static final String OFFSET_FETCH =
+            "{'forward':true,'groupId':'tellers','requireStable':true,'partitions':[{%s}]}"
+                    .formatted(Clients.fields(PARTITIONS.get(0)));
 
     private final Clients clients;
     private final RpcClient producer;
@@ -22,6 +28,8 @@ public final class Transfers implements Workload {
     private final Set<String> commitRequested = new HashSet<>();
     private final Set<String> commitAcknowledged = new HashSet<>();
     private final List<String> received = new ArrayList<>();
+    private final Set<String> withOffset = new HashSet<>();
+    private long offsetAcknowledged = -1;
     private int begun;
     private boolean stopped;
 
@@ -43,6 +51,8 @@ public final class Transfers implements Workload {
         clients.createTopic(TOPIC, PARTITIONS.size(), "'segment.bytes':'%d'".formatted(clients.segmentBytes()));
         initialize();
         read(new Position(PARTITIONS.get(0), 0, 0));
+        new Ends(clients, PARTITIONS.get(1), "read_committed").start();
+        watchOffset(clients.newClient());
     }
 
     @Override
@@ -73,6 +83,15 @@ public final class Transfers implements Workload {
     @Override
     public void verify(Function<TopicPartition, List<StoredLog>> replicas) {
         commitAcknowledged.forEach(key -> check(received.contains(key), "the reader has missed the committed", key));
+        RpcClient.Response response = clients.newClient().ask("offsetFetch", OFFSET_FETCH);
+        check(response.succeeded(), "the offset of the transactions cannot be read:", response.error());
+        long offset = response.partition().int64("offset");
+        long last = received.stream()
+                .filter(withOffset::contains)
+                .mapToLong(Transfers::number)
+                .max()
+                .orElse(-1);
+        check(offset == last, "the last committed transaction has the offset", last, "but the group has", offset);
         for (TopicPartition partition : PARTITIONS) {
             for (StoredLog replica : replicas.apply(partition)) {
                 Set<String> committed = committedIn(replica);
@@ -113,7 +132,7 @@ public final class Transfers implements Workload {
             initialize();
         } else if (!stopped) {
             write(
-                    "transfer-" + begun++,
+                    KEY_PREFIX + begun++,
                     "'transactionalId':'teller','producerId':%d,'producerEpoch':%d"
                             .formatted(
                                     previous.result().int64("producerId"),
@@ -127,12 +146,46 @@ public final class Transfers implements Workload {
                         .formatted(Clients.fields(partition), key))
                 .toList();
         producer.call("produce", "{'acks':-1,%s,'partitions':%s}".formatted(identity, elements), response -> {
+            if (!response.succeeded()) {
+                initialize();
+            } else if (clients.oneIn(3)) {
+                end(key, identity);
+            } else {
+                addOffset(key, identity);
+            }
+        });
+    }
+
+    private void addOffset(String key, String identity) {
+        withOffset.add(key);
+        String params = "{'forward':true,%s,'groupId':'tellers','partitions':[{%s,'offset':%d}]}"
+                .formatted(identity, Clients.fields(PARTITIONS.get(0)), number(key));
+        producer.call("txnOffsetCommit", params, response -> {
             if (response.succeeded()) {
                 end(key, identity);
             } else {
                 initialize();
             }
         });
+    }
+
+    private void watchOffset(RpcClient client) {
+        long acknowledged = offsetAcknowledged;
+        client.call("offsetFetch", OFFSET_FETCH, response -> {
+            if (response.succeeded()) {
+                long offset = response.partition().int64("offset");
+                check(offset >= acknowledged, "a transaction's offset went back from", acknowledged, "to", offset);
+                check(
+                        offset < 0 || commitRequested.contains(KEY_PREFIX + offset),
+                        "the group has the uncommitted offset",
+                        offset);
+            }
+            clients.loop().later(OFFSET_POLL_MS, () -> watchOffset(client));
+        });
+    }
+
+    private static long number(String key) {
+        return Long.parseLong(key.substring(KEY_PREFIX.length()));
     }
 
     private void end(String key, String identity) {
@@ -143,6 +196,7 @@ public final class Transfers implements Workload {
         producer.call("endTxn", "{'forward':true,%s,'committed':%b}".formatted(identity, commits), response -> {
             if (commits && response.succeeded()) {
                 commitAcknowledged.add(key);
+                offsetAcknowledged = withOffset.contains(key) ? number(key) : offsetAcknowledged;
             }
             begin(response);
         });

@@ -1,0 +1,72 @@
+package io.minikafka.broker.simulation.brokers;
+
+import io.minikafka.broker.disk.MachineDisk;
+import io.minikafka.broker.simulation.runtime.Scheduler;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+
+/**
+ * Sees each fsync of a run, and lets it take time. A site is the method that calls an fsync and the kind of file that it syncs, as in
+ * {@code SegmentSync.force:*.log}. Sites are read from the stack, so a new fsync needs no change here.
+ */
+final class SyncSites {
+    /** The classes that only pass an fsync on. */
+    private static final Pattern PLUMBING =
+            Pattern.compile("^(?!io\\.minikafka\\.)|\\.(disk|simulation)\\.|(FileSystem|Channel|DiskWatch)(\\$|$)");
+
+    private static final Set<String> LENDING_ROOM = Set.of("lendTo", "runWithRoom");
+    private static final Pattern LAMBDA = Pattern.compile("^lambda\\$|\\$\\d+$");
+
+    private final Scheduler scheduler;
+    private final String omitted;
+    private final int maxSyncMs;
+    private final Map<String, Integer> counts = new TreeMap<>();
+
+    /** @param omitted the site whose fsyncs have no effect, or an empty string */
+    SyncSites(Scheduler scheduler, String omitted) {
+        this.scheduler = scheduler;
+        this.omitted = omitted;
+        this.maxSyncMs = scheduler.oneOf(List.of(0, 3, 20));
+    }
+
+    /** Blocks for the time of an fsync, and returns whether it has an effect. */
+    boolean sync(MachineDisk disk, Path path) {
+        String site = site(disk, path);
+        counts.merge(site, 1, Integer::sum);
+        if (maxSyncMs > 0) {
+            scheduler.sleep(scheduler.random().nextInt(maxSyncMs) + 1L);
+        }
+        return !site.equals(omitted);
+    }
+
+    /** Draws whether a fault follows the fsync that is being called. A rare site is drawn about as often as a busy one. */
+    boolean draws(MachineDisk disk, Path path) {
+        return scheduler.random().nextInt(4 + counts.getOrDefault(site(disk, path), 0)) == 0;
+    }
+
+    Set<String> reached() {
+        return counts.keySet();
+    }
+
+    private static String site(MachineDisk disk, Path path) {
+        StackWalker.StackFrame caller = StackWalker.getInstance()
+                .walk(frames -> frames.filter(
+                                frame -> !PLUMBING.matcher(frame.getClassName()).find()
+                                        && !LENDING_ROOM.contains(frame.getMethodName()))
+                        .findFirst()
+                        .orElseThrow());
+        String type = caller.getClassName().substring(caller.getClassName().lastIndexOf('.') + 1);
+        return type + "." + LAMBDA.matcher(caller.getMethodName()).replaceAll("") + ":" + kind(disk, path);
+    }
+
+    private static String kind(MachineDisk disk, Path path) {
+        if (!disk.isFolder(path)) {
+            return FileChoice.kind(path);
+        }
+        return (Machine.partitionIn(path).isPresent() ? "partition" : FileChoice.kind(path)) + "/";
+    }
+}
