@@ -80,7 +80,7 @@ final class BrokerSimulation {
         try (MemoryQuorum quorum = new MemoryQuorum()) {
             SimulatedCluster cluster = new SimulatedCluster(outside, quorum, journal, setup, syncSites);
             cluster.found();
-            quorum.onDecision((before, after) -> cluster.spawn(() -> Operations.checkMovesKeepCopies(before, after)));
+            new ReplicationRules(cluster).enforce();
             Clients clients = cluster.clients();
             List<Workload> workloads = List.of(
                     new IdempotentWrites(clients),

@@ -257,6 +257,10 @@ final class Machine {
         return StoredLog.read(partition + " on " + this, disk, folder(partition));
     }
 
+    long endOffset(TopicPartition partition) {
+        return StoredLog.endOffset(disk, folder(partition));
+    }
+
     @Override
     public String toString() {
         return "broker " + id;

@@ -17,6 +17,7 @@ import io.netty.util.NetUtil;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /** The machines of one run, and their metadata log. */
@@ -50,7 +51,14 @@ final class SimulatedCluster {
         this.syncSites = syncSites;
         this.checksOften = outside.scheduler().random().nextBoolean();
         this.clients = new Clients(
-                outside.scheduler(), outside.newThread(), outside, quorum, setup.replicas(), this::ids, this::find);
+                outside.scheduler(),
+                outside.newThread(),
+                outside,
+                quorum,
+                setup.replicas(),
+                this::ids,
+                this::find,
+                new TreeMap<>());
     }
 
     /** Returns at once. */

@@ -7,6 +7,7 @@ import io.minikafka.broker.simulation.runtime.SimulatedThread;
 import io.minikafka.common.TopicPartition;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -16,6 +17,7 @@ import java.util.function.Supplier;
  *
  * @param brokers the ids of the brokers that a client may try
  * @param partitions what the controller has decided about a partition. A single broker always leads in epoch 0
+ * @param committedEnds how far the clients have seen partitions committed
  */
 public record Clients(
         Scheduler scheduler,
@@ -24,7 +26,8 @@ public record Clients(
         MemoryQuorum quorum,
         int replicas,
         Supplier<List<Integer>> brokers,
-        Function<TopicPartition, Optional<PartitionImage>> partitions) {
+        Function<TopicPartition, Optional<PartitionImage>> partitions,
+        Map<TopicPartition, Long> committedEnds) {
     /** In a cluster. */
     public static final int REPLICAS = 3;
 
@@ -50,6 +53,10 @@ public record Clients(
     /** Mostly small, so that there are many segments. In a large one, all records stay in the active segment. */
     int segmentBytes() {
         return oneIn(3) ? 1 << 20 : 2048;
+    }
+
+    void committedUpTo(TopicPartition partition, long end) {
+        committedEnds.merge(partition, end, Math::max);
     }
 
     boolean oneIn(int cases) {

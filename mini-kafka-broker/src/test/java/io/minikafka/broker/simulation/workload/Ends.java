@@ -16,7 +16,6 @@ final class Ends {
     private final Clients clients;
     private final TopicPartition partition;
     private final String isolationLevel;
-    private long knownEnd;
 
     Ends(Clients clients, TopicPartition partition, String isolationLevel) {
         this.clients = clients;
@@ -34,41 +33,21 @@ final class Ends {
         }
     }
 
-    void reached(long end) {
-        knownEnd = Math.max(knownEnd, end);
-    }
-
     private void ask(RpcClient client, int epoch) {
-        long known = knownEnd;
-        boolean fetches = clients.oneIn(2);
-        String params = fetches
-                ? "{'isolationLevel':'%s','maxWaitMs':0,'partitions':[{%s,'offset':0,'maxBytes':1}]}"
-                : "{'isolationLevel':'%s','partitions':[{%s,'timestamp':'latest'}]}";
-        String field =
-                !fetches ? "offset" : isolationLevel.equals("read_committed") ? "lastStableOffset" : "highWatermark";
-        client.call(
-                fetches ? "fetch" : "listOffsets",
-                params.formatted(isolationLevel, Clients.fields(partition)),
-                response -> {
-                    if (clients.partitions().apply(partition).orElseThrow().leaderEpoch() != epoch) {
-                        client.close();
-                        start();
-                        return;
-                    }
-                    if (response.succeeded()) {
-                        long end = response.partition().int64(field);
-                        check(
-                                end >= known,
-                                "a reader of",
-                                partition,
-                                "is told the",
-                                field,
-                                end,
-                                "but it has reached",
-                                known);
-                        reached(end);
-                    }
-                    ask(client, epoch);
-                });
+        long known = clients.committedEnds().getOrDefault(partition, 0L);
+        String params = "{'isolationLevel':'%s','partitions':[{%s,'timestamp':'latest'}]}";
+        client.call("listOffsets", params.formatted(isolationLevel, Clients.fields(partition)), response -> {
+            if (clients.partitions().apply(partition).orElseThrow().leaderEpoch() != epoch) {
+                client.close();
+                start();
+                return;
+            }
+            if (response.succeeded()) {
+                long end = response.partition().int64("offset");
+                check(end >= known, "a reader of", partition, "is told the end", end, "but it has reached", known);
+                clients.committedUpTo(partition, end);
+            }
+            ask(client, epoch);
+        });
     }
 }

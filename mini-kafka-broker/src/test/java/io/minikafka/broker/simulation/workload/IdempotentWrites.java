@@ -15,7 +15,6 @@ public final class IdempotentWrites implements Workload {
     private final Clients clients;
     private final RpcClient producer;
     private final Ledger ledger;
-    private final Ends ends;
     private long producerId;
     private int sequence;
     private boolean stopped;
@@ -24,7 +23,6 @@ public final class IdempotentWrites implements Workload {
         this.clients = clients;
         this.producer = clients.newClient();
         this.ledger = new Ledger(clients, PARTITION, Long.MAX_VALUE);
-        this.ends = new Ends(clients, PARTITION, "read_uncommitted");
     }
 
     @Override
@@ -36,7 +34,7 @@ public final class IdempotentWrites implements Workload {
         producerId = producer.insist("initProducerId", "{}").result().int64("producerId");
         writeNext();
         ledger.readFrom(0);
-        ends.start();
+        new Ends(clients, PARTITION, "read_uncommitted").start();
     }
 
     @Override
@@ -82,7 +80,6 @@ public final class IdempotentWrites implements Workload {
             for (int i = 0; i < count; i++) {
                 ledger.committed(response.partition().int64("baseOffset") + i, key(i), timestampMs);
             }
-            ends.reached(response.partition().int64("baseOffset") + count);
             sequence += count;
             writeNext();
         });

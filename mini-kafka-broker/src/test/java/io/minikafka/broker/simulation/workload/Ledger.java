@@ -41,6 +41,7 @@ final class Ledger {
         check(known.equals(record), partition, "had", known, "at offset", offset, "and now has", record);
         long first = offsets.computeIfAbsent(key, absent -> offset);
         check(first == offset, partition, "has", key, "twice, at the offsets", first, "and", offset);
+        clients.committedUpTo(partition, offset + 1);
     }
 
     void allowTrim(long beforeOffset) {

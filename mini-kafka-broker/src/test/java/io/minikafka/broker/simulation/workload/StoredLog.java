@@ -40,12 +40,32 @@ public record StoredLog(String name, NavigableMap<Long, Entry> entries, long end
         }
     }
 
+    /** Reads only the headers of the last segment. */
+    public static long endOffset(FileSystem disk, Path folder) {
+        List<Path> segments = segments(disk, folder);
+        if (segments.isEmpty()) {
+            return 0;
+        }
+        Path last = segments.get(segments.size() - 1);
+        long endOffset = baseOffset(last);
+        try {
+            for (RecordBatch batch : RecordBatches.in(ByteBuffer.wrap(disk.read(last)))) {
+                endOffset = batch.nextOffset();
+            }
+        } catch (BrokerException e) {
+            return endOffset; // a batch is being written
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return endOffset;
+    }
+
     /** Fails if a batch is damaged, or a segment between two others is missing. */
     public static StoredLog read(String name, FileSystem disk, Path folder) {
         NavigableMap<Long, Entry> entries = new TreeMap<>();
         long endOffset = 0;
         for (Path segment : segments(disk, folder)) {
-            long baseOffset = Long.parseLong(segment.getFileName().toString().replace(".log", ""));
+            long baseOffset = baseOffset(segment);
             check(
                     entries.isEmpty() || baseOffset == endOffset,
                     name,
@@ -94,6 +114,10 @@ public record StoredLog(String name, NavigableMap<Long, Entry> entries, long end
                 other.name,
                 "differ at offset",
                 offset));
+    }
+
+    private static long baseOffset(Path segment) {
+        return Long.parseLong(segment.getFileName().toString().replace(".log", ""));
     }
 
     private static void add(RecordBatch batch, Map<Long, Entry> entries) {
