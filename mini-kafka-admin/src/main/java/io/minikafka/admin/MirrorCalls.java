@@ -19,16 +19,29 @@ final class MirrorCalls {
     }
 
     CompletableFuture<CreatedMirror> create(NewMirror mirror) {
-        return calls.call("creating mirror " + mirror.name, new CreateMirror.Request(mirror))
-                .thenApply(result -> result.created);
+        CreateMirror.Request request = new CreateMirror.Request(
+                mirror.name,
+                mirror.source,
+                mirror.sourceConfig,
+                mirror.topicPattern,
+                mirror.sinceMs,
+                mirror.bytesPerSecond,
+                mirror.schemasFrom,
+                mirror.acls);
+        return calls.call("creating mirror " + mirror.name, request)
+                .thenApply(result -> new CreatedMirror(result.topics, result.skippedTopics, result.warnings));
     }
 
     CompletableFuture<List<MirrorDescription>> describe() {
-        return calls.call("describing mirrors", new DescribeMirrors.Request()).thenApply(result -> result.mirrors);
+        return calls.call("describing mirrors", new DescribeMirrors.Request())
+                .thenApply(result -> result.fields.list("mirrors", MirrorDescription::new));
     }
 
     CompletableFuture<List<String>> alter(String name, MirrorChange change) {
-        return calls.call("changing mirror " + name, new AlterMirror.Request(name, change))
+        return calls.call(
+                        "changing mirror " + name,
+                        new AlterMirror.Request(
+                                name, change.action, change.force, change.sourceConfig, change.bytesPerSecond))
                 .thenApply(result -> result.warnings);
     }
 }

@@ -101,6 +101,7 @@ final class ArchitectureTest {
             List.of("feature.bucket.tier"),
             List.of(
                     "feature.queue",
+                    "feature.queue.rules",
                     "feature.schema",
                     "feature.restproxy",
                     "feature.loss",

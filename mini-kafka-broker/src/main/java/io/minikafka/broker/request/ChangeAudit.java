@@ -10,9 +10,9 @@ import io.minikafka.common.api.ApiRequest;
 import io.minikafka.common.api.ChangePassword;
 import io.minikafka.common.api.CreateMirror;
 import io.minikafka.common.api.CreateUser;
+import io.minikafka.common.api.RegisterSchema;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
-import io.minikafka.common.mirror.NewMirror;
 import io.minikafka.common.rpc.Json;
 import java.util.List;
 import java.util.Map;
@@ -39,22 +39,20 @@ public final class ChangeAudit {
                 users(((AlterScramCredentials.Request) request)
                         .users.stream().map(user -> user.name).toList());
             case CREATE_MIRROR -> {
-                NewMirror mirror = ((CreateMirror.Request) request).mirror;
-                yield new CreateMirror.Request(new NewMirror(mirror.name, withoutLogin(mirror.source))
-                        .withSourceConfig(hidden(mirror.sourceConfig))
-                        .withTopicPattern(mirror.topicPattern)
-                        .withSinceMs(mirror.sinceMs)
-                        .withBytesPerSecond(mirror.bytesPerSecond)
-                        .withSchemasFrom(withoutLogin(mirror.schemasFrom))
-                        .withAcls(mirror.acls));
+                CreateMirror.Request mirror = (CreateMirror.Request) request;
+                yield new CreateMirror.Request(
+                        mirror.name,
+                        withoutLogin(mirror.source),
+                        hidden(mirror.sourceConfig),
+                        mirror.topicPattern,
+                        mirror.sinceMs,
+                        mirror.bytesPerSecond,
+                        withoutLogin(mirror.schemasFrom),
+                        mirror.acls);
             }
             case ALTER_MIRROR -> {
                 AlterMirror.Request alter = (AlterMirror.Request) request;
-                yield alter.change
-                        .sourceConfig
-                        .map(config ->
-                                new AlterMirror.Request(alter.name, alter.change.withSourceConfig(hidden(config))))
-                        .orElse(alter);
+                yield alter.withSourceConfig(alter.sourceConfig.map(ChangeAudit::hidden));
             }
             default -> throw new IllegalStateException("no redacted form of " + request.method());
         };
@@ -129,7 +127,8 @@ public final class ChangeAudit {
     /** One change that a client has asked for. */
     private record Change(Audit audit, Access access, String event, Json.Writer shown) {
         void ended(ApiMessage result) {
-            if (!result.wasDoneBefore()) { // each producer registers its schema, and a reader may do that without end
+            // Each producer registers its schema, and a reader may do that without end.
+            if (!(result instanceof RegisterSchema.Result registered && registered.version.existed())) {
                 write(result.firstError(), !result.allFailed());
             }
         }

@@ -7,6 +7,7 @@ import io.minikafka.broker.storage.FileSystem.DiskSpace;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.acl.AclOperation;
 import io.minikafka.common.api.DescribeLogDirs;
+import io.minikafka.common.api.Fetch;
 import io.minikafka.common.api.LostOffsets;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
@@ -101,7 +102,7 @@ public final class LogDirs {
         int count = registry.partitionCount(topic);
         return count == 0
                 ? Stream.of(DescribeLogDirs.Partition.failed(
-                        topic,
+                        new TopicPartition(topic, -1),
                         new RpcError(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, "topic " + topic + " does not exist")))
                 : IntStream.range(0, count)
                         .mapToObj(partition -> registry.replica(new TopicPartition(topic, partition)))
@@ -111,10 +112,13 @@ public final class LogDirs {
 
     private DescribeLogDirs.Partition of(Partition partition) {
         List<LostOffsets> lost = losses.describe(partition);
+        Fetch.Offsets offsets = partition.offsets();
         return new DescribeLogDirs.Partition(
                 partition.id(),
+                offsets.logStartOffset,
                 partition.log().logEndOffset(),
-                partition.offsets(),
+                offsets.highWatermark,
+                offsets.lastStableOffset,
                 partition.log().sizeInBytes(),
                 partition.log().segmentCount(),
                 lost.isEmpty()

@@ -23,11 +23,6 @@ public interface ApiMessage extends Json.Writer {
         return Optional.empty();
     }
 
-    /** Whether the broker has found the change made already. The audit log leaves it out. Not on the wire. */
-    default boolean wasDoneBefore() {
-        return false;
-    }
-
     /** Whether the result has elements and all of them failed, so that the request has changed nothing. */
     default boolean allFailed() {
         return false;

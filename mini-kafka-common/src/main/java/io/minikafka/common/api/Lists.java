@@ -9,6 +9,7 @@ import io.minikafka.common.rpc.Json;
 import io.minikafka.common.rpc.JsonObject;
 import io.minikafka.common.rpc.RpcError;
 import java.io.IOException;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -174,16 +175,21 @@ final class Lists {
     }
 
     static IsolationLevel readIsolationLevel(JsonObject in) {
-        if (!in.has("isolationLevel")) {
-            return IsolationLevel.READ_UNCOMMITTED;
-        }
-        String name = in.string("isolationLevel");
-        for (IsolationLevel level : IsolationLevel.values()) {
-            if (level.toString().equals(name)) {
-                return level;
+        return in.has("isolationLevel")
+                ? readName(in, "isolationLevel", IsolationLevel.values())
+                : IsolationLevel.READ_UNCOMMITTED;
+    }
+
+    /** The constant whose {@code toString} is the value of the field. */
+    static <E extends Enum<E>> E readName(JsonObject in, String name, E[] constants) {
+        String value = in.string(name);
+        for (E constant : constants) {
+            if (constant.toString().equals(value)) {
+                return constant;
             }
         }
-        throw in.wrong("isolationLevel", "\"read_uncommitted\" or \"read_committed\"");
+        throw in.wrong(
+                name, Arrays.stream(constants).map(one -> "\"" + one + "\"").collect(Collectors.joining(" or ")));
     }
 
     static void writeTexts(JsonGenerator out, String name, Map<String, String> texts) throws IOException {

@@ -17,13 +17,28 @@ public abstract class SchemaRequest<R extends ApiMessage> implements ApiRequest<
     /** Empty if the request names none. */
     public final String subject;
 
-    private final ApiMethod method;
     private final Set<SchemaOption> options = EnumSet.noneOf(SchemaOption.class);
 
-    SchemaRequest(ApiMethod method, String subject, SchemaOption... options) {
-        this.method = method;
+    SchemaRequest(String subject, SchemaOption... options) {
         this.subject = Objects.requireNonNull(subject, "subject");
         Collections.addAll(this.options, options);
+    }
+
+    public final boolean has(SchemaOption option) {
+        return options.contains(option);
+    }
+
+    @Override
+    public void writeFields(JsonGenerator out) throws IOException {
+        if (!subject.isEmpty()) {
+            out.writeStringField("subject", subject);
+        }
+        for (SchemaOption option : options) {
+            // In alterSubjects, the field normalize is the setting.
+            if (option != SchemaOption.NORMALIZE || method() != ApiMethod.ALTER_SUBJECTS) {
+                out.writeBooleanField(option.wireName(), true);
+            }
+        }
     }
 
     static SchemaOption[] options(JsonObject in) {
@@ -40,52 +55,40 @@ public abstract class SchemaRequest<R extends ApiMessage> implements ApiRequest<
         return in.string("subject", "");
     }
 
-    /** A number, or {@link SchemaVersion#LATEST}. */
-    static int version(JsonObject in, int absent) {
-        int version = in.int32("version", SchemaVersion.LATEST, Integer.MAX_VALUE, absent);
-        if (version == SchemaVersion.ALL && in.has("version")) {
+    static String subjectUnlessById(JsonObject in) {
+        return in.has("id") || in.has("guid") ? subjectOrNone(in) : in.string("subject");
+    }
+
+    static String listedSubject(JsonObject in) {
+        return in.has("version") ? in.string("subject") : subjectOrNone(in);
+    }
+
+    static String importedSubject(JsonObject in) {
+        return in.has("versions") ? in.string("subject") : subjectOrNone(in);
+    }
+
+    static String deletedSubject(JsonObject in) {
+        if (in.has("validate") && in.has("subject")) {
+            throw in.wrong("validate", "none, unless subject is absent");
+        }
+        return in.has("validate") ? "" : in.string("subject");
+    }
+
+    static int versionOrAll(JsonObject in) {
+        return in.has("version") ? versionOrLatest(in) : SchemaVersion.ALL;
+    }
+
+    static int versionOrLatest(JsonObject in) {
+        int version = in.int32("version", SchemaVersion.LATEST, Integer.MAX_VALUE, SchemaVersion.LATEST);
+        if (version == SchemaVersion.ALL) {
             throw in.wrong("version", "a number from 1, or -1 for the latest");
         }
         return version;
     }
 
-    static void writeVersion(JsonGenerator out, int version) throws IOException {
-        if (version != SchemaVersion.ALL) {
-            out.writeNumberField("version", version);
-        }
-    }
-
-    static OptionalInt id(JsonObject in) {
-        return in.has("id") ? OptionalInt.of(in.int32("id")) : OptionalInt.empty();
-    }
-
-    static void writeId(JsonGenerator out, OptionalInt id) throws IOException {
-        if (id.isPresent()) {
-            out.writeNumberField("id", id.getAsInt());
-        }
-    }
-
-    String subjectField() {
-        return "subject";
-    }
-
-    public final boolean has(SchemaOption option) {
-        return options.contains(option);
-    }
-
-    @Override
-    public final ApiMethod method() {
-        return method;
-    }
-
-    /** Writes the subject and the options. A subclass adds its own fields. */
-    @Override
-    public void writeFields(JsonGenerator out) throws IOException {
-        if (!subject.isEmpty()) {
-            out.writeStringField(subjectField(), subject);
-        }
-        for (SchemaOption option : options) {
-            out.writeBooleanField(option.wireName(), true);
-        }
+    /** Both 0 and -1 leave the number to the registry. */
+    static OptionalInt newVersion(JsonObject in) {
+        int version = in.int32("version", -1, Integer.MAX_VALUE, 0);
+        return version > 0 ? OptionalInt.of(version) : OptionalInt.empty();
     }
 }

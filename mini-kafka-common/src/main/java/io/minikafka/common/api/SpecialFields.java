@@ -1,14 +1,22 @@
 package io.minikafka.common.api;
 
 import com.fasterxml.jackson.core.JsonGenerator;
+import io.minikafka.common.QueueLimit;
+import io.minikafka.common.error.BrokerException;
+import io.minikafka.common.error.ErrorCode;
 import io.minikafka.common.rpc.JsonObject;
+import io.minikafka.common.schema.SubjectSettings;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.Base64;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** The hand-written readers and writers that specifications name for fields with an irregular form in JSON. */
 final class SpecialFields {
@@ -30,11 +38,6 @@ final class SpecialFields {
             throw in.wrong("topicId", "16 random bytes in base64 for URLs, without padding");
         }
         return id;
-    }
-
-    /** An older broker sends only {@code lastTimestamp}. */
-    static long readLastBatchTimestamp(JsonObject in) {
-        return in.int64(in.has("lastBatchTimestamp") ? "lastBatchTimestamp" : "lastTimestamp");
     }
 
     /** An element that has failed has neither a producer id nor an epoch. */
@@ -98,6 +101,124 @@ final class SpecialFields {
         for (byte[] value : values) {
             out.writeStartObject();
             out.writeBinaryField("base64", value);
+            out.writeEndObject();
+        }
+        out.writeEndArray();
+    }
+
+    static Optional<AbortTransaction.Hanging> readHanging(JsonObject in) {
+        if (in.has("transactionalId") == in.has("producerId")) {
+            throw in.wrong("transactionalId", "either transactionalId, or producerId, topic and partition");
+        }
+        return in.has("producerId") ? Optional.of(AbortTransaction.Hanging.read(in)) : Optional.empty();
+    }
+
+    /** The short form with user and password stands for PLAIN. */
+    static Optional<String> readMechanism(JsonObject in) {
+        return Optional.ofNullable(in.has("user") ? "PLAIN" : in.string("mechanism", null));
+    }
+
+    static byte[] readCredentials(JsonObject in) {
+        return in.has("user")
+                ? ("\0" + in.string("user") + "\0" + in.string("password")).getBytes(StandardCharsets.UTF_8)
+                : readToken(in);
+    }
+
+    static byte[] readToken(JsonObject in) {
+        try {
+            return Base64.getDecoder().decode(in.string("data"));
+        } catch (IllegalArgumentException e) {
+            throw new BrokerException(ErrorCode.INVALID_PARAMS, "data is not Base64 (RFC 4648 section 4)", e);
+        }
+    }
+
+    static void writeToken(JsonGenerator out, byte[] token) throws IOException {
+        out.writeStringField("data", Base64.getEncoder().encodeToString(token));
+    }
+
+    /** No exception shows a value. */
+    static Map<String, String> readSourceConfig(JsonObject in) {
+        if (in.isString("sourceConfig")) {
+            throw new BrokerException(ErrorCode.INVALID_PARAMS, "params.sourceConfig is a string; allowed: an object");
+        }
+        JsonObject given = in.has("sourceConfig") ? in.object("sourceConfig") : JsonObject.EMPTY;
+        Map<String, String> config = new HashMap<>();
+        given.names().forEach(key -> given.secret(key).ifPresent(secret -> config.put(key, secret.value())));
+        return config;
+    }
+
+    static Optional<Map<String, String>> readNewSourceConfig(JsonObject in) {
+        return in.has("sourceConfig") ? Optional.of(readSourceConfig(in)) : Optional.empty();
+    }
+
+    static Optional<VerifyMirror.Range> readRange(JsonObject in) {
+        if (Stream.of("topic", "partition", "offset", "endOffset").noneMatch(in::has)) {
+            return Optional.empty();
+        }
+        if (in.has("topics")) {
+            throw in.wrong("topics", "none in a request for a part of a partition");
+        }
+        in.int32("partition", 0, Integer.MAX_VALUE);
+        return Optional.of(VerifyMirror.Range.read(in));
+    }
+
+    static void writeVerdict(JsonGenerator out, List<String> reasons) throws IOException {
+        out.writeBooleanField("compatible", reasons.isEmpty());
+        Lists.writeStrings(out, "reasons", reasons);
+    }
+
+    static Map<String, SubjectSettings> readSubjects(JsonObject in) {
+        Map<String, SubjectSettings> subjects = new LinkedHashMap<>();
+        in.list("subjects", subject -> subjects.put(subject.string("subject"), SubjectSettings.read(subject)));
+        return subjects;
+    }
+
+    static void writeSubjects(JsonGenerator out, Map<String, SubjectSettings> subjects) throws IOException {
+        out.writeArrayFieldStart("subjects");
+        for (Map.Entry<String, SubjectSettings> subject : subjects.entrySet()) {
+            out.writeStartObject();
+            out.writeStringField("subject", subject.getKey());
+            subject.getValue().writeFields(out);
+            out.writeEndObject();
+        }
+        out.writeEndArray();
+    }
+
+    static Map<String, List<String>> readSubjectTopics(JsonObject in) {
+        Map<String, List<String>> topics = new HashMap<>();
+        JsonObject bySubject = in.has("topics") ? in.object("topics") : JsonObject.EMPTY;
+        bySubject.names().forEach(subject -> topics.put(subject, bySubject.strings(subject)));
+        return topics;
+    }
+
+    static void writeSubjectTopics(JsonGenerator out, Map<String, List<String>> topics) throws IOException {
+        if (!topics.isEmpty()) {
+            out.writeObjectFieldStart("topics");
+            for (Map.Entry<String, List<String>> subject : topics.entrySet()) {
+                Lists.writeStrings(out, subject.getKey(), subject.getValue());
+            }
+            out.writeEndObject();
+        }
+    }
+
+    static List<QueueLimit> readLimits(JsonObject in) {
+        return in.list(
+                "limits",
+                limit -> new QueueLimit(
+                        limit.string("setting"),
+                        limit.has("offset") ? OptionalLong.of(limit.int64("offset")) : OptionalLong.empty()));
+    }
+
+    static void writeLimits(JsonGenerator out, List<QueueLimit> limits) throws IOException {
+        out.writeArrayFieldStart("limits");
+        for (QueueLimit limit : limits) {
+            out.writeStartObject();
+            out.writeStringField("setting", limit.setting());
+            if (limit.offset().isPresent()) {
+                out.writeNumberField("offset", limit.offset().getAsLong());
+            } else {
+                out.writeNullField("offset");
+            }
             out.writeEndObject();
         }
         out.writeEndArray();

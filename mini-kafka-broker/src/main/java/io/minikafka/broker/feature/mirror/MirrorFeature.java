@@ -65,9 +65,9 @@ public final class MirrorFeature implements Feature {
 
     private void addHandlers(Dispatcher dispatcher) {
         Handler<CreateMirror.Request, CreateMirror.Result> create =
-                (request, exchange) -> exchange.replyWith(mirrors().create(request.mirror));
+                (request, exchange) -> exchange.replyWith(mirrors().create(request));
         Handler<AlterMirror.Request, AlterMirror.Result> alter =
-                (request, exchange) -> exchange.replyWith(mirrors().alter(request.name, request.change));
+                (request, exchange) -> exchange.replyWith(mirrors().alter(request));
         Handler<DescribeMirrors.Request, DescribeMirrors.Result> describe = (request, exchange) -> {
             if (appliedImage().mirrors().isEmpty()) {
                 exchange.reply(new DescribeMirrors.Result(JsonObject.EMPTY.with("mirrors", List.of())));

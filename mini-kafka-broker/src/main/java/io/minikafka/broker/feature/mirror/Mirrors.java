@@ -11,11 +11,8 @@ import io.minikafka.common.api.DescribeMirrors;
 import io.minikafka.common.api.MirrorOffsets;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
-import io.minikafka.common.mirror.CreatedMirror;
-import io.minikafka.common.mirror.MirrorChange;
 import io.minikafka.common.mirror.MirrorChange.Action;
 import io.minikafka.common.mirror.MirrorState;
-import io.minikafka.common.mirror.NewMirror;
 import io.minikafka.common.rpc.JsonObject;
 import java.security.SecureRandom;
 import java.time.Instant;
@@ -78,7 +75,7 @@ final class Mirrors implements AutoCloseable {
         before.keySet().forEach(gone -> controllers.remove(gone).close());
     }
 
-    public CompletableFuture<CreateMirror.Result> create(NewMirror mirror) {
+    public CompletableFuture<CreateMirror.Result> create(CreateMirror.Request mirror) {
         ClientRegex.compile(mirror.topicPattern);
         if (mirror.sinceMs > parts.clock().millis() + CLOCK_SKEW_MS) {
             throw new BrokerException(
@@ -97,8 +94,7 @@ final class Mirrors implements AutoCloseable {
                 .thenCompose(found -> cluster.submit(creation(mirror, found.clusterId()))
                         .thenApply(image -> {
                             LOG.info("Created {}", image.existingMirror(mirror.name));
-                            return new CreateMirror.Result(
-                                    new CreatedMirror(found.topics(), found.skipped(), found.warnings()));
+                            return new CreateMirror.Result(found.topics(), found.skipped(), found.warnings());
                         }));
     }
 
@@ -111,7 +107,7 @@ final class Mirrors implements AutoCloseable {
         return result;
     }
 
-    private MirrorCommand creation(NewMirror mirror, String sourceClusterId) {
+    private MirrorCommand creation(CreateMirror.Request mirror, String sourceClusterId) {
         long nowMs = parts.clock().millis();
         return new MirrorCommand.Create(
                 new MirrorImage(
@@ -170,7 +166,8 @@ final class Mirrors implements AutoCloseable {
                         cluster.loop());
     }
 
-    public CompletableFuture<AlterMirror.Result> alter(String name, MirrorChange change) {
+    public CompletableFuture<AlterMirror.Result> alter(AlterMirror.Request change) {
+        String name = change.name;
         boolean reconfigures = change.sourceConfig.isPresent() || change.bytesPerSecond.isPresent();
         if ((change.force && change.action != Action.PROMOTE) || (reconfigures && change.action != Action.RESUME)) {
             throw new BrokerException(
@@ -201,7 +198,8 @@ final class Mirrors implements AutoCloseable {
     }
 
     /** Ends the mirror without waiting for the source, and stores what is not copied. The leaders add the transactions that they abort. */
-    private CompletableFuture<AlterMirror.Result> endNow(MirrorImage mirror, MirrorChange change, Leftovers left) {
+    private CompletableFuture<AlterMirror.Result> endNow(
+            MirrorImage mirror, AlterMirror.Request change, Leftovers left) {
         // A failover cannot wait for the end of a rolling upgrade, during which the messages cannot be stored.
         // They are logged first, so that a crash does not lose them even then.
         Bookkeeping.logLeftovers(mirror, left.messages());
@@ -213,7 +211,7 @@ final class Mirrors implements AutoCloseable {
                 .thenApply(image -> new AlterMirror.Result(left.preview()));
     }
 
-    private CompletableFuture<?> reconfigure(MirrorImage mirror, MirrorChange change) {
+    private CompletableFuture<?> reconfigure(MirrorImage mirror, AlterMirror.Request change) {
         return change.sourceConfig
                 .<CompletableFuture<?>>map(
                         config -> SourceCheck.of(parts, mirror, config).handle(Mirrors::aboutSource))
@@ -222,7 +220,7 @@ final class Mirrors implements AutoCloseable {
                         new MirrorCommand.Reconfigure(mirror.name(), change.sourceConfig, change.bytesPerSecond)));
     }
 
-    private MirrorCommand order(MirrorImage mirror, MirrorChange change, List<String> left) {
+    private MirrorCommand order(MirrorImage mirror, AlterMirror.Request change, List<String> left) {
         boolean deletes = change.action == Action.DELETE;
         if (deletes && mirror.state() == MirrorState.PROMOTED) {
             return new MirrorCommand.Remove(mirror.name());

@@ -5,10 +5,10 @@ import io.minikafka.broker.feature.mirror.source.SourceConfig;
 import io.minikafka.broker.metadata.MirrorImage;
 import io.minikafka.broker.metadata.TopicNames;
 import io.minikafka.common.TopicPartition;
+import io.minikafka.common.api.CreateMirror;
 import io.minikafka.common.config.ConfigException;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
-import io.minikafka.common.mirror.NewMirror;
 import io.netty.channel.EventLoop;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -104,7 +104,7 @@ record SourceCheck(String clusterId, List<String> topics, List<String> skipped, 
                 source -> source.metadata().thenAccept(theirs -> requireSameCluster(mirror, theirs)));
     }
 
-    static CompletableFuture<SourceCheck> of(MirrorParts parts, NewMirror mirror, String targetClusterId) {
+    static CompletableFuture<SourceCheck> of(MirrorParts parts, CreateMirror.Request mirror, String targetClusterId) {
         return using(
                 parts,
                 mirror.source,
@@ -159,7 +159,11 @@ record SourceCheck(String clusterId, List<String> topics, List<String> skipped, 
     }
 
     private static CompletableFuture<Void> checkHidden(
-            Source source, NewMirror mirror, List<String> matching, Set<String> copied, SyncProblems problems) {
+            Source source,
+            CreateMirror.Request mirror,
+            List<String> matching,
+            Set<String> copied,
+            SyncProblems problems) {
         return source.groups(copied, List.of(), false)
                 .thenCompose(groups -> source.configured().thenCompose(configured -> {
                     noteHidden(groups, configured, problems);
@@ -167,7 +171,8 @@ record SourceCheck(String clusterId, List<String> topics, List<String> skipped, 
                 }));
     }
 
-    private static void checkConfigs(NewMirror mirror, Map<String, Source.Configs> byTopic, SyncProblems problems) {
+    private static void checkConfigs(
+            CreateMirror.Request mirror, Map<String, Source.Configs> byTopic, SyncProblems problems) {
         byTopic.values().forEach(configs -> requireAllowed(configs.error()));
         List<String> compacted = byTopic.keySet().stream()
                 .filter(name -> byTopic.get(name).isCompacted())

@@ -3,6 +3,7 @@ package io.minikafka.broker.feature.queue;
 import io.minikafka.broker.cluster.Peers;
 import io.minikafka.broker.metadata.PartitionLeaders;
 import io.minikafka.broker.topic.config.GroupSettings;
+import io.minikafka.common.QueueCount;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.api.CountJobs;
 import io.minikafka.common.api.DescribeQueues;
@@ -10,11 +11,13 @@ import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -107,9 +110,30 @@ public final class JobCounts {
     private static DescribeQueues.Group corrected(DescribeQueues.Group queue, Map<Key, CountJobs.Count> found) {
         List<DescribeQueues.Partition> partitions = queue.partitions.stream()
                 .map(one -> Optional.ofNullable(found.get(new Key(queue.groupId, one.partition)))
-                        .map(one::without)
+                        .map(count -> without(one, count))
                         .orElse(one))
                 .toList();
         return new DescribeQueues.Group(queue.groupId, queue.state, queue.members, partitions, queue.error);
+    }
+
+    /** Subtracts the offsets without a job. The next offset moves past them, because all offsets from there on count as jobs. */
+    private static DescribeQueues.Partition without(DescribeQueues.Partition one, CountJobs.Count found) {
+        long fewer = Math.min(found.withoutJob, one.count(QueueCount.READY));
+        Map<QueueCount, Long> counts = new EnumMap<>(QueueCount.class);
+        for (QueueCount count : QueueCount.values()) {
+            counts.put(count, one.count(count) - (count == QueueCount.READY ? fewer : 0));
+        }
+        DescribeQueues.Progress before = one.progress;
+        long next = fewer > 0 ? found.countedTo : before.nextOffset;
+        long lag = before.lag - fewer;
+        DescribeQueues.Progress recounted = new DescribeQueues.Progress(
+                before.startOffset,
+                next < before.endOffset ? next : -1,
+                before.endOffset,
+                lag,
+                lag > 0 ? before.oldestMs : OptionalLong.empty(),
+                before.lagUnknown,
+                true);
+        return new DescribeQueues.Partition(one.partition, recounted, counts, one.limits, one.deadLetterError);
     }
 }

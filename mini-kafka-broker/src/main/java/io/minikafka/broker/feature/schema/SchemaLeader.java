@@ -43,7 +43,7 @@ public final class SchemaLeader {
     }
 
     public CompletableFuture<RegisterSchema.Result> register(RegisterSchema.Request request) {
-        return ask(request, here -> here.register(Access.BROKER, request).thenApply(RegisterSchema::result));
+        return ask(request, here -> here.register(Access.BROKER, request).thenApply(RegisterSchema.Result::new));
     }
 
     public CompletableFuture<DeleteSchemas.Result> delete(DeleteSchemas.Request request) {
@@ -59,7 +59,7 @@ public final class SchemaLeader {
     }
 
     public CompletableFuture<AlterSubjects.Result> alter(AlterSubjects.Request request) {
-        return ask(request, here -> here.alter(Access.BROKER, request).thenApply(AlterSubjects::result));
+        return ask(request, here -> here.alter(Access.BROKER, request).thenApply(AlterSubjects.Result::new));
     }
 
     /** Whether {@code __schemas} exists, and is not a topic that a user has created with that name. */

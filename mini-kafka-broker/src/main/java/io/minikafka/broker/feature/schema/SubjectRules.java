@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 record SubjectRules(SchemaState state, Access access, long maxBytes) {
 
     Change<DeleteSchemas.Result> delete(DeleteSchemas.Request request) {
-        String subject = Contexts.subject(state, request.subject);
+        String subject = Contexts.subject(state, request.validate.orElse(request.subject));
         Subjects.require(state, access, AclOperation.DELETE, subject);
         requireWritable(subject);
         boolean permanent = request.has(SchemaOption.PERMANENT);
@@ -48,7 +48,7 @@ record SubjectRules(SchemaState state, Access access, long maxBytes) {
         }
         return new Change<>(
                 new DeleteSchemas.Result(versions.stream().map(Version::number).toList()),
-                request.validates ? List.of() : records);
+                request.validate.isPresent() ? List.of() : records);
     }
 
     private List<Version> toDelete(String subject, DeleteSchemas.Request request, boolean permanent) {
@@ -60,7 +60,7 @@ record SubjectRules(SchemaState state, Access access, long maxBytes) {
         request.lastId.ifPresent(id -> requireId(id, named.get(named.size() - 1)));
         List<Version> live = named.stream().filter(state::isLive).toList();
         String name = isWhole ? "subject " + subject : named.get(0).text();
-        if (permanent && !live.isEmpty() && !request.validates) {
+        if (permanent && !live.isEmpty() && request.validate.isEmpty()) {
             throw BrokerException.ofElement(
                     isWhole ? ErrorCode.SUBJECT_NOT_SOFT_DELETED : ErrorCode.VERSION_NOT_SOFT_DELETED,
                     name + " has to be soft-deleted before it is deleted permanently");

@@ -41,7 +41,10 @@ final class ClassCode {
         Message message = Message.of(spec);
         boolean isRequest = isMethod(file) && message.name().equals("Request");
         String result = file.text("result", "Result");
-        open(spec, isRequest ? " implements ApiRequest<" + result + ">" : " implements ApiMessage");
+        String supertype = spec.has("extends")
+                ? " extends " + spec.text("extends")
+                : " implements " + (isRequest ? "ApiRequest" : "ApiMessage");
+        open(spec, supertype + (isRequest ? "<" + result + ">" : ""));
         new MessageCode(out, message).write();
         if (isRequest) {
             String constant = MethodTable.constantOf(file.text("name"));
@@ -71,7 +74,28 @@ final class ClassCode {
     }
 
     private void close(SpecNode spec) {
-        spec.list("classes").forEach(this::message);
+        for (SpecNode nested : spec.list("classes")) {
+            if (nested.flag("handWritten")) {
+                JsonSchemas.checkDescribed(nested);
+            } else if (nested.has("values")) {
+                enumeration(nested);
+            } else {
+                message(nested);
+            }
+        }
+        out.line("}");
+    }
+
+    private void enumeration(SpecNode spec) {
+        spec.allowOnly("name about values");
+        out.emptyLine();
+        JavaFile.javadoc(out, spec);
+        out.line("public enum " + spec.text("name") + " {");
+        spec.texts("values").forEach(value -> out.line(MethodTable.constantOf(value) + "(\"" + value + "\"),"));
+        out.line(";");
+        out.line("private final String wireName;");
+        out.member(spec.text("name") + "(String wireName)", List.of("this.wireName = wireName;"));
+        out.member("@Override\npublic String toString()", List.of("return wireName;"));
         out.line("}");
     }
 }

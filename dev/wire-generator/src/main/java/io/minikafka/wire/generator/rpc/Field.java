@@ -6,16 +6,17 @@ import java.util.Optional;
 /** The specification of one field. Its keys are known and do not contradict each other. */
 record Field(SpecNode spec, FieldType type) {
     private static final String KEYS = "name type about javaName min max maxElements default omitDefault optional"
-            + " inline transient check readCheck readFirst reader writer writeIf writeAfter with wire";
+            + " inline transient inherited check readCheck reader writer writeIf with wire";
 
     static Field of(SpecNode spec) {
         spec.allowOnly(KEYS);
         spec.needs("name", spec.text("name").matches("\\w+(\\.\\w+)?"), "the form field or object.field");
-        spec.exclude("optional", "default", "omitDefault", "inline", "maxElements");
+        spec.exclude("optional", "default", "omitDefault", "maxElements");
         spec.exclude("reader", "min", "max", "readCheck");
         spec.exclude("omitDefault", "writer", "inline");
-        spec.exclude("transient", "min", "max", "readCheck", "reader", "writer", "writeIf", "writeAfter");
-        spec.exclude("transient", "readFirst", "omitDefault", "inline");
+        spec.exclude("transient", "min", "max", "readCheck", "reader", "writer", "writeIf", "omitDefault", "inline");
+        spec.exclude("inherited", "writer", "writeIf", "omitDefault", "transient", "check");
+        spec.needs("inline", !spec.has("optional") || spec.has("reader"), "a reader if it is optional");
         spec.needs("optional", spec.text("optional", "").matches("null|omit"), "the value \"null\" or \"omit\"");
         Field field = new Field(spec, FieldType.of(spec));
         field.checkAgainstType();
@@ -31,7 +32,8 @@ record Field(SpecNode spec, FieldType type) {
         spec.needs("optional", !type.java().equals("boolean"), "another type than bool");
         spec.needs("omitDefault", defaultValue().isPresent(), "a default");
         spec.needs("transient", defaultValue().isPresent(), "a default");
-        spec.needs("type", !type.read().isEmpty() || (spec.has("reader") && spec.has("writer")), "reader and writer");
+        boolean isWritten = spec.has("writer") || isInherited();
+        spec.needs("type", !type.read().isEmpty() || (spec.has("reader") && isWritten), "reader and writer");
     }
 
     private void checkBounds() {
@@ -62,6 +64,11 @@ record Field(SpecNode spec, FieldType type) {
         return spec.has("optional");
     }
 
+    /** Whether the hand-written superclass declares and writes the field. */
+    boolean isInherited() {
+        return spec.flag("inherited");
+    }
+
     String optionalClass() {
         return "Optional" + (type.isNumber() ? JavaFile.capitalized(type.java()) : "");
     }
@@ -75,6 +82,11 @@ record Field(SpecNode spec, FieldType type) {
     String declaration() {
         String optional = optionalClass() + (type.isNumber() ? "" : "<" + type.java() + ">");
         return (isOptional() ? optional : type.java()) + " " + javaName();
+    }
+
+    /** The declaration in the heading of a method, where options are varargs. */
+    String parameter() {
+        return declaration().replace("Option[]", "Option...");
     }
 
     /** The expression for the value of an absent field; empty if the field is required. */

@@ -96,7 +96,7 @@ final class FieldCode {
         return switch (type.java()) {
             case "boolean" -> (absent.equals("true") ? "!" : "") + field.value();
             case "int", "long" -> field.value() + (isMinimum ? " > " : " != ") + absent;
-            default -> "!" + field.value() + (type.isList() ? ".isEmpty()" : ".equals(" + absent + ")");
+            default -> "!" + field.value() + (type.java().contains("<") ? ".isEmpty()" : ".equals(" + absent + ")");
         };
     }
 

@@ -10,7 +10,6 @@ import com.fasterxml.jackson.databind.JsonNode;
  * @param write the template of the statements; empty if the field needs a hand-written writer
  */
 record FieldType(String java, String read, String write) {
-    private static final String ORDERED_MAP = "Map<String, Long>";
     private static final String CLASS_NAME = "[A-Z]\\w*(\\.[A-Z]\\w*)?";
     private static final String WRITE_NAME = "out.writeFieldName($name);\n";
 
@@ -28,7 +27,13 @@ record FieldType(String java, String read, String write) {
             case "secret" -> asString("Secret", "$in.secret($name).orElseThrow()", "$value.value()");
             case "bytes" -> writtenBy("byte[]", "$in.bytes($name)", "Json.writeBytes");
             case "object" -> new FieldType("Json.Writer", "$in.object($name)", WRITE_NAME + "$value.writeTo(out);");
-            case "{}int64" -> new FieldType(ORDERED_MAP, "", "");
+            case "{}int64" -> new FieldType("Map<String, Long>", "", "");
+            case "{}[]string" -> new FieldType("Map<String, List<String>>", "", "");
+            case "{}SubjectSettings" -> new FieldType("Map<String, SubjectSettings>", "", "");
+            case "QueueCounts" -> new FieldType("Map<QueueCount, Long>", "", "");
+            case "[]QueueLimit" -> new FieldType("List<QueueLimit>", "", "");
+            case "SchemaOptions" -> new FieldType("SchemaOption[]", "SchemaRequest.options($in)", "");
+            case "View" -> asString(type, "Lists.readName($in, $name, View.values())", "$value.toString()");
             case "{}string" -> writtenBy("Map<String, String>", "Lists.readTexts($in, $name)", "Lists.writeTexts");
             case "{}float64" -> writtenBy("Map<String, Double>", "Lists.readNumbers($in, $name)", "Lists.writeNumbers");
             case "[]string" -> writtenBy("List<String>", "$in.strings($name)", "Lists.writeStrings");
@@ -39,7 +44,7 @@ record FieldType(String java, String read, String write) {
             case "[]Acl" -> list("Acl", "Acls::read", "Acls.write");
             case "[]AclFilter" -> list("AclFilter", "Acls::readFilter", "Acls.writeFilters");
             case "Acl" -> new FieldType(type, "Acls.read($in.object($name))", WRITE_NAME + "Acls.write(out, $value);");
-            case "AclOperation", "ResourceType", "SchemaType" ->
+            case "AclOperation", "Compatibility", "MirrorChange.Action", "ResourceType", "SchemaType" ->
                 asString(type, "$in.oneOf($name, " + type + ".class)", "$value.name()");
             default -> message(field, type);
         };
@@ -76,9 +81,9 @@ record FieldType(String java, String read, String write) {
         return new FieldType(java, read, method + (method.startsWith("out.") ? "(" : "(out, ") + "$name, $value);");
     }
 
-    /** The expression for an immutable copy of a collection. Other values are not copied. */
+    /** The expression for an immutable copy of a collection. Other values are not copied. A map with a hand-written reader keeps its order. */
     String copyOf(String value) {
-        if (java.equals(ORDERED_MAP)) {
+        if (java.startsWith("Map<") && read.isEmpty()) {
             return "Collections.unmodifiableMap(new LinkedHashMap<>(" + value + "))";
         }
         return java.contains("<") ? (isList() ? "List" : "Map") + ".copyOf(" + value + ")" : value;
@@ -101,13 +106,15 @@ record FieldType(String java, String read, String write) {
             case "long" -> value.isInt() || value.isLong();
             case "String" -> value.isTextual();
             default ->
-                isList() ? value.isArray() && value.isEmpty() : value.asText().matches("[A-Z_]+");
+                java.contains("<")
+                        ? value.isContainerNode() && value.isEmpty() && value.isArray() == isList()
+                        : value.asText().matches("[A-Z_]+");
         };
         node.require(fits, key + " " + value + " does not fit the type " + java);
         return switch (java) {
             case "boolean", "int", "String" -> value.toString();
             case "long" -> value + "L";
-            default -> isList() ? "List.of()" : java + "." + value.asText();
+            default -> java.contains("<") ? (isList() ? "List" : "Map") + ".of()" : java + "." + value.asText();
         };
     }
 }

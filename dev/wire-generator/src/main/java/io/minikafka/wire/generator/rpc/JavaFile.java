@@ -14,23 +14,27 @@ final class JavaFile {
     static final String PACKAGE = "io.minikafka.common.api";
 
     /** The classes of other packages that generated code may use, by package. */
-    private static final Map<String, String> IMPORTS = new TreeMap<>(Map.of(
-            "com.fasterxml.jackson.core", "JsonGenerator",
-            "io.minikafka.common", "IsolationLevel TopicPartition",
-            "io.minikafka.common.acl", "Acl AclFilter AclOperation ResourceType",
-            "io.minikafka.common.config", "Secret",
-            "io.minikafka.common.error", "ErrorCode",
-            "io.minikafka.common.formats", "SchemaType",
-            "io.minikafka.common.rpc", "Json JsonObject RpcError",
-            "java.io", "IOException",
-            "java.util", "Collections LinkedHashMap LinkedHashSet List Map Optional OptionalInt OptionalLong",
-            "javax.annotation.processing", "Generated"));
+    private static final Map<String, String> IMPORTS = new TreeMap<>(Map.ofEntries(
+            Map.entry("com.fasterxml.jackson.core", "JsonGenerator"),
+            Map.entry("io.minikafka.common", "IsolationLevel QueueCount QueueLimit TopicPartition"),
+            Map.entry("io.minikafka.common.acl", "Acl AclFilter AclOperation ResourceType"),
+            Map.entry("io.minikafka.common.config", "Secret"),
+            Map.entry("io.minikafka.common.error", "ErrorCode"),
+            Map.entry("io.minikafka.common.formats", "SchemaType"),
+            Map.entry("io.minikafka.common.mirror", "MirrorChange"),
+            Map.entry("io.minikafka.common.rpc", "Json JsonObject RpcError"),
+            Map.entry("io.minikafka.common.schema", "Compatibility Schema SchemaOption SchemaVersion SubjectSettings"),
+            Map.entry("java.io", "IOException"),
+            Map.entry(
+                    "java.util", "Collections LinkedHashMap LinkedHashSet List Map Optional OptionalInt OptionalLong"),
+            Map.entry("javax.annotation.processing", "Generated")));
 
     private JavaFile() {}
 
     /** Puts the package and the imports that a class needs before its source. */
     static String of(String classSource) {
-        Set<String> words = new HashSet<>(List.of(classSource.split("\\W+")));
+        Set<String> words = new HashSet<>(
+                List.of(classSource.replaceAll("/\\*\\* .* \\*/", "").split("\\W+")));
         StringBuilder file = new StringBuilder("package " + PACKAGE + ";\n\n");
         IMPORTS.forEach((javaPackage, classes) -> Stream.of(classes.split(" "))
                 .filter(words::contains)

@@ -30,10 +30,13 @@ final class JsonSchemas {
     /** Refuses the keys that only have a meaning for generated code. */
     static void checkHandWritten(SpecNode file) {
         file.allowOnly("name about handWritten result classes " + OpenRpcDocument.METHOD_KEYS);
-        for (SpecNode type : file.list("classes")) {
-            type.allowOnly("name about fields values");
-            type.list("fields").forEach(field -> field.allowOnly("name about " + WIRE_KEYS));
-        }
+        file.list("classes").forEach(JsonSchemas::checkDescribed);
+    }
+
+    /** The same for one class. */
+    static void checkDescribed(SpecNode type) {
+        type.allowOnly("name about handWritten fields values");
+        type.list("fields").forEach(field -> field.allowOnly("name about " + WIRE_KEYS));
     }
 
     /** The schemas to which those that {@link #of} has returned refer, by name. */
@@ -50,7 +53,7 @@ final class JsonSchemas {
         }
         ObjectNode schema = described(spec, typed("object"));
         schema.putObject("properties");
-        addFields(name, schema);
+        addFields(name, schema, true);
         return schema;
     }
 
@@ -61,16 +64,16 @@ final class JsonSchemas {
         return name;
     }
 
-    private void addFields(String className, ObjectNode object) {
+    private void addFields(String className, ObjectNode object, boolean isPresent) {
         String scope = className.split("\\.", 2)[0];
         for (SpecNode field : classes.get(className).list("fields")) {
             SpecNode wire = wireForm(field);
             if (wire.text("type").equals("JsonObject")) {
                 object.put("additionalProperties", true);
             } else if (wire.flag("inline")) {
-                addFields(qualified(field, scope, wire.text("type")), object);
+                addFields(qualified(field, scope, wire.text("type")), object, isPresent && !wire.has("optional"));
             } else if (!wire.has("transient")) {
-                add(object, field.text("name"), described(field, ofField(wire, scope)), isRequired(wire));
+                add(object, field.text("name"), described(field, ofField(wire, scope)), isPresent && isRequired(wire));
             }
         }
     }

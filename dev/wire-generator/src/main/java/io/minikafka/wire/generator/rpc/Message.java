@@ -1,8 +1,6 @@
 package io.minikafka.wire.generator.rpc;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -11,12 +9,15 @@ import java.util.stream.Collectors;
 /** The specification of one message class. Its fields are in the order of the constructor. */
 record Message(SpecNode spec, String name, List<Field> fields) {
     private static final String KEYS = "name about fields constants classes constructorsWithout defaultInstance"
-            + " checkBefore checkAfter firstError allFailed";
+            + " extends factories checkBefore checkAfter firstError allFailed";
 
     static Message of(SpecNode spec) {
         spec.allowOnly(KEYS);
         spec.needs("allFailed", spec.has("firstError"), "firstError");
         List<Field> fields = spec.list("fields").stream().map(Field::of).toList();
+        spec.require(
+                spec.has("extends") == fields.stream().anyMatch(Field::isInherited),
+                "extends and inherited fields need each other");
         return new Message(spec, spec.text("name"), fields);
     }
 
@@ -34,26 +35,13 @@ record Message(SpecNode spec, String name, List<Field> fields) {
         return found.orElseThrow();
     }
 
-    /** The fields in the order in which they are read, which decides the error if several are invalid. */
-    List<Field> read() {
-        return fields.stream()
-                .sorted(Comparator.comparing(field -> !field.spec().flag("readFirst")))
-                .toList();
+    /** The fields that are sent. */
+    List<Field> written() {
+        return fields.stream().filter(field -> !field.spec().has("transient")).toList();
     }
 
-    /** The fields that are sent, in their order in JSON. */
-    List<Field> written() {
-        List<Field> written = new ArrayList<>(fields);
-        for (Field field : fields) {
-            if (field.spec().has("writeAfter")) {
-                written.remove(field);
-                int previous = written.indexOf(field(field.spec().text("writeAfter")));
-                field.spec().needs("writeAfter", previous >= 0, "the name of another field");
-                written.add(previous + 1, field);
-            }
-        }
-        written.removeIf(field -> field.spec().has("transient"));
-        return written;
+    List<Field> inherited() {
+        return fields.stream().filter(Field::isInherited).toList();
     }
 
     /** The arguments of the full constructor, with defaults in place of the omitted fields. */

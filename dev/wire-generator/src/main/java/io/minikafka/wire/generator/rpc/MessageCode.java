@@ -23,6 +23,7 @@ final class MessageCode {
         fields();
         spec.list("constructorsWithout").forEach(names -> constructorWithout(message.named(names.json())));
         constructor();
+        spec.json().path("factories").forEach(factory -> factory(new SpecNode(spec.place() + ", factories", factory)));
         message.fields().stream().filter(field -> field.spec().flag("with")).forEach(this::copyWith);
         read();
         writeFields();
@@ -36,10 +37,14 @@ final class MessageCode {
             String constant = message.name() + " " + spec.text("defaultInstance");
             out.line("public static final " + constant + " = " + create(message.argumentsWithout(message.fields())));
         }
-        for (Field field : message.fields()) {
+        for (Field field : own()) {
             JavaFile.javadoc(out, field.spec());
             out.line("public final " + field.declaration() + ";");
         }
+    }
+
+    private List<Field> own() {
+        return message.fields().stream().filter(field -> !field.isInherited()).toList();
     }
 
     private void constructorWithout(List<Field> omitted) {
@@ -50,20 +55,41 @@ final class MessageCode {
 
     private void constructor() {
         List<String> body = new ArrayList<>();
+        if (spec.has("extends")) {
+            body.add("super(" + Message.join(message.inherited(), Field::javaName) + ");");
+        }
         for (Field field : message.fields()) {
             JsonNode max = field.spec().json().get("maxElements");
             if (max != null) {
                 body.add("Lists.checkSize(\"params.%s\", %s, %s);".formatted(field.name(), field.javaName(), max));
             }
         }
-        for (Field field : message.fields()) {
+        for (Field field : own()) {
             body.add("this." + field.javaName() + " = " + new FieldCode(field).stored() + ";");
         }
         out.member(constructorHeading(message.fields()), body);
     }
 
     private String constructorHeading(List<Field> parameters) {
-        return "public " + message.name() + "(" + Message.join(parameters, Field::declaration) + ")";
+        return "public " + message.name() + "(" + Message.join(parameters, Field::parameter) + ")";
+    }
+
+    private void factory(SpecNode factory) {
+        factory.allowOnly("name fields true");
+        List<Field> given = factory.has("fields") ? message.named(factory.json().get("fields")) : List.of();
+        String parameters = Message.join(
+                given, field -> field.isOptional() ? field.type().java() + " " + field.javaName() : field.parameter());
+        String arguments = Message.join(message.fields(), field -> {
+            if (given.contains(field)) {
+                return field.isOptional() ? field.optionalClass() + ".of(" + field.javaName() + ")" : field.javaName();
+            }
+            factory.require(field.defaultValue().isPresent(), "it omits " + field.name() + ", which has no default");
+            return factory.text("true", "").equals(field.name())
+                    ? "true"
+                    : field.defaultValue().orElseThrow();
+        });
+        String heading = "public static " + message.name() + " " + factory.text("name") + "(" + parameters + ")";
+        out.member(heading, List.of("return " + create(arguments)));
     }
 
     private void copyWith(Field field) {
@@ -75,7 +101,7 @@ final class MessageCode {
     private void read() {
         List<String> body = new ArrayList<>();
         spec.method("checkBefore").ifPresent(check -> body.add(check + "(in);"));
-        for (Field field : message.read()) {
+        for (Field field : message.fields()) {
             body.add(field.declaration() + " = " + new FieldCode(field).read() + ";");
         }
         body.add(message.name() + " parsed = " + create(Message.join(message.fields(), Field::javaName)));
@@ -94,7 +120,11 @@ final class MessageCode {
         List<Field> written = message.written();
         Set<String> parents = new HashSet<>();
         for (Field field : written) {
-            if (field.parent().isEmpty()) {
+            if (field.isInherited()) {
+                if (field.equals(message.inherited().get(0))) {
+                    body.add("super.writeFields(out);");
+                }
+            } else if (field.parent().isEmpty()) {
                 new FieldCode(field).write().lines().forEach(body::add);
             } else if (parents.add(field.parent())) {
                 body.add("out.writeObjectFieldStart(\"" + field.parent() + "\");");

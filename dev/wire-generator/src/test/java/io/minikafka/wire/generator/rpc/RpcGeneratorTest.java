@@ -106,7 +106,8 @@ final class RpcGeneratorTest {
                 "'[]bytes' | type needs reader and writer",
                 "'int32','reader':'A.b','min':0 | reader contradicts min",
                 "'int32','reader':'1 + 1' | reader needs a name of the form Class.method",
-                "'int32','writeAfter':'size' | writeAfter needs the name of another field"
+                "'Item','inline':true,'optional':'omit' | inline needs a reader if it is optional",
+                "'int32','inherited':true,'writer':'A.b' | inherited contradicts writer"
             })
     void aMistakeInAFieldIsRefusedWithItsPlace(String typeAndKeys, String error) throws IOException {
         specify("Item", "{'name':'Item','fields':[{'name':'size','type':" + typeAndKeys + "}]}");
@@ -127,6 +128,8 @@ final class RpcGeneratorTest {
                 "Item | 'fields':[],'allFailed':true | allFailed needs firstError",
                 "Item | 'fields':[],'firstError':['a'] | there is no field a",
                 "Item | 'fields':[{'name':'a','type':'int32'}],'constructorsWithout':[['a']] | needs a default",
+                "Item | 'fields':[],'extends':'A' | extends and inherited fields need each other",
+                "Item | 'fields':[{'name':'a','type':'int32'}],'factories':[{'name':'of'}] | it omits a, which has no",
                 "GetItem | 'result':'A','classes':[{'name':'Request'}] | A has no specification",
                 "GetItem | 'result':'Item','errors':['LOST'],'classes':[{'name':'Request'}] | not in errors.json",
                 "GetItem | 'result':'Item','tag':'a','classes':[{'name':'Request'}] | tag needs one of the tags",

@@ -20,6 +20,7 @@ import io.minikafka.common.api.DescribeMirrors;
 import io.minikafka.common.api.DescribeThroughput;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
+import io.minikafka.common.mirror.MirrorDescription;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -61,7 +62,8 @@ public record FlowHandlers(FeatureContext broker, Optional<Forwarder> cluster, F
         }
         return new CallsOfClient(client, broker.dispatcher(), cluster)
                 .calling(new DescribeMirrors.Request())
-                .thenApply(described -> Sums.withMirrors(flow, described.mirrors))
+                .thenApply(
+                        described -> Sums.withMirrors(flow, described.fields.list("mirrors", MirrorDescription::new)))
                 .exceptionally(failure -> flow);
     }
 

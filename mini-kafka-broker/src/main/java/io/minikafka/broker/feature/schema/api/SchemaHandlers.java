@@ -19,11 +19,11 @@ public record SchemaHandlers(Schemas schemas, RecordCodec codec) implements Hand
                 .with(
                         ApiMethod.REGISTER_SCHEMA,
                         Handler.of((Access access, RegisterSchema.Request request) ->
-                                schemas.register(access, request).thenApply(RegisterSchema::result)))
+                                schemas.register(access, request).thenApply(RegisterSchema.Result::new)))
                 .with(
                         ApiMethod.FIND_SCHEMA,
                         Handler.of((Access access, FindSchema.Request request) ->
-                                schemas.find(access, request).thenApply(FindSchema::result)))
+                                schemas.find(access, request).thenApply(FindSchema.Result::new)))
                 .with(ApiMethod.CHECK_SCHEMA, Handler.of(schemas::check))
                 .with(ApiMethod.CHECK_SCHEMA_IMPORT, Handler.of(schemas::checkImport))
                 .with(ApiMethod.GET_SCHEMA, Handler.of(schemas::get))
@@ -33,7 +33,7 @@ public record SchemaHandlers(Schemas schemas, RecordCodec codec) implements Hand
                 .with(
                         ApiMethod.ALTER_SUBJECTS,
                         Handler.of((Access access, AlterSubjects.Request request) ->
-                                schemas.alter(access, request).thenApply(AlterSubjects::result)))
+                                schemas.alter(access, request).thenApply(AlterSubjects.Result::new)))
                 .with(ApiMethod.DECODE_RECORDS, Handler.of(codec::decode))
                 .with(ApiMethod.ENCODE_RECORDS, Handler.of(codec::encode));
     }
