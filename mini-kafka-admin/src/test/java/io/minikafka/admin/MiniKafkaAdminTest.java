@@ -288,7 +288,7 @@ final class MiniKafkaAdminTest {
                 "{\"transactions\":[{\"transactionalId\":\"a\",\"producerId\":7,\"producerEpoch\":3,\"state\":\"later\","
                         + "\"transactionTimeoutMs\":60000,\"startMs\":-1,\"partitions\":[]}]}",
                 "{\"partitions\":[{\"topic\":\"orders\",\"partition\":0,\"producers\":[{\"producerId\":7,\"producerEpoch\":3,"
-                        + "\"lastSequence\":4,\"lastTimestamp\":5,\"coordinatorEpoch\":-1,\"currentTxnStartOffset\":9}]}]}",
+                        + "\"lastSequence\":4,\"lastTimestamp\":5,\"lastBatchTimestamp\":5,\"coordinatorEpoch\":-1,\"currentTxnStartOffset\":9}]}]}",
                 "{}",
                 "{\"code\":48,\"message\":\"not open\"}");
 
