@@ -312,7 +312,7 @@ final class MiniKafkaAdminTest {
                         "describeTransactions {\"transactionalIds\":[\"a\"]}",
                         "describeProducers {\"partitions\":[{\"topic\":\"orders\",\"partition\":0}]}",
                         "abortTransaction {\"transactionalId\":\"a\"}",
-                        "abortTransaction {\"producerId\":7,\"topic\":\"orders\",\"partition\":0}");
+                        "abortTransaction {\"topic\":\"orders\",\"partition\":0,\"producerId\":7}");
     }
 
     @Test
