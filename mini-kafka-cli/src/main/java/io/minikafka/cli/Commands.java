@@ -26,9 +26,8 @@ import io.minikafka.cli.configs.ConfigsUnset;
 import io.minikafka.cli.connection.Contexts;
 import io.minikafka.cli.context.ContextCommand;
 import io.minikafka.cli.copy.TopicsCopy;
+import io.minikafka.cli.demo.DemoClient;
 import io.minikafka.cli.demo.DemoCommand;
-import io.minikafka.cli.demo.DemoConsumerCommand;
-import io.minikafka.cli.demo.DemoWorkerCommand;
 import io.minikafka.cli.demo.JavaProgram;
 import io.minikafka.cli.doctor.Doctor;
 import io.minikafka.cli.flow.FlowCommand;
@@ -146,8 +145,7 @@ final class Commands {
             "meta",
             "dump-log",
             "completion",
-            "demo-consumer",
-            "demo-worker");
+            "demo-client");
 
     private static final List<String> ENDING_WITH_READER =
             List.of("consume", "export", "meta watch", "queues dead-letters", "queues work");
@@ -274,8 +272,7 @@ final class Commands {
                         .addSubcommand(new PerfConsume(streams))
                         .addSubcommand(new PerfLatency(streams));
             case "doctor" -> new CommandLine(new Doctor(streams));
-            case "demo" ->
-                new CommandLine(new DemoCommand(self, streams.terminals().err()));
+            case "demo" -> new CommandLine(new DemoCommand(self, streams));
             case "bench" -> forwarding(new BenchHint());
             case "broker" -> forwarding(new RunBroker(streams, brokerJar()));
             case "cluster" ->
@@ -293,8 +290,7 @@ final class Commands {
                         .addSubcommand(new MetaWatch(streams));
             case "dump-log" -> forwarding(new DumpLog(streams, brokerJar()));
             case "completion" -> new CommandLine(new Completion(streams));
-            case "demo-consumer" -> new CommandLine(new DemoConsumerCommand());
-            case "demo-worker" -> new CommandLine(new DemoWorkerCommand());
+            case "demo-client" -> new CommandLine(new DemoClient());
             default -> throw new IllegalStateException("no command " + name);
         };
     }

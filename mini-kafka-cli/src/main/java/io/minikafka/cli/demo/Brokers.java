@@ -5,55 +5,51 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
-import java.util.concurrent.ThreadLocalRandom;
-import java.util.concurrent.TimeUnit;
-import java.util.regex.Pattern;
+import java.util.Random;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
-/** The broker of the demo, or the three brokers of its cluster. Threads: the main thread. */
+/** Starts the broker of the demo, or the three brokers of its cluster. */
 final class Brokers {
-    private static final Duration START_LIMIT = Duration.ofMinutes(2); // a new cluster grows first
-    private static final int LOOK_MS = 10;
-    private static final Pattern READY = Pattern.compile("mini-kafka ready: ");
-
     /** The demo avoids ephemeral ports, because the system could give one to another program before the broker binds it. */
     private static final int FIRST_PORT = 10_000;
 
-    private static final int LAST_PORT = 10_999;
-    private static final int PORT_ATTEMPTS = 1_000;
+    private static final int PORTS = 1_000;
 
-    private final Workspace workspace;
-    private final List<String> java;
-    private final Map<Integer, Child> running = new TreeMap<>();
-    private final List<Integer> ports;
+    private Brokers() {}
 
-    /**
-     * @param java the command of a broker, without its arguments
-     * @param count of brokers; more than one form a cluster
-     */
-    Brokers(Workspace workspace, List<String> java, int count) throws IOException {
-        this.workspace = workspace;
-        this.java = java;
-        this.ports = freePorts(count);
-    }
-
-    private static List<Integer> freePorts(int count) throws IOException {
-        List<Integer> free = ThreadLocalRandom.current()
-                .ints(PORT_ATTEMPTS, FIRST_PORT, LAST_PORT + 1)
+    /** Returns their addresses when all are ready. {@code java} is the command of a broker, without its arguments. */
+    static String start(Workspace workspace, Console console, List<String> java, int count)
+            throws IOException, InterruptedException {
+        int[] ports = new Random()
+                .ints(PORTS, FIRST_PORT, FIRST_PORT + PORTS)
                 .distinct()
                 .filter(Brokers::isFree)
                 .limit(count)
-                .boxed()
-                .toList();
-        if (free.size() < count) {
-            throw new IOException("too few ports from " + FIRST_PORT + " to " + LAST_PORT + " are free at 127.0.0.1");
+                .toArray();
+        if (ports.length < count) {
+            throw new DemoException(
+                    "too few ports from %d to %d are free at 127.0.0.1", FIRST_PORT, FIRST_PORT + PORTS - 1);
         }
-        return free;
+        String addresses =
+                IntStream.of(ports).mapToObj(port -> "127.0.0.1:" + port).collect(Collectors.joining(","));
+        Path out = Files.createFile(workspace.folder.resolve("brokers.out"));
+        for (int id = 1; id <= count; id++) {
+            List<String> command = new ArrayList<>(java);
+            command.addAll(List.of("--ignore-environment", "--broker-id", "" + id, "--port", "" + ports[id - 1]));
+            command.addAll(
+                    List.of("--data-dir", workspace.folder.resolve("data-" + id).toString()));
+            command.addAll(List.of("--set", "log.flush.policy=os")); // the data is thrown away
+            command.addAll(count > 1 ? List.of("--cluster", addresses) : List.of());
+            workspace.start(count > 1 ? "broker " + id : "broker", command, out);
+        }
+        workspace.await("starting the brokers", () -> {
+            console.progress("starting %s ...", count > 1 ? count + " brokers" : "a broker");
+            return Files.readString(out).split("mini-kafka ready: ", -1).length > count;
+        });
+        return addresses;
     }
 
     private static boolean isFree(int port) {
@@ -61,70 +57,6 @@ final class Brokers {
             return socket.isBound();
         } catch (IOException e) {
             return false;
-        }
-    }
-
-    /** Of all brokers, for clients. */
-    String addresses() {
-        return ports.stream().map(port -> "127.0.0.1:" + port).collect(Collectors.joining(","));
-    }
-
-    int count() {
-        return ports.size();
-    }
-
-    /** Returns when all are ready. */
-    void start(Console console) throws DemoException, IOException, InterruptedException {
-        for (int id = 1; id <= ports.size(); id++) {
-            List<String> command = new ArrayList<>(java);
-            command.addAll(List.of(
-                    "--ignore-environment",
-                    "--broker-id",
-                    Integer.toString(id),
-                    "--port",
-                    Integer.toString(ports.get(id - 1)),
-                    "--data-dir",
-                    workspace.file("data-" + id).toString()));
-            if (ports.size() > 1) {
-                command.addAll(List.of("--cluster", addresses()));
-            }
-            running.put(
-                    id,
-                    workspace.start(
-                            ports.size() > 1 ? "broker " + id : "broker", command, Files.createFile(output(id))));
-        }
-        long deadline = System.nanoTime() + START_LIMIT.toNanos();
-        while (!areReady()) {
-            workspace.check();
-            if (System.nanoTime() > deadline) {
-                throw new DemoException("the brokers were not ready in " + START_LIMIT.toSeconds() + " s");
-            }
-            console.progress(ports.size() > 1 ? "starting %d brokers ..." : "starting a broker ...", ports.size());
-            TimeUnit.MILLISECONDS.sleep(LOOK_MS);
-        }
-    }
-
-    private Path output(int id) {
-        return workspace.file("broker-" + id + ".out");
-    }
-
-    private boolean areReady() throws IOException {
-        for (int id : running.keySet()) {
-            if (!READY.matcher(Files.readString(output(id))).find()) {
-                return false;
-            }
-        }
-        return true;
-    }
-
-    void kill(int id) throws InterruptedException {
-        running.remove(id).kill();
-    }
-
-    void stop() throws DemoException, IOException, InterruptedException {
-        running.values().forEach(Child::terminate);
-        for (Child broker : running.values()) {
-            broker.awaitEnd();
         }
     }
 }

@@ -1,11 +1,22 @@
 package io.minikafka.cli.demo;
 
+import io.minikafka.admin.Admin;
+import io.minikafka.admin.MiniKafkaAdmin;
+import io.minikafka.cli.terminal.Amount;
 import io.minikafka.cli.terminal.Output;
+import io.minikafka.cli.terminal.Progress;
+import io.minikafka.cli.terminal.Streams;
+import io.minikafka.common.error.BrokerException;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;
+import java.nio.file.FileSystemException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletionException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -23,7 +34,7 @@ public final class DemoCommand implements Callable<Integer> {
     private static final int INTERRUPTED = 130; // as shells report SIGINT
 
     private final JavaProgram java;
-    private final boolean terminal;
+    private final Streams streams;
 
     @Option(names = "--broker-class-path", required = true, hidden = true)
     private String brokerClassPath;
@@ -58,64 +69,69 @@ public final class DemoCommand implements Callable<Integer> {
                             + " not begin with a digit. Default: the included log of a Debian machine.")
     private Path file;
 
-    public DemoCommand(JavaProgram java, boolean terminal) {
+    public DemoCommand(JavaProgram java, Streams streams) {
         this.java = java;
-        this.terminal = terminal;
+        this.streams = streams;
     }
 
     @Override
     public Integer call() throws InterruptedException {
         Console console =
-                new Console(new Output(new FileOutputStream(FileDescriptor.out), false), System.err, terminal);
+                new Console(new Output(new FileOutputStream(FileDescriptor.out), false), new Progress(streams));
+        console.out().continueWithoutReader(); // the exit status is the outcome of the whole demo
+        int failure = BAD_INPUT;
+        try {
+            Optional<Events> events = announce(console);
+            failure = BROKEN_PROMISE;
+            return run(events, console);
+        } catch (DemoException | IOException | CompletionException | BrokerException e) {
+            console.progress().clear();
+            Throwable cause = e instanceof CompletionException ? e.getCause() : e;
+            streams.err().println("mini-kafka demo: " + (e instanceof FileSystemException ? e : cause.getMessage()));
+            return failure;
+        }
+    }
+
+    /** Reads the events, of which a queue has none. */
+    private Optional<Events> announce(Console console) throws IOException {
         if (queue && (cluster || file != null)) {
-            console.error("mini-kafka demo: --queue cannot be used with --cluster or a file");
-            return BAD_INPUT;
+            throw new DemoException("--queue cannot be used with --cluster or a file");
         }
         if (queue) {
-            return run((workspace, brokers) -> new QueueDemo(workspace, java, brokers, console).run(), console);
+            console.line(
+                    "Mini Kafka demo: a queue with %d jobs and 3 workers; job %d always fails\n",
+                    QueueDemo.JOBS, QueueDemo.FAILING_JOB);
+            return Optional.empty();
         }
-        Events events;
+        Events events = file == null ? Events.builtIn() : Events.read(file);
+        String count = Amount.count(events.all().size(), "event");
+        String keys = Amount.count(
+                events.all().stream().map(Events.Event::key).distinct().count(), "key");
+        console.line("Mini Kafka demo: %s from %s, keyed by %s (%s)\n", count, events.source(), events.keyName(), keys);
+        return Optional.of(events);
+    }
+
+    private int run(Optional<Events> events, Console console) throws IOException, InterruptedException {
+        Workspace workspace = new Workspace(Files.createTempDirectory("mini-kafka-demo-"));
+        Runtime.getRuntime().addShutdownHook(new Thread(workspace::close, "demo-cleanup"));
         try {
-            events = file == null ? EventFile.builtIn() : EventFile.read(file);
-        } catch (DemoException e) {
-            console.error("mini-kafka demo: " + e.getMessage());
-            return BAD_INPUT;
-        }
-        console.line(String.format(
-                "Mini Kafka demo: %s from %s, keyed by %s (%s)%n",
-                Console.count(events.count(), "event"),
-                events.source(),
-                events.keyName(),
-                Console.count(events.keyCount(), "key")));
-        return run(
-                (workspace, brokers) -> {
-                    Summary summary = new Demo(events, workspace, java, brokers, console).run();
-                    console.line("");
-                    summary.lines().forEach(console::line);
-                    return summary.isGood();
-                },
-                console);
-    }
-
-    private interface Scenario {
-        /** Returns whether all promises were kept. */
-        boolean run(Workspace workspace, Brokers brokers) throws DemoException, IOException, InterruptedException;
-    }
-
-    private int run(Scenario scenario, Console console) throws InterruptedException {
-        try (Workspace workspace = Workspace.open()) {
-            try {
-                Brokers brokers = new Brokers(workspace, java.broker(brokerClassPath, brokerArchive), cluster ? 3 : 1);
-                return scenario.run(workspace, brokers) ? 0 : BROKEN_PROMISE;
-            } catch (DemoException | IOException e) {
-                if (workspace.isInterrupted()) {
-                    return INTERRUPTED;
-                }
-                throw e;
+            String address =
+                    Brokers.start(workspace, console, java.broker(brokerClassPath, brokerArchive), cluster ? 3 : 1);
+            ReportFile reports = new ReportFile(Files.createFile(workspace.folder.resolve("reports")));
+            try (Admin admin = new MiniKafkaAdmin(Map.of("bootstrap.servers", address, "retry.backoff.ms", "20"))) {
+                Stage stage = new Stage(workspace, console, java, address, admin, reports);
+                boolean isGood =
+                        events.isEmpty() ? new QueueDemo(stage).run() : new Demo(stage, events.get(), cluster).run();
+                return isGood ? 0 : BROKEN_PROMISE;
             }
-        } catch (DemoException | IOException e) {
-            console.error("mini-kafka demo: " + (e instanceof DemoException ? e.getMessage() : e.toString()));
-            return BROKEN_PROMISE;
+        } catch (IOException | RuntimeException e) {
+            if (workspace.isInterrupted()) {
+                return INTERRUPTED;
+            }
+            workspace.check(); // a dead process is the better explanation
+            throw e;
+        } finally {
+            workspace.close();
         }
     }
 }

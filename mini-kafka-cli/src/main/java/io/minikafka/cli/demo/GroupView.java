@@ -1,47 +1,24 @@
 package io.minikafka.cli.demo;
 
-import io.minikafka.common.api.DescribeGroups;
-import io.minikafka.common.api.PartitionLag;
-import java.util.Arrays;
-import java.util.Collections;
-import java.util.HashMap;
+import io.minikafka.admin.GroupDescription;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.TreeSet;
+import java.util.TreeMap;
 
-/** The state of the group: the owner and the lag of each partition. The owner is empty if there is none. */
-record GroupView(List<String> owners, List<Long> lags, boolean isLagUnknown) {
-    static GroupView of(DescribeGroups.Group group, int partitions) {
-        Map<String, String> names = new HashMap<>();
-        group.members.forEach(member -> names.put(member.memberId, member.clientId));
-        String[] owners = new String[partitions];
-        Arrays.fill(owners, "");
-        Long[] lags = new Long[partitions];
-        Arrays.fill(lags, 0L);
-        for (PartitionLag partition : group.partitions) {
-            int number = partition.partition.partition();
-            owners[number] =
-                    partition.owner.map(id -> names.getOrDefault(id, id)).orElse("");
-            lags[number] = partition.lag;
-        }
-        return new GroupView(
-                List.of(owners), List.of(lags), group.partitions.stream().anyMatch(PartitionLag::isLagUnknown));
+/** The client that owns each partition, and its lag. */
+record GroupView(Map<Integer, String> owners, Map<Integer, Long> lags, boolean isLagUnknown) {
+    static GroupView of(GroupDescription group) {
+        GroupView view = new GroupView(new TreeMap<>(), new TreeMap<>(), group.isLagUnknown());
+        group.members()
+                .forEach(member -> member.owned().forEach(id -> view.owners.put(id.partition(), member.clientId())));
+        group.partitions().forEach(each -> view.lags.put(each.partition().partition(), each.lag()));
+        return view;
     }
 
-    Set<Integer> ownedBy(String name) {
-        Set<Integer> owned = new TreeSet<>();
-        for (int i = 0; i < owners.size(); i++) {
-            if (owners.get(i).equals(name)) {
-                owned.add(i);
-            }
-        }
-        return owned;
-    }
-
-    /** Whether all partitions are owned, and shared evenly by the given number of members. */
-    boolean isSharedEvenlyBy(List<String> names) {
-        return names.stream().allMatch(name -> Collections.frequency(owners, name) == owners.size() / names.size());
+    List<Integer> ownedBy(String name) {
+        return owners.keySet().stream()
+                .filter(partition -> owners.get(partition).equals(name))
+                .toList();
     }
 
     boolean hasCaughtUp() {
@@ -49,6 +26,6 @@ record GroupView(List<String> owners, List<Long> lags, boolean isLagUnknown) {
     }
 
     long lag() {
-        return lags.stream().mapToLong(Long::longValue).sum();
+        return lags.values().stream().mapToLong(Long::longValue).sum();
     }
 }

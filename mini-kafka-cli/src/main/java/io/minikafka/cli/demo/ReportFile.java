@@ -1,51 +1,55 @@
 package io.minikafka.cli.demo;
 
-import static java.nio.charset.StandardCharsets.US_ASCII;
-
-import java.io.Closeable;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
+import java.util.List;
 import java.util.function.Consumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
-/**
- * Follows the file to which all consumer processes append their reports. With one file, the order of the lines is the order of
- * the events. Two pipes would not show that order.
- */
-final class ReportFile implements Closeable {
-    private final FileChannel channel;
-    private final ByteBuffer buffer = ByteBuffer.allocate(64 * 1024);
+/** The file to which all clients append their reports. Unlike a pipe for each, it shows the order in which they happened. */
+final class ReportFile {
+    /** Other lines are from the virtual machine, or from a client that was killed before it had written the full stop. */
+    private static final Pattern REPORT = Pattern.compile("(\\S+) ([a-z]+) ([-0-9 ]*) \\.");
 
-    ReportFile(Path file) throws IOException {
-        this.channel = FileChannel.open(file, StandardOpenOption.READ);
-    }
+    final Path path;
+    private long position;
 
-    /**
-     * Passes on the complete lines that were appended since the last call, as many as fit into the buffer.
-     *
-     * @return whether the buffer was full, so that there may be more lines
-     */
-    boolean readNew(Consumer<ConsumerReport> onReport) throws IOException {
-        channel.read(buffer);
-        boolean full = !buffer.hasRemaining();
-        buffer.flip();
-        int start = 0;
-        for (int i = 0; i < buffer.limit(); i++) {
-            if (buffer.get(i) == '\n') {
-                ConsumerReport.parse(new String(buffer.array(), start, i - start, US_ASCII))
-                        .ifPresent(onReport);
-                start = i + 1;
-            }
+    /** Such as {@code consumer-1 owns 0 2 4 .} {@link DemoClient} says what the numbers mean. */
+    record Report(String client, String what, List<Integer> numbers) {
+        @Override
+        public String toString() {
+            return client + " " + what + " " + Console.spaced(numbers) + " .\n";
         }
-        buffer.position(start);
-        buffer.compact();
-        return full;
     }
 
-    @Override
-    public void close() throws IOException {
-        channel.close();
+    ReportFile(Path path) {
+        this.path = path;
+    }
+
+    /** Passes on the complete lines that were appended since the last call. */
+    void readNew(Consumer<Report> onReport) throws IOException {
+        try (InputStream in = Files.newInputStream(path)) {
+            in.skipNBytes(position);
+            String text = new String(in.readAllBytes(), StandardCharsets.ISO_8859_1);
+            int complete = text.lastIndexOf('\n') + 1;
+            position += complete;
+            text.substring(0, complete)
+                    .lines()
+                    .map(REPORT::matcher)
+                    .filter(Matcher::matches)
+                    .forEach(line -> {
+                        Stream<String> numbers =
+                                Stream.of(line.group(3).split(" ", -1)).filter(word -> !word.isEmpty());
+                        onReport.accept(new Report(
+                                line.group(1),
+                                line.group(2),
+                                numbers.map(Integer::valueOf).toList()));
+                    });
+        }
     }
 }

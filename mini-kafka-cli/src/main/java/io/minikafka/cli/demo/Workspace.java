@@ -1,12 +1,13 @@
 package io.minikafka.cli.demo;
 
+import java.io.File;
 import java.io.IOException;
-import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -14,53 +15,84 @@ import java.util.stream.Stream;
 /**
  * The temporary folder and the processes of the demo. {@link #close} removes both, also after Ctrl-C or SIGTERM.
  *
- * <p>Threads: any thread may call {@link #close}, which runs once. Only the main thread calls the other methods.
+ * <p>Threads: any thread may call {@link #close}. Only the main thread calls the other methods.
  */
-final class Workspace implements AutoCloseable {
+final class Workspace {
     private static final long INTERRUPT_MS = 500; // Ctrl-C reaches this process and its children at about the same time
+    private static final int STEP_SECONDS = 120; // a new cluster grows first
+    private static final int STOP_SECONDS = 10;
+    private static final int LOOK_MS = 10;
+    private static final int LAST_LINES = 10;
 
-    private final Path folder;
-    private final Object lock = new Object(); // guards children and closed
-    private final List<Child> children = new ArrayList<>();
+    final Path folder;
+    private final Map<String, Process> running = new ConcurrentHashMap<>(); // by name; a signal's thread reads it
+    private final Object lock = new Object(); // no process starts during or after the cleanup
     private final CountDownLatch closing = new CountDownLatch(1);
-    private final Thread hook = new Thread(this::destroy, "demo-cleanup");
-    private boolean closed;
 
-    private Workspace(Path folder) {
+    interface Condition {
+        boolean holds() throws IOException, InterruptedException;
+    }
+
+    Workspace(Path folder) {
         this.folder = folder;
     }
 
-    static Workspace open() throws IOException {
-        Workspace workspace = new Workspace(Files.createTempDirectory("mini-kafka-demo-"));
-        Runtime.getRuntime().addShutdownHook(workspace.hook);
-        return workspace;
-    }
-
-    Path file(String name) {
-        return folder.resolve(name);
-    }
-
-    Child start(String name, List<String> command, Path out) throws IOException {
+    /** The process appends its standard output to {@code out}. */
+    void start(String name, List<String> command, Path out) throws IOException {
+        ProcessBuilder builder = new ProcessBuilder(command)
+                .redirectOutput(ProcessBuilder.Redirect.appendTo(out.toFile()))
+                .redirectError(folder.resolve(name + ".err").toFile());
         synchronized (lock) {
-            if (closed) {
+            if (closing.getCount() == 0) {
                 throw new IOException("the demo was interrupted");
             }
-            Child child = Child.start(name, command, out, file(name + ".err"));
-            children.add(child);
-            return child;
+            running.put(name, builder.start());
+        }
+    }
+
+    /** Sends SIGKILL, and waits for the end. */
+    void kill(String name) {
+        running.get(name).destroyForcibly().onExit().join();
+        running.remove(name);
+    }
+
+    /** Closes the input of each of these clients that is left, which tells it to leave, and waits for its end. */
+    void stop(List<String> clients) throws IOException, InterruptedException {
+        for (String name : clients.stream().filter(running::containsKey).toList()) {
+            running.get(name).getOutputStream().close();
+            if (!running.get(name).waitFor(STOP_SECONDS, TimeUnit.SECONDS)) {
+                throw failure(name, "does not end");
+            }
+            running.remove(name);
         }
     }
 
     /** Fails if a process has ended unexpectedly. */
-    void check() throws DemoException, IOException, InterruptedException {
-        List<Child> all;
-        synchronized (lock) {
-            all = List.copyOf(children);
-        }
-        for (Child child : all) {
-            if (child.hasDiedUnexpectedly() && !isInterrupted()) {
-                throw new DemoException(child.lastWords());
+    void check() throws IOException {
+        for (Map.Entry<String, Process> child : running.entrySet()) {
+            if (!child.getValue().isAlive()) {
+                throw failure(
+                        child.getKey(),
+                        "ended unexpectedly with " + child.getValue().exitValue());
             }
+        }
+    }
+
+    private DemoException failure(String name, String how) throws IOException {
+        List<String> lines = Files.readAllLines(folder.resolve(name + ".err"), StandardCharsets.ISO_8859_1);
+        String last = String.join("\n  ", lines.subList(Math.max(0, lines.size() - LAST_LINES), lines.size()));
+        return new DemoException(
+                "%s %s%s", name, how, last.isEmpty() ? ", without a word" : "; its last words:\n  " + last);
+    }
+
+    void await(String what, Condition condition) throws IOException, InterruptedException {
+        long startNanos = System.nanoTime();
+        while (!condition.holds()) {
+            check();
+            if (System.nanoTime() - startNanos > TimeUnit.SECONDS.toNanos(STEP_SECONDS)) {
+                throw new DemoException("%s took longer than %d s", what, STEP_SECONDS);
+            }
+            TimeUnit.MILLISECONDS.sleep(LOOK_MS);
         }
     }
 
@@ -69,43 +101,18 @@ final class Workspace implements AutoCloseable {
         return closing.await(INTERRUPT_MS, TimeUnit.MILLISECONDS);
     }
 
-    /** Kills running processes and removes the folder. */
-    @Override
-    public void close() {
-        try {
-            Runtime.getRuntime().removeShutdownHook(hook);
-        } catch (IllegalStateException e) {
-            return; // another thread is doing this
-        }
-        destroy();
-    }
-
-    private void destroy() {
+    void close() {
         closing.countDown();
         synchronized (lock) {
-            if (closed) {
-                return;
-            }
-            closed = true;
-            children.forEach(Child::destroyForcibly);
-            try {
-                for (Child child : children) {
-                    child.awaitDeath();
-                }
-                delete();
-            } catch (IOException e) {
-                throw new UncheckedIOException(folder + " cannot be removed", e);
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-            }
+            running.values().forEach(child -> child.destroyForcibly().onExit().join());
+            delete(folder.toFile());
         }
     }
 
-    private void delete() throws IOException {
-        try (Stream<Path> paths = Files.walk(folder)) {
-            for (Path path : paths.sorted(Comparator.reverseOrder()).toList()) {
-                Files.deleteIfExists(path);
-            }
+    private static void delete(File file) {
+        Stream.ofNullable(file.listFiles()).flatMap(Stream::of).forEach(Workspace::delete);
+        if (!file.delete() && file.exists()) {
+            throw new DemoException("%s cannot be removed", file);
         }
     }
 }

@@ -1,5 +1,2 @@
-/**
- * The demo: a broker, two producers and two consumers with real events. It kills one consumer and counts all events. The main
- * thread owns all state. The threads of the producers only send and update counters.
- */
+/** The demo: real processes, of which it kills one, and a count of all that went through them. The main thread owns all state. */
 package io.minikafka.cli.demo;

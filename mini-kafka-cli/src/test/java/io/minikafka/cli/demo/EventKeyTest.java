@@ -21,7 +21,7 @@ final class EventKeyTest {
                 "2025-06-24 14:36:25 startup archives unpack                           | startup",
             })
     void aLineOfDpkgIsAboutItsPackage(String line, String key) {
-        assertThat(EventKey.of(line)).isEqualTo(key);
+        assertThat(Events.key(line)).isEqualTo(key);
     }
 
     @ParameterizedTest
@@ -37,21 +37,21 @@ final class EventKeyTest {
                 "2025-06-24 14:36:25 status                 | status",
             })
     void anyOtherLineIsAboutItsFirstWordThatIsNoNumber(String line, String key) {
-        assertThat(EventKey.of(line)).isEqualTo(key);
+        assertThat(Events.key(line)).isEqualTo(key);
     }
 
     @Test
     void blanksAndCommasInFrontAreNoWord() {
-        assertThat(EventKey.of(" \t, word next")).isEqualTo("word");
+        assertThat(Events.key(" \t, word next")).isEqualTo("word");
     }
 
     @Test
     void aLineOfCommasHasAnEmptyKey() {
-        assertThat(EventKey.of(",;,")).isEmpty();
+        assertThat(Events.key(",;,")).isEmpty();
     }
 
     @Test
     void aKeyIsNeverLongerThanAHundredCharacters() {
-        assertThat(EventKey.of("x".repeat(5000))).hasSize(100);
+        assertThat(Events.key("x".repeat(5000))).hasSize(100);
     }
 }

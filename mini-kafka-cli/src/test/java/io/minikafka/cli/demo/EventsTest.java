@@ -12,7 +12,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -21,48 +20,45 @@ final class EventsTest {
     private Path folder;
 
     @Test
-    void theBuiltInLogHasItsLinesAndPackages() throws DemoException {
-        Events events = EventFile.builtIn();
+    void theBuiltInLogHasItsLinesAndPackages() throws IOException {
+        List<Events.Event> events = Events.builtIn().all();
 
-        assertThat(events.count()).isEqualTo(4891);
-        assertThat(events.keyCount()).isEqualTo(631);
-        assertThat(new String(events.value(1), ISO_8859_1)).startsWith("2025-06-24 14:36:25 upgrade libsystemd0:amd64");
-        assertThat(events.describe(1)).isEqualTo("line 2 (libsystemd0)");
+        assertThat(events).hasSize(4891);
+        assertThat(events.stream().map(Events.Event::key).distinct()).hasSize(631);
+        assertThat(events.get(1).value()).startsWith("2025-06-24 14:36:25 upgrade libsystemd0:amd64");
+        assertThat(events.get(1).key()).isEqualTo("libsystemd0");
     }
 
     @Test
-    void emptyLinesAreLeftOutAndTheOthersKeepTheirNumbers() throws DemoException {
-        Events events = events("a 1\n\n  \nb 2\na 3");
-
-        assertThat(values(events)).containsExactly("a 1", "b 2", "a 3");
-        assertThat(IntStream.range(0, 3).map(events::lineNumber)).containsExactly(1, 4, 5);
-        assertThat(IntStream.range(0, 3).map(events::key)).containsExactly(0, 1, 0);
+    void emptyLinesAreLeftOutAndTheOthersKeepTheirNumbers() {
+        assertThat(events("a 1\n\n  \nb 2\na 3").all())
+                .containsExactly(
+                        new Events.Event(1, "a", "a 1"),
+                        new Events.Event(4, "b", "b 2"),
+                        new Events.Event(5, "a", "a 3"));
     }
 
     @Test
     void aFileFromWindowsGivesTheSameEvents() throws Exception {
         Path file = Files.writeString(folder.resolve("saved"), "a 1\r\n\r\nb 2\r\n", StandardCharsets.UTF_16);
 
-        assertThat(values(EventFile.read(file))).containsExactly("a 1", "b 2");
+        assertThat(values(Events.read(file))).containsExactly("a 1", "b 2");
     }
 
     @Test
-    void bytesThatAreNoTextComeThroughAsTheyAre() throws DemoException {
-        byte[] bytes = {(byte) 0xff, 0, (byte) 0xc3, ' ', (byte) 0x80, '\n', 1, 2};
+    void bytesThatAreNoTextAreRefused() throws IOException {
+        Path file = Files.write(folder.resolve("latin"), "Köln 1\n".getBytes(ISO_8859_1));
 
-        Events events = Events.of("bytes", "word", bytes);
-
-        assertThat(events.value(0)).containsExactly(0xff, 0, 0xc3, ' ', 0x80);
-        assertThat(events.keyBytes(0)).containsExactly(0xff, 0, 0xc3);
-        assertThat(events.value(1)).containsExactly(1, 2);
-        assertThat(events.checksum(0)).isEqualTo(Events.checksum(events.value(0)));
+        assertThatThrownBy(() -> Events.read(file))
+                .hasMessageStartingWith(file.toString())
+                .hasMessageContaining("UTF-8");
     }
 
     @Test
-    void aLineIsTakenUpToItsLimitAndRefusedBeyondItWithBothNumbers() throws DemoException {
+    void aLineIsTakenUpToItsLimitAndRefusedBeyondItWithBothNumbers() {
         String longest = "x".repeat(Events.MAX_LINE_BYTES);
 
-        assertThat(events(longest).count()).isEqualTo(1);
+        assertThat(events(longest).all()).hasSize(1);
         assertThatThrownBy(() -> events("first\n" + longest + "x"))
                 .isInstanceOf(DemoException.class)
                 .hasMessageStartingWith("line 2 of text has 1,000,001 bytes; the demo takes lines of up to 1,000,000");
@@ -80,34 +76,30 @@ final class EventsTest {
         Path empty = Files.createFile(folder.resolve("empty"));
         Path blank = Files.writeString(folder.resolve("blank"), "\n \n\n");
 
-        assertThatThrownBy(() -> EventFile.read(folder))
-                .hasMessage(folder + " is a folder; the demo takes a text file");
-        assertThatThrownBy(() -> EventFile.read(folder.resolve("x")))
-                .hasMessage(folder.resolve("x") + " does not exist");
-        assertThatThrownBy(() -> EventFile.read(empty)).hasMessage(empty + " is empty");
-        assertThatThrownBy(() -> EventFile.read(blank)).hasMessage(blank + " has only empty lines");
+        assertThatThrownBy(() -> Events.read(folder)).hasMessage(folder + " is a folder; the demo takes a text file");
+        assertThatThrownBy(() -> Events.read(folder.resolve("x"))).hasMessage(folder.resolve("x") + " does not exist");
+        assertThatThrownBy(() -> Events.read(empty)).hasMessage(empty + " is empty");
+        assertThatThrownBy(() -> Events.read(blank)).hasMessage(blank + " has only empty lines");
     }
 
     @Test
-    void aHugeFileIsRefusedWithoutReadingIt() throws IOException {
+    void aHugeFileIsRefusedWithItsSize() throws IOException {
         Path huge = folder.resolve("huge");
         try (SeekableByteChannel channel = Files.newByteChannel(
                 huge, StandardOpenOption.CREATE, StandardOpenOption.WRITE, StandardOpenOption.SPARSE)) {
             channel.position(50L << 30).write(ByteBuffer.wrap(new byte[1]));
         }
 
-        assertThatThrownBy(() -> EventFile.read(huge))
+        assertThatThrownBy(() -> Events.read(huge))
                 .isInstanceOf(DemoException.class)
                 .hasMessage(huge + " has 53,687,091,201 bytes; the demo takes files of up to 67,108,864 bytes");
     }
 
-    private static Events events(String text) throws DemoException {
-        return Events.of("text", "word", text.getBytes(ISO_8859_1));
+    private static Events events(String text) {
+        return Events.of("text", "word", text);
     }
 
     private static List<String> values(Events events) {
-        return IntStream.range(0, events.count())
-                .mapToObj(event -> new String(events.value(event), ISO_8859_1))
-                .toList();
+        return events.all().stream().map(Events.Event::value).toList();
     }
 }

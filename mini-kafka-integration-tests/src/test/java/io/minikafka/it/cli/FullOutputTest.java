@@ -49,7 +49,7 @@ final class FullOutputTest extends CliTestBase {
 
     /** These start other programs, which write their own output. BrokerToolProcessTest and DumpLogTest have the broker's tools. */
     private static final Set<String> OF_OTHER_PROGRAMS =
-            Set.of("broker", "dump-log", "bucket verify", "bench", "demo", "demo-consumer", "demo-worker");
+            Set.of("broker", "dump-log", "bucket verify", "bench", "demo", "demo-client");
 
     /** A cluster of one healthy broker refuses these before they print anything. */
     private static final Set<String> FOR_SEVERAL_BROKERS = Set.of("cluster elect", "cluster remove");

@@ -125,6 +125,7 @@ final class DemoTest {
     void whoEndsItFindsNothingLeft() throws Exception {
         start();
         awaitTraffic();
+        assertThat(demo.children().map(DemoTest::commandLine)).anyMatch(line -> line.contains("log.flush.policy=os"));
 
         demo.destroy();
 
@@ -191,7 +192,7 @@ final class DemoTest {
         Matcher address = ADDRESS.matcher(out());
         assertThat(address.find()).as("the address of the brokers").isTrue();
         assertThat(ProcessHandle.allProcesses().map(DemoTest::commandLine))
-                .noneMatch(line -> line.contains("--broker " + address.group(1)))
+                .noneMatch(line -> line.contains("bootstrap.servers=" + address.group(1)))
                 .noneMatch(line -> line.contains("--data-dir " + folder));
     }
 
