@@ -200,14 +200,10 @@ final class Mirrors implements AutoCloseable {
     /** Ends the mirror without waiting for the source, and stores what is not copied. The leaders add the transactions that they abort. */
     private CompletableFuture<AlterMirror.Result> endNow(
             MirrorImage mirror, AlterMirror.Request change, Leftovers left) {
-        // A failover cannot wait for the end of a rolling upgrade, during which the messages cannot be stored.
-        // They are logged first, so that a crash does not lose them even then.
+        // Logged first, so that a crash does not lose them.
         Bookkeeping.logLeftovers(mirror, left.messages());
         return cluster.metadata()
-                .decide(image -> order(
-                        image.existingMirror(mirror.name()),
-                        change,
-                        cluster.outdated().isEmpty() ? left.shortened() : List.of()))
+                .decide(image -> order(image.existingMirror(mirror.name()), change, left.shortened()))
                 .thenApply(image -> new AlterMirror.Result(left.preview()));
     }
 
