@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 
 /** The highest throughput of a broker. The client needs almost no CPU. */
-final class CeilingBenchmark implements Benchmark {
+final class CeilingBenchmark implements WritingBenchmark {
     private static final String REQUESTS = "requests/s";
     private static final String BROKER_CPU = "broker CPU a request";
 

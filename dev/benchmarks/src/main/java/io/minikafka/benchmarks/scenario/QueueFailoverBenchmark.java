@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 
 /** How much longer a worker pauses than a producer, when the leader of their partition is killed. */
-final class QueueFailoverBenchmark implements WritingBenchmark {
+final class QueueFailoverBenchmark implements Benchmark {
     private static final String NAME = "queue-failover";
     private static final String PAUSE = "pause of work beyond that of writes";
     private static final int SETTLE_MS = 3000;

@@ -24,6 +24,9 @@ final class SystemCallsBenchmark implements Benchmark {
     private static final String NO_CHECKPOINTS = INTERVAL + 3_600_000;
     private static final String SYNCS = "fsync,fdatasync";
 
+    /** Or the syncs of the acknowledgements would count as those of the checkpoint. */
+    private static final Map<String, String> UNSYNCED = Map.of("flush.policy", "os");
+
     private final Map<String, Double> figures = new HashMap<>();
 
     @Override
@@ -33,7 +36,7 @@ final class SystemCallsBenchmark implements Benchmark {
 
     @Override
     public String what() {
-        return "strace counts the calls for each of 200 partitions, at a start and in a checkpoint; measured once";
+        return "strace counts the calls for each of 200 partitions with flush.policy=os, at a start and in a checkpoint; measured once";
     }
 
     @Override
@@ -73,7 +76,7 @@ final class SystemCallsBenchmark implements Benchmark {
     public void prepare(Stand stand) throws IOException {
         Strace strace = new Strace(stand.newFolder());
         Server server = ready(stand, strace.start(SYNCS, NO_CHECKPOINTS));
-        call(stand, server, "createTopic", Map.of("partitions", PARTITIONS, "configs", Map.of()));
+        call(stand, server, "createTopic", Map.of("partitions", PARTITIONS, "configs", UNSYNCED));
         call(stand, server, "everyPartition", Map.of("partitions", PARTITIONS, "records", 1));
         server.kill();
         countStart(stand, strace, UNFLUSHED).close();
