@@ -80,14 +80,14 @@ final class BrokerThreads {
     }
 
     /** Threads that start with their first task, and end after a minute without one. */
-    FlushThreads flushThreads(int count) {
+    FlushThreads flushThreads(String name, int count) {
         ScheduledThreadPoolExecutor threads =
-                new ScheduledThreadPoolExecutor(count, new DefaultThreadFactory("mini-kafka-flush", daemon));
+                new ScheduledThreadPoolExecutor(count, new DefaultThreadFactory(name, daemon));
         threads.setKeepAliveTime(1, TimeUnit.MINUTES);
         threads.allowCoreThreadTimeOut(true);
         threads.setRemoveOnCancelPolicy(true);
         threads.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
-        teardown.onClose("mini-kafka-flush", () -> {
+        teardown.onClose(name, () -> {
             threads.shutdown();
             threads.awaitTermination(10, TimeUnit.SECONDS);
         });

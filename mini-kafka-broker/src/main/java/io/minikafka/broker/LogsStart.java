@@ -59,7 +59,7 @@ final class LogsStart {
                         context.clock,
                         storage,
                         context.config.producerIdExpiration(),
-                        context.threads.flushThreads(context.config.flushThreads()))
+                        context.threads.flushThreads("mini-kafka-flush", context.config.flushThreads()))
                 .withAgeClock(context.ageClock)
                 .withDiskThreads(
                         context.threads.diskThreads("mini-kafka-reader"),
@@ -67,7 +67,8 @@ final class LogsStart {
         this.logs = LogManager.open(
                 folder,
                 log,
-                JournalConfig.from(context.config.journalMinPartitions()),
+                JournalConfig.from(
+                        context.config.journalFileBytes(), context.threads.flushThreads("mini-kafka-journal", 1)),
                 context.config.bucket().isEmpty()
                         ? Optional.empty()
                         : Optional.of(new EmptyLogGuard(folder, context.features.bucket::refusalOfEmptyLog)));

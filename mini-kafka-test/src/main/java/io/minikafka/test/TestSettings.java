@@ -25,6 +25,7 @@ final class TestSettings {
         Map<String, String> settings = new HashMap<>(Map.of(
                 "broker.id", "1",
                 "num.network.threads", "1",
+                "log.flush.policy", "os", // the data is thrown away
                 "offsets.topic.num.partitions", "1",
                 "log.cleaner.backoff.ms", "300000", // a jump of the clock takes its time for each look
                 "offsets.retention.check.interval.ms", "3600000",

@@ -67,7 +67,7 @@ public record BrokerConfig(
         Duration watchdogTimeout,
         Duration diskTimeout,
         int flushThreads,
-        int journalMinPartitions,
+        int journalFileBytes,
         int offsetsPartitions,
         int offsetsSegmentBytes,
         int offsetsReplicas,
@@ -206,14 +206,13 @@ public record BrokerConfig(
             "num.flush.threads",
             "4",
             Parser.int32(1, 256),
-            "Number of threads that sync topics which use flush.messages, flush.ms, or the flush policy interval or"
-                    + " commit. The threads start only if such a topic exists");
-    static final Key<Integer> JOURNAL_MIN_PARTITIONS = new Key<>(
-            "log.journal.min.partitions",
-            "3",
-            Parser.int32(0, 1_000_000),
-            "If at least so many partitions with flush.messages or the flush policy commit wait for the disk, they share one"
-                    + " fsync of the journal. With 0, the broker writes no journal");
+            "Number of threads that sync segments for a flush policy: writes that are too large for the journal, and topics with flush.ms");
+    static final Key<Integer> JOURNAL_FILE_BYTES = new Key<>(
+            "log.journal.file.bytes",
+            "4194304",
+            Parser.int32(0, 128 << 20),
+            "Size of the two files of the journal, in which small writes to all partitions share one fsync. They grow under"
+                    + " heavy traffic. With 0, the broker writes no journal, and syncs each partition separately");
     static final Key<Long> RETENTION_CHECK_MS = new Key<>(
             "log.retention.check.interval.ms",
             "300000",
@@ -285,7 +284,7 @@ public record BrokerConfig(
                             WATCHDOG_TIMEOUT_MS,
                             DISK_TIMEOUT_MS,
                             FLUSH_THREADS,
-                            JOURNAL_MIN_PARTITIONS,
+                            JOURNAL_FILE_BYTES,
                             RETENTION_CHECK_MS),
                     List.of(CLEANER_DEDUPE_BYTES, CLEANER_IO_BYTES, CLEANER_BACKOFF_MS, PRODUCER_ID_EXPIRATION_MS),
                     LogCheckKeys.KEYS,
@@ -365,7 +364,7 @@ public record BrokerConfig(
                 Duration.ofMillis(s.get(WATCHDOG_TIMEOUT_MS)),
                 Duration.ofMillis(s.get(DISK_TIMEOUT_MS)),
                 s.get(FLUSH_THREADS),
-                s.get(JOURNAL_MIN_PARTITIONS),
+                s.get(JOURNAL_FILE_BYTES),
                 s.get(OFFSETS_PARTITIONS),
                 Math.max(SMALLEST_SEGMENT_BYTES, s.get(OFFSETS_SEGMENT_BYTES)),
                 GroupKeys.offsetsReplicas(s.get(OFFSETS_REPLICAS), translation.others()),

@@ -46,8 +46,8 @@ final class LogFolders {
     private final Set<TopicPartition> named = ConcurrentHashMap.newKeySet(); // whose folder has exactly their name
     private final Set<TopicPartition> adopted = ConcurrentHashMap.newKeySet();
     private final Set<Path> undeleted = ConcurrentHashMap.newKeySet(); // renamed ones whose deletion has failed
-    private final AtomicLong renames = new AtomicLong(); // of deleted folders
-    private final AtomicLong syncedRenames = new AtomicLong();
+    private final AtomicLong nameChanges = new AtomicLong(); // folders that were created or renamed
+    private final AtomicLong syncedChanges = new AtomicLong();
 
     LogFolders(DataFolder data, Executor storage) {
         this.data = data;
@@ -94,8 +94,22 @@ final class LogFolders {
         return new FolderListing(files, of(partition));
     }
 
-    /** Creates the folder, unless it exists. Fails if the disk takes the name for that of another folder. */
+    /** Creates the folder durably, unless it exists. Fails if the disk takes the name for that of another folder. */
     void create(TopicPartition partition) {
+        create(Set.of(partition));
+    }
+
+    /** The same for many, with one fsync. The journal creates no folder, so their names have to be on the disk before any record. */
+    void create(Set<TopicPartition> partitions) {
+        partitions.forEach(this::createUnsynced);
+        try {
+            syncNames();
+        } catch (IOException e) {
+            throw LogErrors.storageError("creating " + partitions + " in " + data.path(), e);
+        }
+    }
+
+    private void createUnsynced(TopicPartition partition) {
         creating.lock();
         try {
             if (!exists(partition)) {
@@ -104,6 +118,7 @@ final class LogFolders {
                             + " delete one of the two topics, or move that directory away");
                 }
                 files.createFolders(of(partition));
+                nameChanges.incrementAndGet();
             }
             named.add(partition);
         } catch (IOException e) {
@@ -146,7 +161,7 @@ final class LogFolders {
             Map<TopicPartition, String> all = new TreeMap<>(noted);
             all.keySet().removeAll(gone);
             all.putAll(topicIds);
-            syncRenames();
+            syncNames();
             FolderTopicIds.store(data, all);
             noted = all;
             deleted.removeAll(gone);
@@ -228,11 +243,11 @@ final class LogFolders {
     private void rename(TopicPartition partition) throws IOException {
         if (adopted.contains(partition) || isEmptyLog(of(partition))) {
             Path renamed = PartitionFolders.markDeleted(data, partition);
-            renames.incrementAndGet();
+            nameChanges.incrementAndGet();
             deleteLater(renamed);
         } else {
             Path stray = PartitionFolders.markStray(data, partition);
-            renames.incrementAndGet();
+            nameChanges.incrementAndGet();
             LOG.warn(
                     "{} does not belong to the topic that has this name now, and is kept as {}. Delete it if you do not"
                             + " need its records",
@@ -280,7 +295,7 @@ final class LogFolders {
 
     private void delete(Path path) {
         try {
-            syncRenames(); // after a power cut, the old name must not return with half of the files
+            syncNames(); // after a power cut, the old name must not return with half of the files
             files.deleteFolder(path);
             undeleted.remove(path);
         } catch (IOException e) {
@@ -290,12 +305,12 @@ final class LogFolders {
         }
     }
 
-    /** One fsync is enough for all folders that were renamed before. A start has fsynced the names that it found. */
-    private void syncRenames() throws IOException {
-        long upTo = renames.get(); // the fsync may not include later ones
-        if (syncedRenames.get() < upTo) {
+    /** One fsync is enough for all folders that were created or renamed before. A start has fsynced the names that it found. */
+    private void syncNames() throws IOException {
+        long upTo = nameChanges.get(); // the fsync may not include later ones
+        if (syncedChanges.get() < upTo) {
             files.syncFolder(data.path());
-            syncedRenames.accumulateAndGet(upTo, Math::max);
+            syncedChanges.accumulateAndGet(upTo, Math::max);
         }
     }
 }

@@ -1,5 +1,6 @@
 package io.minikafka.broker.log;
 
+import io.minikafka.broker.log.journal.JournalMark;
 import io.minikafka.broker.log.loss.Loss;
 import io.minikafka.broker.log.loss.ReportedLosses;
 import io.minikafka.broker.log.loss.UnannouncedLosses;
@@ -114,6 +115,7 @@ public final class LogManager {
             try {
                 topicIds.keySet().forEach(this::deleteLog);
                 folders.note(topicIds);
+                folders.create(topicIds.keySet());
                 prepared.addAll(topicIds.keySet());
             } catch (BrokerException e) {
                 LOG.warn("{} new partitions are created one by one: {}", topicIds.size(), e.getMessage());
@@ -156,12 +158,10 @@ public final class LogManager {
         }
         folders.adopt(partition);
         replay.requireReplayed(partition);
-        if (!truncated.contains(partition)) {
-            replay.removeMarks(partition, listing);
-        }
+        JournalMark mark = markOf(partition, listing, spec.topicId(), !claimed);
         FlushProgress stored = logs.progress(partition);
         boolean isAsStopped = folder.stoppedCleanly() && !truncated.contains(partition);
-        LastStop lastStop = isAsStopped ? LastStop.CLEAN : LastStop.UNCLEAN;
+        LastStop lastStop = isAsStopped ? LastStop.CLEAN : replay.afterCrash(partition);
         PartitionLog log = open(partition, listing, spec.config(), lastStop, stored, spec.replicated());
         if (!claimed) {
             forgetEarlierLog(partition);
@@ -172,10 +172,25 @@ public final class LogManager {
                 throw e;
             }
         }
+        log.durability().useJournal(mark);
         if (!spec.replicated() && log.durability().outOfService().isEmpty()) {
             losses.add(partition, log.lossesAtOpen());
         }
         return opened(log, stored);
+    }
+
+    /** A folder that takes the place of an earlier one of its topic must not get the entries of that. */
+    private JournalMark markOf(TopicPartition partition, FolderListing listing, String topicId, boolean mayBeNew) {
+        try {
+            Optional<JournalMark> stored = JournalMark.stored(listing);
+            JournalMark initial = JournalMark.initial(listing.folder(), topicId);
+            if (stored.isEmpty() && mayBeNew && (replay.keepsFiles() || syncs.mayHaveEntries(initial))) {
+                return JournalMark.renew(folder.files(), listing.folder());
+            }
+            return stored.orElse(initial);
+        } catch (IOException e) {
+            throw LogErrors.storageError("opening " + partition + " in " + listing.folder(), e);
+        }
     }
 
     private PartitionLog open(
@@ -331,8 +346,12 @@ public final class LogManager {
             }
             long unchangedUpTo = change.run(new LogCut(log));
             FlushProgress left = kept.upTo(unchangedUpTo);
-            return opened(
-                    open(partition, folders.listing(partition), log.config(), LastStop.UNCLEAN, left, true), kept);
+            FolderListing listing = folders.listing(partition);
+            Optional<JournalMark> mark =
+                    folders.topicId(partition, listing).map(id -> markOf(partition, listing, id, true));
+            PartitionLog next = open(partition, listing, log.config(), LastStop.UNCLEAN, left, true);
+            mark.ifPresent(next.durability()::useJournal);
+            return opened(next, kept);
         } catch (IOException e) {
             throw LogErrors.storageError("truncating " + partition + " in " + log.folder(), e);
         } finally {
@@ -344,7 +363,7 @@ public final class LogManager {
     private void leaveJournal(PartitionLog log) {
         replay.requireReplayed(log.partition());
         try {
-            log.durability().leaveJournal();
+            log.durability().leaveJournal(Long.MAX_VALUE);
         } catch (IOException e) {
             throw LogErrors.storageError("truncating " + log.partition() + " in " + log.folder(), e);
         }
@@ -363,7 +382,7 @@ public final class LogManager {
             return Map.of();
         }
         try {
-            return LogOpener.open(specs, this::openAtStart);
+            return LogOpener.open(specs, !folder.stoppedCleanly(), this::openAtStart);
         } catch (RuntimeException e) {
             closeAll();
             throw e;
@@ -394,7 +413,7 @@ public final class LogManager {
         }
     }
 
-    /** A power cut may take the folder of a new log until a checkpoint or a sync of its first record has made the name durable. */
+    /** A power cut may take the folder of a topic that was just being created. */
     private void createMissingFolder(TopicPartition partition, FolderListing listing) {
         folders.create(partition);
         if (!folder.stoppedCleanly() && !logs.hasStoredRecoveryPoint(partition)) {
@@ -489,8 +508,7 @@ public final class LogManager {
         folders.deleteAgain();
         boolean complete = checkpointer.last();
         closeAll();
-        complete &= syncs.removeJournal(
-                openLogs().stream().map(PartitionLog::durability).toList());
+        complete &= syncs.removeJournal();
         complete &= replay.isComplete();
         // A log that could not be opened after a truncation is not flushed.
         complete &= truncated.stream().allMatch(partition -> log(partition).isPresent());

@@ -263,6 +263,7 @@ final class LogTrim {
             if (marksStart && markedStart < now.logStartOffset()) {
                 markStart();
             }
+            log.durability().leaveJournal(now.endOffsetOf(0));
             oldest.delete(context.storage());
             files.syncFolder(log.folder());
             log.publish(LogView::withoutFirst);

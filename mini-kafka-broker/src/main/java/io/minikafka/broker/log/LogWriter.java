@@ -234,7 +234,9 @@ final class LogWriter {
                 config.diskUse() != DiskUse.STATE,
                 startNanos,
                 System.nanoTime());
+        LogView before = view;
         publish(batches, nextOffset, nowMs);
+        durability.written(before, view, batches);
     }
 
     /** Takes the log out of service if something else changed a segment. Does not wait for that, nor for an fsync. */

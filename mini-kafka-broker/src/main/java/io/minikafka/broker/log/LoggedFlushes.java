@@ -1,14 +1,12 @@
 package io.minikafka.broker.log;
 
 import io.minikafka.broker.storage.FileSystem;
+import io.minikafka.broker.storage.SideBySide;
 import io.minikafka.common.TopicPartition;
 import java.io.IOException;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
 import org.slf4j.Logger;
@@ -22,7 +20,6 @@ import org.slf4j.LoggerFactory;
 final class LoggedFlushes {
     private static final Logger LOG = LoggerFactory.getLogger(LoggedFlushes.class);
     private static final int FEW = 200;
-    private static final int THREADS = 16;
 
     private final Set<TopicPartition> failing = ConcurrentHashMap.newKeySet();
     private final AtomicInteger rounds = new AtomicInteger();
@@ -32,15 +29,8 @@ final class LoggedFlushes {
         if (logs.size() <= FEW) {
             return flush(logs, 1, log -> true);
         }
-        ExecutorService threads = Executors.newFixedThreadPool(THREADS, task -> new Thread(task, "log-closer"));
-        try {
-            List<CompletableFuture<Boolean>> flushed = logs.stream()
-                    .map(log -> CompletableFuture.supplyAsync(() -> flush(log), threads))
-                    .toList();
-            return flushed.stream().map(CompletableFuture::join).reduce(true, Boolean::logicalAnd);
-        } finally {
-            threads.shutdown();
-        }
+        return !SideBySide.map("log-closer", SideBySide.FOR_FSYNCS, logs, this::flush)
+                .contains(false);
     }
 
     /**

@@ -23,6 +23,7 @@ import io.minikafka.broker.log.sync.LogDurability;
 import io.minikafka.broker.log.sync.OutOfService;
 import io.minikafka.broker.storage.FileSystem;
 import io.minikafka.broker.storage.FolderListing;
+import io.minikafka.broker.storage.PartitionMetadata;
 import io.minikafka.common.IsolationLevel;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.error.BrokerException;
@@ -34,6 +35,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -70,23 +72,19 @@ public final class PartitionLog implements AutoCloseable {
     private volatile long storedRecoveryPoint; // written by whoever writes the checkpoint file
 
     private PartitionLog(
-            TopicPartition partition,
-            Path folder,
             LogConfig config,
             LogContext context,
             OpenedLog opened,
-            MissingOffsets missing) {
+            MissingOffsets missing,
+            LogDurability.Opened onDisk) {
+        Path folder = onDisk.folder();
         this.missing = missing;
-        this.partition = partition;
+        this.partition = onDisk.partition();
         this.files = new LogFiles(folder);
         this.context = context;
         this.producers = opened.producers();
-        this.durability = new LogDurability(
-                new LogDurability.Opened(partition, folder, opened.progress(), opened.endOffset() == 0),
-                config.flush(),
-                context.forSyncs(),
-                context.sharedSyncs(),
-                this::view);
+        this.durability =
+                new LogDurability(onDisk, config.flush(), context.forSyncs(), context.sharedSyncs(), this::view);
         this.writer = new LogWriter(partition, folder, config, context, opened, durability, this::flushSoon);
         CheckedParts parts = new CheckedParts(this, writer);
         this.damage = new LogDamage(parts, missing, context.readChecks());
@@ -129,12 +127,24 @@ public final class PartitionLog implements AutoCloseable {
         Path folder = listing.folder();
         try {
             LogLoader loader = new LogLoader(partition, listing, config, context);
+            Set<Path> found = checkpoints.failure().isPresent() ? Set.of() : listing.paths();
             OpenedLog opened = loader.load(lastStop, checkpoints);
-            PartitionLog log = new PartitionLog(partition, folder, config, context, opened, loader.missing());
+            boolean isNew = found.isEmpty() || found.equals(Set.of(folder.resolve(PartitionMetadata.FILE)));
+            boolean isAsSynced = lastStop != LastStop.UNCLEAN
+                    && config.flush().syncsCommits()
+                    && hasSameFiles(context.files(), folder, found);
+            boolean isReplayed = isAsSynced && lastStop == LastStop.REPLAYED;
+            LogDurability.Opened onDisk = new LogDurability.Opened(
+                    partition,
+                    folder,
+                    opened.progress(),
+                    isReplayed ? opened.endOffset() : opened.recoveryPoint(),
+                    isNew || isAsSynced);
+            PartitionLog log = new PartitionLog(config, context, opened, loader.missing(), onDisk);
             opened.outOfService().ifPresent(log.durability::failedToOpen);
             loader.unconfirmed().ifPresent(log.damage::presumeMissing);
             try {
-                if (lastStop == LastStop.UNCLEAN) {
+                if (lastStop != LastStop.CLEAN && !isReplayed) {
                     log.durability.rewriteUnsynced();
                 }
                 log.start(checkpoints, listing);
@@ -145,6 +155,15 @@ public final class PartitionLog implements AutoCloseable {
             return log;
         } catch (IOException e) {
             throw LogErrors.storageError("opening " + partition + " in " + folder, e);
+        }
+    }
+
+    /** A folder that cannot be listed now counts as changed, and its sync reports what is wrong. */
+    private static boolean hasSameFiles(FileSystem files, Path folder, Set<Path> before) {
+        try {
+            return new FolderListing(files, folder).paths().equals(before);
+        } catch (IOException e) {
+            return false;
         }
     }
 

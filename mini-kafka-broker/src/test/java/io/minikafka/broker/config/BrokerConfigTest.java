@@ -144,7 +144,7 @@ final class BrokerConfigTest {
                 "compression.zstd.level",
                 "-9"));
         properties.put("num.flush.threads", "32");
-        properties.put("log.journal.min.partitions", "9");
+        properties.put("log.journal.file.bytes", "9");
         properties.putAll(
                 Map.of("protected.mode", "false", "advertised.host", "broker.example", "advertised.port", "37"));
         properties.put("watchdog.timeout.ms", "38");
@@ -383,7 +383,7 @@ final class BrokerConfigTest {
         assertThat(config.watchdogTimeout()).isEqualTo(Duration.ofMillis(38));
         assertThat(config.diskTimeout()).isEqualTo(Duration.ofMillis(3800));
         assertThat(config.flushThreads()).isEqualTo(32);
-        assertThat(config.journalMinPartitions()).isEqualTo(9);
+        assertThat(config.journalFileBytes()).isEqualTo(9);
         assertThat(config.offsetsTopic().replicationFactor()).isEqualTo(47);
         assertThat(config.transactions().stateTopic().replicationFactor()).isEqualTo(48);
         assertThat(config.transactions().stateTopic().configs()).isEqualTo(Map.of("min.insync.replicas", "49"));

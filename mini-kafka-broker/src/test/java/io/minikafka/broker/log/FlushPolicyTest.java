@@ -90,8 +90,8 @@ final class FlushPolicyTest {
         assertThat(a).isCompleted();
         assertThat(b).isCompleted();
         assertThat(test.disk.takeForced())
-                .as("the names of the first segment and of the folder, and the batches")
-                .containsExactly("orders-0", data.getFileName().toString(), SEGMENT);
+                .as("the name of the first segment, and the batches")
+                .containsExactly("orders-0", SEGMENT);
         assertThat(log.durability().durableOffset()).isEqualTo(2);
         assertThat(log.recoveryPoint()).isZero();
         assertThat(append("c")).isNotDone();
@@ -151,8 +151,7 @@ final class FlushPolicyTest {
 
         test.flushThreads.run();
 
-        assertThat(test.disk.takeForced())
-                .containsExactly("orders-0", data.getFileName().toString(), SEGMENT, "00000000000000000001.log");
+        assertThat(test.disk.takeForced()).containsExactly("orders-0", SEGMENT, "00000000000000000001.log");
         log.append(batch(3, "c"), 0);
         test.flushThreads.run();
         assertThat(test.disk.takeForced())
@@ -240,7 +239,7 @@ final class FlushPolicyTest {
     @Test
     void aSyncThatCouldNotBeginIsToldAndTriedAgain() {
         open(COMMIT);
-        test.disk.failOpen(path -> path.equals(data));
+        test.disk.failOpen(path -> path.equals(log.folder()));
         try (CapturedLog said = new CapturedLog()) {
             CompletableFuture<Void> a = append("a");
             test.flushThreads.run();

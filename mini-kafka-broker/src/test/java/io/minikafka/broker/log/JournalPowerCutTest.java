@@ -11,11 +11,13 @@ import io.minikafka.broker.log.segment.CompactionConfig;
 import io.minikafka.broker.simulation.Disks;
 import io.minikafka.broker.simulation.SilentLog;
 import io.minikafka.broker.storage.FileSystem;
+import io.minikafka.common.TopicPartition;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.testing.Seeds;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
@@ -35,6 +37,13 @@ final class JournalPowerCutTest {
         REPAIR,
         RETENTION,
         NEW_TOPIC_WITH_THE_SAME_NAME,
+        REUSED_FILES,
+        ROLL,
+        NEW_PARTITIONS,
+        SAME_TOPIC_AGAIN,
+        SET_ASIDE,
+        LARGE_APPEND,
+        KILL,
         FULL_DISK,
         FAILED_SYNC_OF_THE_JOURNAL,
         FAILED_SYNC_OF_SEGMENTS,
@@ -70,7 +79,8 @@ final class JournalPowerCutTest {
         removed.clear();
         try (JournaledLogs filled = new JournaledLogs(seed * 1000 + operations, temporary.resolve("run/disk"))) {
             if (event == Event.FULL_FILE) {
-                filled.fileBytes = 2500; // the fourth frame fills it
+                filled.filledBytes = 1000;
+                filled.maxFileBytes = 3200; // the fifth frame fills it
             }
             logs = filled.filled();
             if (event == Event.REPLAY) {
@@ -115,8 +125,10 @@ final class JournalPowerCutTest {
         switch (event) {
             case CHECKPOINT -> logs.manager.periodicCheckpoint();
             case FULL_FILE -> {
+                List<Path> before = logs.journalFiles();
                 logs.write();
-                assertThat(logs.power.isCut() || logs.journalFiles().isEmpty()).isTrue();
+                assertThat(logs.power.isCut() || Collections.disjoint(before, logs.journalFiles()))
+                        .isTrue();
             }
             case TRUNCATION -> remove(2, 4, () -> logs.manager.cutTo(A, 2));
             case COMPACTION -> remove(0, 3, this::compact);
@@ -127,6 +139,32 @@ final class JournalPowerCutTest {
                     logs.define(A, "second");
                     logs.manager.createLog(A, logs.specs.get(A));
                 });
+            case REUSED_FILES -> {
+                for (int i = 0; i < 3; i++) {
+                    logs.manager.periodicCheckpoint();
+                    logs.write();
+                }
+            }
+            case ROLL -> {
+                logs.storage = task -> {};
+                restart();
+                for (int i = 0; i < 2; i++) {
+                    logs.log(A).rollIf(active -> true, logs.log(A).nowMs());
+                    logs.write();
+                }
+            }
+            case NEW_PARTITIONS -> logs.create(List.of(new TopicPartition("c", 0), new TopicPartition("c", 1)));
+            case SAME_TOPIC_AGAIN -> remove(0, 4, () -> logs.manager.createLog(A, logs.specs.get(A)));
+            case SET_ASIDE -> remove(0, 4, () -> logs.manager.setAside(A, "first", new CopyGoal(0, -1)));
+            case LARGE_APPEND -> {
+                logs.append(A, 300_000);
+                logs.append(A, 10);
+            }
+            case KILL -> {
+                logs.append(A, 300_000);
+                logs.close();
+                logs.open();
+            }
             case FULL_DISK -> {
                 logs.specs.keySet().forEach(partition -> logs.append(partition, 600));
                 logs.disk.leaveRoomFor(700);

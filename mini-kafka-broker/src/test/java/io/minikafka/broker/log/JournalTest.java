@@ -8,10 +8,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.minikafka.broker.clock.TestClock;
 import io.minikafka.broker.disk.FaultyDisk;
 import io.minikafka.broker.log.journal.JournalFile;
+import io.minikafka.broker.log.journal.JournalWriter;
 import io.minikafka.broker.log.loss.Loss;
 import io.minikafka.broker.log.recovery.LogRepair;
 import io.minikafka.broker.log.segment.FlushConfig;
-import io.minikafka.broker.log.segment.Segment;
 import io.minikafka.broker.storage.DataFolder;
 import io.minikafka.broker.storage.FileSystem;
 import io.minikafka.common.TopicPartition;
@@ -21,6 +21,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -60,31 +62,141 @@ final class JournalTest {
 
         assertThat(forced()).containsExactly("journal");
         assertThat(logs.acknowledged.values()).allMatch(records -> records.size() == 5);
-        assertThat(logs.threads.timers()).isZero();
     }
 
     @Test
-    void aRequestThatNeverEndsDelaysSyncsOnlyBriefly() {
+    void aRequestThatNeverEndsDelaysItsOwnSyncBrieflyAndNoOther() {
         logs.filled().log(A).durability().gatherSyncs(2);
-        logs.append(B, 10);
-
+        logs.append(A, 10);
         logs.threads.pass(20);
+        logs.threads.run();
+        assertThat(logs.acknowledged.get(A)).hasSize(5);
+
+        logs.log(A).durability().gatherSyncs(2);
+        logs.append(A, 10);
+        logs.append(B, 10);
         logs.threads.run();
 
         assertThat(logs.acknowledged.get(B)).hasSize(5);
     }
 
     @Test
-    void aSingleLogAndLargeBatchesAreSyncedInTheirSegments() {
+    void aSmallWriteToOneLogTakesOneFsyncOfAFileThatDoesNotGrow() throws IOException {
         logs.filled().disk.takeForced();
 
         logs.append(A, 10);
         logs.threads.run();
-        logs.append(A, 300_000);
-        logs.append(B, 300_000);
-        logs.threads.run();
 
-        assertThat(forced()).containsExactly("log", "log", "log");
+        assertThat(forced()).containsExactly("journal");
+        assertThat(logs.journalFiles())
+                .singleElement()
+                .matches(file -> file.toFile().length() == logs.filledBytes);
+    }
+
+    @Test
+    void largeBatchesAreNotWrittenTwiceAndSmallOnesReturnToTheJournal() {
+        logs.filled().disk.takeForced();
+
+        logs.append(A, 300_000);
+        logs.threads.run();
+        assertThat(forced()).containsExactly("a-0", "log");
+        logs.append(A, 300_000);
+        logs.disk.onForce(file -> {
+            logs.disk.onForce(any -> {});
+            logs.append(A, 10);
+        });
+        logs.threads.run();
+        assertThat(forced()).containsExactly("log", "journal");
+
+        assertThat(logs.acknowledged.get(A)).hasSize(7);
+        assertSurvivesAPowerCut();
+    }
+
+    @Test
+    void newPartitionsAndSegmentsNeedNoFsyncOfTheirOwn() throws IOException {
+        logs.storage = task -> {};
+        logs.filled()
+                .create(IntStream.range(0, 20)
+                        .mapToObj(i -> new TopicPartition("c", i))
+                        .toList());
+        logs.log(A).rollIf(active -> true, logs.log(A).nowMs());
+        logs.disk.takeForced();
+
+        logs.write();
+
+        assertThat(forced()).containsExactly("journal");
+        assertThat(logs.acknowledged.values()).noneMatch(Map::isEmpty);
+        assertSurvivesAPowerCut();
+        assertThat(logs.manager.losses().partitionCount()).isZero();
+    }
+
+    @Test
+    void aCleanStartSyncsNoLogAndNeitherDoesTheFirstWrite() {
+        logs.filled().manager.closeCleanly();
+        logs.close();
+        logs.disk.takeForced();
+
+        logs.open();
+        logs.write();
+
+        assertThat(forced()).doesNotContain("log", "a-0", "b-0");
+        assertSurvivesAPowerCut();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aStartAfterACrashSyncsEachLogOnceAndTheFirstWriteNone(boolean losesPower) {
+        logs.maxFileBytes = 1000;
+        logs.storage = task -> {};
+        logs.filled();
+        if (losesPower) {
+            logs.loseUnsyncedWrites();
+        }
+        logs.close();
+        logs.disk.takeForced();
+
+        logs.open();
+        logs.write();
+
+        assertThat(forced())
+                .filteredOn(List.of("log", "a-0", "b-0")::contains)
+                .containsExactlyInAnyOrder("log", "log", "a-0", "b-0");
+        assertSurvivesAPowerCut();
+    }
+
+    @Test
+    void theFramesOfAnEarlierUseOfAFileAreNotReplayed() throws IOException {
+        logs.filledBytes = 100; // so the file is reused as it is
+        byte[] first = Files.readAllBytes(logs.filled().journalFiles().get(0));
+        logs.manager.periodicCheckpoint();
+        logs.log(A).deleteRecordsBefore(4);
+        logs.append(B, 10);
+        logs.threads.run();
+        assertThat(Files.readAllBytes(logs.journalFiles().get(1))).startsWith(first);
+
+        logs.loseUnsyncedWrites();
+        logs.folder = DataFolder.open(logs.data(), 1, logs.disk);
+        LogManager.open(logs.folder, TestLogs.context(logs.disk, logs.clock, Runnable::run));
+
+        assertThat(logs.data().resolve("a-0").resolve(SEGMENT)).doesNotExist();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {100, 16 << 10})
+    void anIdleJournalSoonHasNoRecordsAndSyncsNothing(int filledBytes) throws IOException {
+        logs.filledBytes = filledBytes;
+        logs.filled().manager.checkpoint();
+        logs.manager.checkpoint();
+        logs.manager.checkpoint();
+        logs.disk.takeForced();
+
+        logs.manager.periodicCheckpoint();
+
+        assertThat(forced()).isEmpty();
+        assertThat(logs.journalFiles()).hasSize(2);
+        for (Path file : logs.journalFiles()) {
+            assertThat(file).hasBinaryContent(new byte[filledBytes]);
+        }
     }
 
     @Test
@@ -110,48 +222,46 @@ final class JournalTest {
 
         logs.write();
 
-        assertThat(forced()).containsExactly("journal", "log");
+        assertThat(forced()).containsExactly("a-0", "log", "journal");
     }
 
     @Test
     @DisabledOnOs(value = OS.WINDOWS, disabledReason = "it deletes or replaces a file that is open")
-    void noWriteToADeletedSegmentIsAcknowledged() throws IOException {
+    void theNextCheckpointNoticesADeletedSegment() throws IOException {
         Files.delete(logs.filled().log(A).folder().resolve(SEGMENT));
 
-        logs.write();
+        logs.manager.periodicCheckpoint();
 
-        assertThat(logs.acknowledged.get(A)).hasSize(4);
         assertThat(logs.log(A).durability().outOfService()).isPresent();
-        assertThat(logs.acknowledged.get(B)).hasSize(5);
+        assertThat(logs.log(B).durability().outOfService()).isEmpty();
     }
 
     @Test
-    void noWriteAfterAHoleInTheSegmentIsAcknowledged() throws IOException {
-        logs.clock = TestClock.standing(); // in the next millisecond, the append could find the hole before the journal
-        Path segment = logs.filled().log(A).folder().resolve(SEGMENT);
-        Files.write(segment, new byte[(int) Files.size(segment)]);
-
-        logs.write();
-
-        assertThat(logs.acknowledged.get(A)).hasSize(4);
-        assertThat(logs.log(A).durability().outOfService().orElseThrow().message())
-                .contains("has other bytes before position");
-    }
-
-    @Test
-    void aRoundReadsEachSegmentOnce() {
+    void theNextCheckpointNoticesAHoleInASegment() throws IOException {
         TestClock clock = TestClock.standing();
         logs.clock = clock;
-        long bytesBefore = logs.filled().log(A).sizeInBytes() + logs.log(B).sizeInBytes();
-        clock.advanceMs(1); // appends check the end once in a millisecond
-        logs.append(A, 10);
+        Path segment = logs.filled().log(A).folder().resolve(SEGMENT);
+        clock.advanceMs(1); // appends note the end once in a millisecond
+        logs.write();
+        Files.write(segment, new byte[(int) Files.size(segment)]);
+
+        logs.manager.periodicCheckpoint();
+
+        assertThat(logs.log(A).durability().outOfService().orElseThrow().message())
+                .contains("has other bytes before position");
+        assertSurvivesAPowerCut();
+    }
+
+    @Test
+    void aRoundReadsNoSegment() {
+        logs.filled().append(A, 10);
         logs.append(B, 10);
-        long appended = logs.log(A).sizeInBytes() + logs.log(B).sizeInBytes() - bytesBefore;
         long readBefore = logs.disk.bytesRead();
 
         logs.threads.run();
 
-        assertThat(logs.disk.bytesRead() - readBefore).isEqualTo(appended + 2 * Segment.OVERLAP_BYTES);
+        assertThat(logs.disk.bytesRead()).isEqualTo(readBefore);
+        assertThat(logs.acknowledged.values()).allMatch(records -> records.size() == 5);
     }
 
     @Test
@@ -167,7 +277,7 @@ final class JournalTest {
         logs.disk.takeForced();
         logs.write();
 
-        assertThat(forced()).containsOnly("data", "journal");
+        assertThat(forced()).containsOnly("journal");
         assertThat(logs.acknowledged.get(A)).hasSize(7);
         assertSurvivesAPowerCut();
     }
@@ -195,10 +305,10 @@ final class JournalTest {
 
     @Test
     void fullFilesThatWaitForTheStorageThreadAreAllReplayed() throws IOException {
-        logs.fileBytes = 1;
+        logs.maxFileBytes = 1;
         logs.storage = task -> {};
 
-        assertThat(logs.filled().journalFiles()).hasSize(3);
+        assertThat(logs.filled().journalFiles()).hasSize(4);
 
         assertSurvivesAPowerCut();
         assertThat(logs.manager.losses().of(A)).isEmpty();
@@ -284,19 +394,19 @@ final class JournalTest {
         logs.filled();
 
         assertThat(logs.log(A).durability().gatherSyncs(2)).isFalse();
-        assertThat(logs.folder.format()).isEqualTo(1);
+        assertThat(logs.folder.hasJournal()).isFalse();
         assertNoTraceOfAJournal();
     }
 
     @Test
-    void aCheckpointEmptiesTheJournalAndACleanStopRemovesIt() throws IOException {
+    void aCleanStopRemovesTheJournal() throws IOException {
         logs.filled().manager.periodicCheckpoint();
-        assertThat(logs.journalFiles()).isEmpty();
         logs.write();
+        assertThat(logs.folder.hasJournal()).isTrue();
 
         logs.manager.closeCleanly();
 
-        assertThat(logs.folder.format()).isEqualTo(5);
+        assertThat(logs.folder.hasJournal()).isFalse();
         assertThat(logs.data().resolve("clean-shutdown")).exists();
         assertNoTraceOfAJournal();
     }
@@ -316,7 +426,6 @@ final class JournalTest {
 
         assertThat(logs.read(A)).isEqualTo(logs.acknowledged.get(A));
         assertThat(logs.read(B)).containsOnlyKeys(0L);
-        assertNoTraceOfAJournal();
     }
 
     /** The positions are in each field of the first frame's header, in an entry, and in the second frame. */
@@ -345,7 +454,7 @@ final class JournalTest {
         }
         logs.loseUnsyncedWrites();
         Path file = logs.journalFiles().get(0);
-        logs.disk.failRead(file, (long) (place * Files.size(file)));
+        logs.disk.failRead(file, (long) (place * framesEnd(file)));
 
         logs.open();
 
@@ -362,12 +471,13 @@ final class JournalTest {
 
         assertThat(logs.log(A).hasLostRecords()).isTrue();
         assertThat(logs.manager.losses().of(A)).extracting(Loss::kind).containsExactly(Loss.Kind.JOURNAL);
+        logs.manager.closeCleanly();
         assertNoTraceOfAJournal();
     }
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void noMarkOutlastsTheFolderOfTheJournal(boolean stopsCleanly) throws IOException {
+    void aJournalThatTheBrokerHasRemovedIsNoLoss(boolean stopsCleanly) throws IOException {
         logs.filled();
         if (stopsCleanly) {
             logs.manager.closeCleanly();
@@ -387,7 +497,11 @@ final class JournalTest {
     @Test
     void aMissingEndIsDamageIfAnotherFileFollows() throws IOException {
         Path file = tearLastFrame();
-        logs.power.replace(JournalFile.of(file).orElseThrow().successor().path(), new byte[0]);
+        JournalFile next = JournalFile.of(file).orElseThrow().successor();
+        logs.power.replace(next.path(), new byte[0]);
+        try (JournalWriter writer = JournalWriter.open(logs.power, next, 0)) {
+            writer.finish();
+        }
 
         logs.open();
 
@@ -415,7 +529,18 @@ final class JournalTest {
     private Path tearLastFrame() throws IOException {
         logs.filled().loseUnsyncedWrites();
         Path file = logs.journalFiles().get(0);
-        return Files.write(file, Arrays.copyOf(Files.readAllBytes(file), (int) Files.size(file) - 10));
+        byte[] bytes = Files.readAllBytes(file);
+        Arrays.fill(bytes, framesEnd(file) - 10, bytes.length, (byte) 0);
+        return Files.write(file, bytes);
+    }
+
+    private static int framesEnd(Path file) throws IOException {
+        byte[] bytes = Files.readAllBytes(file);
+        int end = bytes.length;
+        while (bytes[end - 1] == 0) {
+            end--;
+        }
+        return end;
     }
 
     private void assertDamageIsReported(Path file) {

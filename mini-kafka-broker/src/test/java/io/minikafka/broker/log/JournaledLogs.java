@@ -40,7 +40,8 @@ public final class JournaledLogs implements AutoCloseable {
     ManualFlushThreads threads;
     DataFolder folder;
     LogManager manager;
-    int fileBytes = JournalConfig.NONE.fileBytes();
+    int filledBytes = 16 << 10;
+    int maxFileBytes = JournalConfig.NONE.maxFileBytes();
     Executor storage = Runnable::run;
     BrokerClock clock = BrokerClock.system();
     private int written;
@@ -51,7 +52,7 @@ public final class JournaledLogs implements AutoCloseable {
         define(B, "first");
     }
 
-    /** Opens the logs. Their first record is synced in the segments, and the next three only in the journal. */
+    /** Opens the logs. Each gets four records, which are synced only in the journal. */
     public JournaledLogs filled() {
         open();
         for (int i = 0; i < 4; i++) {
@@ -63,6 +64,17 @@ public final class JournaledLogs implements AutoCloseable {
     void define(TopicPartition partition, String topicId) {
         specs.put(partition, new LogSpec(topicId, CONFIG, false));
         acknowledged.put(partition, new TreeMap<>());
+    }
+
+    /** Creates the partitions of a new topic, as the broker does. */
+    void create(List<TopicPartition> partitions) {
+        Map<TopicPartition, String> ids = new TreeMap<>();
+        partitions.forEach(partition -> ids.put(partition, "new"));
+        manager.prepare(ids);
+        for (TopicPartition partition : partitions) {
+            define(partition, "new");
+            manager.createLog(partition, specs.get(partition));
+        }
     }
 
     public Path data() {
@@ -81,9 +93,10 @@ public final class JournaledLogs implements AutoCloseable {
         manager = LogManager.open(
                 folder,
                 new LogContext(disk, clock, storage, Duration.ofDays(1), threads),
-                new JournalConfig(2, fileBytes),
+                new JournalConfig(filledBytes, maxFileBytes, threads),
                 Optional.empty());
         specs.forEach((partition, spec) -> manager.openLogs(Map.of(partition, spec))); // in a fixed order
+        threads.run(); // prepares the journal
     }
 
     PartitionLog log(TopicPartition partition) {

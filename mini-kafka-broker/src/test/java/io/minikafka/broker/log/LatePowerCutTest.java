@@ -35,6 +35,7 @@ final class LatePowerCutTest {
         TestLog test = new TestLog(power.root(), COMMIT);
         test.files = disk;
         test.open(LastStop.UNCLEAN, 0);
+        power.syncFolder(power.root()); // as a broker does when it creates the folder
         test.log.append(batchOf(7000, 1), 0);
         test.log.flush();
         disk.leaveRoomFor(900);
@@ -68,7 +69,7 @@ final class LatePowerCutTest {
         test.files = power;
         test.storage = task -> {}; // nothing is flushed
         test.open(LastStop.UNCLEAN, 0);
-        power.syncFolder(power.root()); // as a broker does when it stores the recovery points
+        power.syncFolder(power.root()); // as a broker does when it creates the folder
         test.restartAt(16);
         test.log.append(batchOf(7000, 1), 0);
         test.log.append(batchOf(2000, 2), 0);

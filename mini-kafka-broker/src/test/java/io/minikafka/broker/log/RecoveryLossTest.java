@@ -41,6 +41,9 @@ final class RecoveryLossTest {
 
     @Test
     void aDamagedSegmentCountsAsALoss() throws IOException {
+        logs.open(); // otherwise the replay would repair it
+        logs.close();
+
         damageAndOpen(logs.data().resolve(SEGMENT));
 
         assertThat(logs.manager.losses().partitionCount()).isEqualTo(1);

@@ -22,7 +22,8 @@ import org.junit.jupiter.params.provider.CsvSource;
  */
 @Tag("quick")
 final class FlushPolicyTest extends BrokerTestBase {
-    private static final String COMMIT = "{'flush.policy':'commit'}";
+    private static final String COMMIT = "{}"; // the default
+    private static final String OS = "{'flush.policy':'os'}";
     private static final String NO_CHECKPOINT = "log.flush.offset.checkpoint.interval.ms=3600000";
     private static final int STORAGE_ERROR = 56;
 
@@ -41,7 +42,12 @@ final class FlushPolicyTest extends BrokerTestBase {
         disk.holdForce(path -> false);
     }
 
+    /** All files that can make the records of a partition durable. */
     private static Predicate<Path> dataOf(String partition) {
+        return segmentOf(partition).or(path -> path.toString().endsWith(".journal"));
+    }
+
+    private static Predicate<Path> segmentOf(String partition) {
         return path -> path.endsWith(Path.of(partition, "00000000000000000000.log"));
     }
 
@@ -73,7 +79,7 @@ final class FlushPolicyTest extends BrokerTestBase {
     @Test
     void withCommitTheAnswerWaitsForTheDiskAndHoldsUpNothing() throws IOException {
         startWithTopic(COMMIT);
-        createTopic(client, "cached", 1);
+        createTopic(client, "cached", 1, OS);
         disk.holdForce(dataOf("orders-0"));
 
         long first = sendProduce(1, "orders", 0, "a");
@@ -81,7 +87,6 @@ final class FlushPolicyTest extends BrokerTestBase {
         assertThat(answered(sendProduce(0, "orders", 0, "c")).get("baseOffset").asInt())
                 .isEqualTo(-1);
         assertThat(produce("cached", 0, "x").get("baseOffset").asInt()).isZero();
-        assertThat(produce("orders", 1, "y").get("baseOffset").asInt()).isZero();
         assertThat(client.isAnswered(first)).isFalse();
         assertThat(client.isAnswered(second)).isFalse();
         disk.holdForce(path -> false);
@@ -93,6 +98,19 @@ final class FlushPolicyTest extends BrokerTestBase {
                 assertThat(values(fetchJson(client, "orders", 0, 0))).containsExactly("a", "b", "c"));
     }
 
+    @Test
+    void smallWritesDoNotWaitForLargeOnesToOtherPartitions() throws IOException {
+        startWithTopic(COMMIT, "num.flush.threads=1");
+        disk.holdForce(segmentOf("orders-0"));
+
+        long large = sendProduce(1, "orders", 0, "a".repeat(300_000));
+
+        assertThat(produce("orders", 1, "y").get("baseOffset").asInt()).isZero();
+        assertThat(client.isAnswered(large)).isFalse();
+        disk.holdForce(path -> false);
+        assertThat(answered(large).get("baseOffset").asInt()).isZero();
+    }
+
     @ParameterizedTest
     @CsvSource({
         "flush.messages, log.flush.policy=os",
@@ -100,7 +118,7 @@ final class FlushPolicyTest extends BrokerTestBase {
         "index.interval.bytes, log.flush.interval.messages=3"
     })
     void theWriteThatReachesFlushMessagesWaitsForTheDisk(String config, String setting) throws IOException {
-        startWithTopic("{}", setting, NO_CHECKPOINT);
+        startWithTopic("{}", "log.flush.policy=os", setting, NO_CHECKPOINT);
         client.call("alterConfigs", "{topics:[{name:'orders',set:{'" + config + "':'3'}}]}")
                 .result();
         disk.holdForce(dataOf("orders-0"));
@@ -118,7 +136,7 @@ final class FlushPolicyTest extends BrokerTestBase {
 
     @Test
     void aWaitingFetchGetsAWriteBelowFlushMessagesAtOnce() throws IOException {
-        startWithTopic("{'flush.messages':'3'}", NO_CHECKPOINT);
+        startWithTopic("{'flush.policy':'os','flush.messages':'3'}", NO_CHECKPOINT);
         long waiting = client.send(
                 "fetch", "{maxWaitMs:600000,format:'json',partitions:[{topic:'orders',partition:0,offset:0}]}");
         client.call("apiVersions", "{}"); // the fetch waits by now
@@ -152,7 +170,7 @@ final class FlushPolicyTest extends BrokerTestBase {
     @Test
     void oneAnswerIsAboutAllPartitionsOfItsRequest() throws IOException {
         startWithTopic(COMMIT);
-        createTopic(client, "cached", 1);
+        createTopic(client, "cached", 1, OS);
         disk.failForce(dataOf("orders-1"));
 
         JsonNode written = client.call(
@@ -247,7 +265,7 @@ final class FlushPolicyTest extends BrokerTestBase {
 
     @Test
     void withoutCommitTheCheckpointFindsOut() throws IOException {
-        startWithTopic("{}", "log.flush.offset.checkpoint.interval.ms=20");
+        startWithTopic(OS, "log.flush.offset.checkpoint.interval.ms=20");
         disk.failForce(dataOf("orders-0"));
         assertThat(produce("orders", 0, "a").get("baseOffset").asInt()).isZero();
 
@@ -266,7 +284,7 @@ final class FlushPolicyTest extends BrokerTestBase {
                 "{'flush.policy':'interval','flush.ms':'30'} | log.flush.policy=os",
                 "{'flush.policy':'interval'} | log.flush.policy=os",
                 "{'flush.ms':'0'} | log.flush.policy=os",
-                "{} | log.flush.interval.ms=30"
+                "{'flush.policy':'os'} | log.flush.interval.ms=30"
             })
     void withIntervalItIsTheDiskAfterThatTime(String configs, String setting) throws IOException {
         startWithTopic(configs, setting, NO_CHECKPOINT);
@@ -279,8 +297,8 @@ final class FlushPolicyTest extends BrokerTestBase {
     }
 
     @Test
-    void commitsWaitForTheDiskWhereTheirTopicIsToldTo() throws IOException {
-        startWithTopic("{}", "log.flush.policy=commit");
+    void commitsWaitForTheDisk() throws IOException {
+        startWithTopic(COMMIT);
         disk.holdForce(dataOf("__consumer_offsets-0"));
         long commit =
                 client.send("offsetCommit", "{groupId:'billing',partitions:[{topic:'orders',partition:0,offset:7}]}");
@@ -304,7 +322,7 @@ final class FlushPolicyTest extends BrokerTestBase {
 
     @Test
     void groupsSayThatTheirDiskHasFailed() throws IOException {
-        startWithTopic("{}", "log.flush.policy=commit");
+        startWithTopic(COMMIT);
         disk.failForce(dataOf("__consumer_offsets-0"));
         String commit = "{groupId:'billing',partitions:[{topic:'orders',partition:0,offset:7}]}";
         String why = "__consumer_offsets-0 is out of service since";

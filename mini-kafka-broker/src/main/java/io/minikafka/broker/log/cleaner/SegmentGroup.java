@@ -125,7 +125,7 @@ final class SegmentGroup {
                 lastModifiedMs = Math.max(lastModifiedMs, log.files().lastModifiedMs(segment.path()));
             }
             cleaned.finish(lastModifiedMs, anyAborted);
-            log.durability().leaveJournal();
+            log.durability().leaveJournal(endOffset(log.view()));
             log.whileOpen(this::swap);
             current = decided;
         }
@@ -133,13 +133,16 @@ final class SegmentGroup {
         return current;
     }
 
+    private long endOffset(LogView view) {
+        return view.endOffsetOf(view.indexOf(segments.get(segments.size() - 1).baseOffset()));
+    }
+
     private void swap() throws IOException {
         LogView view = log.view();
         if (!view.contains(segments)) {
             return; // a mirror has begun the log again meanwhile
         }
-        long endOffset =
-                view.endOffsetOf(view.indexOf(segments.get(segments.size() - 1).baseOffset()));
+        long endOffset = endOffset(view);
         SegmentSwap swap = new SegmentSwap(log.files(), log.folder(), cleaned.baseOffset(), endOffset);
         decided = true;
         try {

@@ -14,15 +14,31 @@ public final class Frame {
     static final int LENGTH_AT = 16;
     static final int HEADER_BYTES = 20;
 
-    private final ByteBuffer buffer = ByteBuffer.allocateDirect(MAX_BYTES).position(HEADER_BYTES);
+    private ByteBuffer buffer = ByteBuffer.allocateDirect(MAX_BYTES >> 5).position(HEADER_BYTES);
 
-    public boolean hasRoomFor(JournalEntry entry) {
-        return entry.sizeInBytes() <= buffer.remaining();
+    /** Returns false if the frame is full, or there is no memory for it. Does not move {@code batches}. */
+    public boolean add(JournalEntry entry, ByteBuffer batches) {
+        int needed = buffer.position() + entry.sizeInBytes();
+        if (needed > MAX_BYTES || (needed > buffer.capacity() && !grow(needed))) {
+            return false;
+        }
+        entry.writeTo(buffer);
+        buffer.put(batches.duplicate());
+        return true;
     }
 
-    public void add(JournalEntry entry, ByteBuffer batches) {
-        entry.writeTo(buffer);
-        buffer.put(batches);
+    private boolean grow(int needed) {
+        try {
+            buffer = ByteBuffer.allocateDirect(Integer.highestOneBit(needed - 1) << 1)
+                    .put(buffer.flip());
+            return true;
+        } catch (OutOfMemoryError e) {
+            return false;
+        }
+    }
+
+    int sizeInBytes() {
+        return buffer.position();
     }
 
     public void clear() {

@@ -26,13 +26,6 @@ public record JournalFile(Path folder, long id) {
         return files.list(folder).stream().flatMap(file -> of(file).stream()).toList();
     }
 
-    /** To be called when the deletions of all marks and all files are durable. */
-    public static void deleteFolderIfEmpty(FileSystem files, Path folder) throws IOException {
-        if (files.list(folder).isEmpty()) {
-            files.delete(folder);
-        }
-    }
-
     /** Empty for any other file. */
     public static Optional<JournalFile> of(Path file) {
         String name = file.getFileName().toString();
@@ -58,7 +51,7 @@ public record JournalFile(Path folder, long id) {
         return folder.resolve(HexFormat.of().toHexDigits(id) + SUFFIX);
     }
 
-    /** The file that is created only after this one has been finished with an empty frame. */
+    /** The file that gets a frame only after this one has been finished with an empty frame. */
     public JournalFile successor() {
         return new JournalFile(folder, id + 1);
     }

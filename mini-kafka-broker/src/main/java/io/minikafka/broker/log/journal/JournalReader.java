@@ -12,7 +12,8 @@ import java.util.Arrays;
 
 /**
  * Reads all intact frames of a file. An invalid frame is damage if anything was written after it, because it was on the disk by then.
- * Otherwise it is an interrupted write, which was never acknowledged. A frame that the disk cannot read is always damage.
+ * Otherwise it is an interrupted write, which was never acknowledged, or what the file had before: zeros, or frames with another id.
+ * A frame that the disk cannot read is always damage.
  */
 public final class JournalReader {
     /** Receives what a file contains, in order. Positions are those in the file. */
@@ -46,10 +47,20 @@ public final class JournalReader {
 
     /** The same for a file that has been renamed to {@code path}. */
     public static void read(FileSystem files, JournalFile file, Path path, Visitor visitor) throws IOException {
-        boolean hasSuccessor = files.exists(file.successor().path()); // first, because a broker may be writing
+        boolean hasSuccessor = isBegun(files, file.successor()); // first, because a broker may be writing
         try (FileChannel channel = files.open(path, StandardOpenOption.READ)) {
             int size = (int) Math.min(channel.size(), Integer.MAX_VALUE);
             new JournalReader(file.id(), channel, size).visit(visitor, hasSuccessor);
+        }
+    }
+
+    /** A file that cannot be read reports that itself. */
+    private static boolean isBegun(FileSystem files, JournalFile file) {
+        try (FileChannel channel = files.open(file.path(), StandardOpenOption.READ)) {
+            return new JournalReader(file.id(), channel, (int) Math.min(channel.size(), Frame.HEADER_BYTES))
+                    .hasHeader(0);
+        } catch (IOException e) {
+            return false;
         }
     }
 
@@ -75,7 +86,7 @@ public final class JournalReader {
             visitor.damaged(position, "the end of the file is damaged or missing");
         } else if (position < unreadableUpTo) {
             visitor.damaged(position, "the end of the file cannot be read");
-        } else if (position < size) {
+        } else if (hasHeader(position)) {
             visitor.interrupted(position);
         }
     }
@@ -91,16 +102,22 @@ public final class JournalReader {
 
     /** Returns whether the buffer now has an intact frame. */
     private boolean loadFrame(int position) throws IOException {
-        int maxLength = Math.min(size - position, Frame.MAX_BYTES) - Frame.HEADER_BYTES;
-        if (maxLength < 0) {
+        if (!hasHeader(position)) {
             return false;
         }
-        load(position, Frame.HEADER_BYTES);
         int length = buffer.getInt(Frame.LENGTH_AT);
-        if (!isHeader(0, position) || length < 0 || length > maxLength) {
+        if (length < 0 || length > Math.min(size - position, Frame.MAX_BYTES) - Frame.HEADER_BYTES) {
             return false;
         }
         return load(position, Frame.HEADER_BYTES + length) && buffer.getInt(Frame.CRC_AT) == Frame.crcOf(buffer);
+    }
+
+    private boolean hasHeader(int position) throws IOException {
+        if (size - position < Frame.HEADER_BYTES) {
+            return false;
+        }
+        load(position, Frame.HEADER_BYTES);
+        return isHeader(0, position);
     }
 
     /** Returns the position of the next header, or else the size of the file. */

@@ -8,29 +8,36 @@ import java.nio.channels.FileChannel;
 import java.nio.file.StandardOpenOption;
 
 /**
- * Appends frames to a new file. Each is on the disk before the next one begins, so a power cut can tear only the last. After a failure
- * it must be closed.
+ * Writes frames over the content of a file, and makes it longer if need be. Each frame is on the disk before the next one begins, so a
+ * power cut can tear only the last. After a failure it must be closed.
  */
 public final class JournalWriter implements Closeable {
     private final FileSystem files;
     private final JournalFile file;
     private final FileChannel channel;
-    private int sizeInBytes;
+    private int fileBytes;
+    private int position;
 
-    private JournalWriter(FileSystem files, JournalFile file, FileChannel channel) {
+    private JournalWriter(FileSystem files, JournalFile file, FileChannel channel, int fileBytes) {
         this.files = files;
         this.file = file;
         this.channel = channel;
+        this.fileBytes = fileBytes;
     }
 
-    /** The caller syncs the folder. */
-    public static JournalWriter create(FileSystem files, JournalFile file) throws IOException {
-        return new JournalWriter(
-                files, file, files.open(file.path(), StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE));
+    /** The file has {@code fileBytes}, no frame with its id, and a durable name. */
+    public static JournalWriter open(FileSystem files, JournalFile file, int fileBytes) throws IOException {
+        return new JournalWriter(files, file, files.open(file.path(), StandardOpenOption.WRITE), fileBytes);
     }
 
-    public int sizeInBytes() {
-        return sizeInBytes;
+    /** The size of the frames. */
+    public int position() {
+        return position;
+    }
+
+    /** Whether the file takes the frame without growing. */
+    public boolean hasRoomFor(Frame frame) {
+        return frame.sizeInBytes() <= fileBytes - position;
     }
 
     public void append(Frame frame) throws IOException {
@@ -44,13 +51,14 @@ public final class JournalWriter implements Closeable {
 
     private void write(ByteBuffer frame) throws IOException {
         long found = files.size(file.path()); // by name, because writes to a deleted file succeed
-        if (found != sizeInBytes) {
-            throw new IOException(file.path() + " has " + found + " bytes, although " + sizeInBytes + " were written");
+        if (found != fileBytes) {
+            throw new IOException(file.path() + " has " + found + " bytes, although " + fileBytes + " were written");
         }
-        Frame.writeHeader(frame, file.id(), sizeInBytes);
-        FileSystem.writeFully(channel, frame, sizeInBytes);
+        Frame.writeHeader(frame, file.id(), position);
+        FileSystem.writeFully(channel, frame, position);
         channel.force(false);
-        sizeInBytes += frame.limit();
+        position += frame.limit();
+        fileBytes = Math.max(fileBytes, position);
     }
 
     @Override

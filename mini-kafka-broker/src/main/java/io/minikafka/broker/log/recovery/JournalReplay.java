@@ -1,158 +1,200 @@
 package io.minikafka.broker.log.recovery;
 
+import io.minikafka.broker.log.journal.FileSupply;
 import io.minikafka.broker.log.journal.JournalEntry;
 import io.minikafka.broker.log.journal.JournalFile;
 import io.minikafka.broker.log.journal.JournalMark;
 import io.minikafka.broker.log.journal.JournalReader;
 import io.minikafka.broker.log.loss.Loss;
 import io.minikafka.broker.log.loss.UnannouncedLosses;
-import io.minikafka.broker.log.segment.SegmentFiles;
 import io.minikafka.broker.storage.DataFolder;
 import io.minikafka.broker.storage.FileSystem;
 import io.minikafka.broker.storage.FolderListing;
+import io.minikafka.broker.storage.FolderTopicIds;
 import io.minikafka.broker.storage.PartitionFolders;
+import io.minikafka.broker.storage.PartitionMetadata;
+import io.minikafka.broker.storage.SideBySide;
 import io.minikafka.common.TopicPartition;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Copies the entries of the journal into their segments, syncs these, and then deletes the journal. It can be interrupted at any moment.
- * It also writes bytes that a segment seems to have, because after a failed fsync they may be in the page cache only.
  *
- * <p>Threads: the one that starts the broker.
+ * <p>Threads: the one that starts the broker. Others write the logs side by side while it waits.
  */
 final class JournalReplay {
     private static final Logger LOG = LoggerFactory.getLogger(JournalReplay.class);
 
-    /** Entries are sorted by segment in memory, about 30 bytes for each, so that one fsync covers many. */
-    private static final int MAX_PENDING = 200_000;
+    /** Entries are sorted by segment in memory, about 40 bytes for each, so that one fsync covers many. */
+    private static final int MAX_PENDING = 400_000;
 
-    private record Target(TopicPartition partition, long baseOffset) {}
+    /**
+     * What became of the logs.
+     *
+     * @param failures those that could not be written. Their entries stay
+     * @param synced those whose batches and names are all on the disk now
+     */
+    record Result(Map<TopicPartition, IOException> failures, Set<TopicPartition> synced) {}
 
-    private record Copy(int from, int to, int bytes) {}
+    private interface Step {
+        void run(TopicPartition partition) throws IOException;
+    }
 
     private final DataFolder data;
     private final FileSystem files;
+    private final Path folder;
     private final long nowMs;
-    private final Map<JournalMark, TopicPartition> marks = new LinkedHashMap<>();
-    private final Map<TopicPartition, IOException> failures = new TreeMap<>();
+    private final Map<String, TopicPartition> partitions = new TreeMap<>(); // by the name of the folder
+    private final Map<TopicPartition, String> notedTopicIds;
+    private final Map<TopicPartition, Optional<JournalMark>> marks = new HashMap<>();
+    private final Map<TopicPartition, ReplayedLog> logs = new TreeMap<>();
+    private final Map<JournalFile, FileChannel> channels = new HashMap<>();
+    private final Map<TopicPartition, IOException> failures = new ConcurrentHashMap<>();
+    private final Set<TopicPartition> synced = ConcurrentHashMap.newKeySet();
     private long entries;
-    private long missingBytes;
 
-    JournalReplay(DataFolder data, long nowMs) {
+    /** @param onDisk all partitions that have a folder */
+    JournalReplay(DataFolder data, Set<TopicPartition> onDisk, long nowMs) {
         this.nowMs = nowMs;
         this.data = data;
         this.files = data.files();
+        this.folder = data.path().resolve(JournalFile.FOLDER);
+        this.notedTopicIds = FolderTopicIds.load(data);
+        onDisk.forEach(partition -> partitions.put(partition.toString(), partition));
     }
 
-    /**
-     * Writes the journal's entries into their logs.
-     *
-     * @param partitions all that have a folder
-     * @return those that could not be written. Their entries and marks stay
-     */
-    Map<TopicPartition, IOException> run(Set<TopicPartition> partitions) throws IOException {
-        for (TopicPartition partition : partitions) {
-            attempt(partition, () -> findMarks(partition));
+    Result run() throws IOException {
+        boolean isMissing = !files.exists(folder);
+        if (isMissing) {
+            LOG.error("{} is missing, so each partition may have lost its newest records", folder);
         }
-        Path folder = data.path().resolve(JournalFile.FOLDER);
-        boolean isAnyKept = false;
-        List<FileReplay> replays = new ArrayList<>();
-        for (JournalFile file : JournalFile.in(files, folder)) {
-            FileReplay replay = new FileReplay(file);
-            replay.run();
-            replays.add(replay);
+        List<FileReplay> replays = copyEntries();
+        boolean isWhole = !isMissing && replays.stream().noneMatch(replay -> replay.isDamaged);
+        forEach(logs.keySet(), partition -> {
+            files.syncFolder(
+                    folderOf(partition)); // for new segments, and so that no deleted one returns without its end
+            if (isWhole && logs.get(partition).endsWithEntry()) {
+                synced.add(partition);
+            }
+        });
+        if (!isWhole) { // any log may have had an entry there
+            forEach(partitions.values(), this::addLoss);
+        }
+        if (!failures.isEmpty()) { // files are kept, and their entries must be void before the other logs change
+            forEach(logs.keySet(), partition -> JournalMark.renew(files, folderOf(partition)));
         }
         for (FileReplay replay : replays) {
-            isAnyKept |= !replay.removeFile();
+            replay.removeFile();
         }
-        for (Map.Entry<JournalMark, TopicPartition> mark : marks.entrySet()) {
-            attempt(mark.getValue(), () -> files.delete(mark.getKey().path()));
-        }
-        // The entries of a file that is kept must be void before the other logs change.
-        for (TopicPartition partition : isAnyKept ? partitions : new TreeSet<>(marks.values())) {
-            attempt(partition, () -> files.syncFolder(folderOf(partition)));
-        }
-        files.syncFolder(folder);
-        if (failures.isEmpty()) {
-            JournalFile.deleteFolderIfEmpty(files, folder);
-        }
+        FileSupply.removeFolder(data);
         if (entries > 0) {
-            LOG.info("Replayed {} entries of the journal; the segments lacked {} bytes", entries, missingBytes);
+            LOG.info(
+                    "Replayed {} entries of the journal; the segments lacked {} bytes",
+                    entries,
+                    logs.values().stream().mapToLong(ReplayedLog::missingBytes).sum());
         }
-        return failures;
+        return new Result(failures, synced);
     }
 
-    /** The log in the folder of {@code listing} may have had entries that are not replayed. */
-    static void addLoss(FileSystem files, FolderListing listing, long nowMs) throws IOException {
-        UnannouncedLosses.in(files, listing, nowMs).add(Loss.Kind.JOURNAL, Loss.UNKNOWN, Loss.UNKNOWN);
+    private List<FileReplay> copyEntries() throws IOException {
+        List<FileReplay> replays = new ArrayList<>();
+        try {
+            for (JournalFile file : JournalFile.in(files, folder)) {
+                if (replays.isEmpty()) {
+                    LOG.info("Replaying the journal in {}", folder);
+                }
+                channels.put(file, files.open(file.path(), StandardOpenOption.READ));
+                FileReplay replay = new FileReplay(file);
+                JournalReader.read(files, file, replay);
+                replays.add(replay);
+            }
+            writePending();
+            return replays;
+        } finally {
+            for (FileChannel channel : channels.values()) {
+                channel.close();
+            }
+        }
     }
 
-    private void findMarks(TopicPartition partition) throws IOException {
-        Path folder = folderOf(partition);
-        List<JournalMark> found = JournalMark.in(files, folder);
-        if (found.isEmpty() && !files.exists(folder)) { // its disk may come back, with a mark
-            throw new IOException(folder + " is a link to a directory that is missing");
+    private void writePending() {
+        forEach(logs.keySet(), partition -> logs.get(partition).write(channels));
+    }
+
+    private void addLoss(TopicPartition partition) throws IOException {
+        UnannouncedLosses.in(files, new FolderListing(files, folderOf(partition)), nowMs)
+                .add(Loss.Kind.JOURNAL, Loss.UNKNOWN, Loss.UNKNOWN);
+    }
+
+    private void findMark(TopicPartition partition) throws IOException {
+        FolderListing listing = new FolderListing(files, folderOf(partition));
+        if (listing.paths().isEmpty() && !files.exists(listing.folder())) { // its disk may come back
+            throw new IOException(listing.folder() + " is a link to a directory that is missing");
         }
-        found.forEach(mark -> marks.put(mark, partition));
+        Optional<JournalMark> mark = JournalMark.of(files, listing, Optional.ofNullable(notedTopicIds.get(partition)));
+        if (mark.isEmpty() && listing.has(PartitionMetadata.FILE)) {
+            addLoss(partition); // nothing tells whether the entries are those of an earlier topic with this name
+        }
+        marks.put(partition, mark);
     }
 
     private Path folderOf(TopicPartition partition) {
         return PartitionFolders.of(data, partition);
     }
 
-    /** After its first failure, a partition is left as it is. */
-    private void attempt(TopicPartition partition, FileSystem.Change change) {
+    private void forEach(Collection<TopicPartition> some, Step step) {
+        SideBySide.map("journal-replay", SideBySide.FOR_FSYNCS, some, partition -> attempt(partition, step));
+    }
+
+    /** After its first failure, a partition is left as it is. Returns whether it has had none. */
+    private boolean attempt(TopicPartition partition, Step step) {
         try {
             if (!failures.containsKey(partition)) {
-                change.run();
+                step.run(partition);
             }
         } catch (IOException e) {
             failures.put(partition, e);
         }
+        return !failures.containsKey(partition);
     }
 
     private final class FileReplay implements JournalReader.Visitor {
         private final JournalFile file;
-        private final Map<Target, List<Copy>> pending = new LinkedHashMap<>();
-        private final Set<String> named = new HashSet<>(); // the partitions of all entries
+        private final Set<TopicPartition> named = new HashSet<>(); // the partitions of all entries
         private boolean isDamaged;
 
         FileReplay(JournalFile file) {
             this.file = file;
         }
 
-        void run() throws IOException {
-            JournalReader.read(files, file, this);
-            writePending();
-            if (isDamaged) { // any log that used the journal may have had an entry there
-                for (TopicPartition partition : marks.values()) {
-                    attempt(partition, () -> addLoss(files, new FolderListing(files, folderOf(partition)), nowMs));
-                }
-            }
-        }
-
         @Override
-        public void entry(JournalEntry entry, int batchesAt) throws IOException {
-            named.add(entry.partition());
-            TopicPartition partition = marks.get(JournalMark.of(data.path(), entry));
-            if (partition != null) {
-                pending.computeIfAbsent(new Target(partition, entry.baseOffset()), absent -> new ArrayList<>())
-                        .add(new Copy(batchesAt, entry.position(), entry.bytes()));
+        public void entry(JournalEntry entry, int batchesAt) {
+            TopicPartition partition = partitions.get(entry.partition());
+            if (partition == null) {
+                return;
+            }
+            named.add(partition);
+            if ((marks.containsKey(partition) || attempt(partition, JournalReplay.this::findMark))
+                    && marks.get(partition)
+                            .filter(mark -> mark.id() == entry.markId())
+                            .isPresent()) {
+                logs.computeIfAbsent(partition, absent -> new ReplayedLog(files, folderOf(partition)))
+                        .add(file, entry, batchesAt);
                 if (++entries % MAX_PENDING == 0) {
                     writePending();
                 }
@@ -163,12 +205,11 @@ final class JournalReplay {
         public void damaged(int position, String what) {
             isDamaged = true;
             LOG.error(
-                    "{} is damaged at position {}: {}. The {} partitions that used the journal may have lost records,"
-                            + " and doctor names those without another replica. Check the disk, and then delete {}",
+                    "{} is damaged at position {}: {}. Each partition may have lost records, and doctor names those without"
+                            + " another replica. Check the disk, and then delete {}",
                     file.path(),
                     position,
                     what,
-                    Set.copyOf(marks.values()).size(),
                     file.damagedPath().getFileName());
         }
 
@@ -177,48 +218,16 @@ final class JournalReplay {
             LOG.warn("{} ends with an incomplete write at position {}, which is dropped", file.path(), position);
         }
 
-        private void writePending() throws IOException {
-            try (FileChannel journal = files.open(file.path(), StandardOpenOption.READ)) {
-                pending.forEach((target, copies) -> attempt(target.partition(), () -> write(journal, target, copies)));
-            }
-            pending.clear();
-        }
-
-        private void write(FileChannel journal, Target target, List<Copy> copies) throws IOException {
-            Path path = SegmentFiles.path(folderOf(target.partition()), target.baseOffset(), SegmentFiles.LOG);
-            try (FileChannel segment = files.open(path, StandardOpenOption.WRITE)) {
-                long bytesBefore = segment.size();
-                for (Copy copy : copies) {
-                    ByteBuffer batches = ByteBuffer.allocate(copy.bytes());
-                    FileSystem.readFully(journal, batches, copy.from());
-                    FileSystem.writeFully(segment, batches.flip(), copy.to());
-                }
-                force(segment, path);
-                missingBytes += segment.size() - bytesBefore;
-            } catch (NoSuchFileException e) {
-                files.syncFolder(path.getParent()); // retention has deleted it, and it must not return without its end
-            }
-        }
-
-        private void force(FileChannel segment, Path path) throws IOException {
-            try {
-                segment.force(false);
-            } catch (IOException e) {
-                throw FileSystem.syncFailed(path, e);
-            }
-        }
-
-        /** Returns false if the next start needs the file. */
-        boolean removeFile() throws IOException {
-            if (failures.keySet().stream().anyMatch(failed -> isDamaged || named.contains(failed.toString()))) {
-                return false;
+        /** Does nothing if the next start needs the file. */
+        void removeFile() throws IOException {
+            if (failures.keySet().stream().anyMatch(failed -> isDamaged || named.contains(failed))) {
+                return;
             }
             if (isDamaged) {
                 files.rename(file.path(), file.damagedPath());
             } else {
                 files.delete(file.path());
             }
-            return true;
         }
     }
 }

@@ -1,7 +1,6 @@
 package io.minikafka.broker.log.recovery;
 
 import io.minikafka.broker.log.journal.JournalFile;
-import io.minikafka.broker.log.journal.JournalMark;
 import io.minikafka.broker.log.loss.Loss;
 import io.minikafka.broker.log.loss.UnannouncedLosses;
 import io.minikafka.broker.log.segment.BatchScanner;
@@ -71,9 +70,7 @@ public final class LogRepair {
 
     private List<String> visitSegments(Mode mode) throws IOException {
         SegmentSwap.requireNone(files, folder); // its segments only seem to be missing
-        if (!JournalMark.in(files, folder).isEmpty()
-                && !JournalFile.in(files, folder.resolveSibling(JournalFile.FOLDER))
-                        .isEmpty()) {
+        if (!JournalFile.in(files, folder.resolveSibling(JournalFile.FOLDER)).isEmpty()) {
             throw new IOException("the journal may have records of " + folder + "; start and stop the broker first");
         }
         TreeSet<Long> baseOffsets = new TreeSet<>();

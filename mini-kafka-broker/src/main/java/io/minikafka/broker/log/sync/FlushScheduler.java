@@ -1,6 +1,7 @@
 package io.minikafka.broker.log.sync;
 
 import io.minikafka.broker.health.FailureLog;
+import io.minikafka.broker.log.journal.JournalMark;
 import io.minikafka.broker.log.segment.FlushConfig;
 import io.minikafka.broker.log.segment.LogErrors;
 import io.minikafka.broker.log.segment.LogView;
@@ -9,6 +10,7 @@ import io.minikafka.common.TopicPartition;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -61,7 +63,10 @@ final class FlushScheduler implements SyncRequest {
     private volatile Future<?> timer = DONE; // written by the thread that set timed
     private final FailureLog syncs = new FailureLog();
     private volatile boolean closed; // written under the monitor
-    private volatile JournaledLog journaled; // null before the first shared sync; written by whoever submits
+    private final Object joining = new Object(); // guards the writing of the next two
+    private JournalMark mark; // null unless the log may use the journal
+    private volatile JournaledLog journaled; // null until it syncs its commits
+    private volatile boolean isGathered; // whether the next append leaves the start of its round to its request
 
     FlushScheduler(
             TopicPartition partition,
@@ -86,17 +91,42 @@ final class FlushScheduler implements SyncRequest {
         return Optional.ofNullable(journaled);
     }
 
+    /** See {@link LogDurability#useJournal}. */
+    void useJournal(JournalMark folderMark) {
+        synchronized (joining) {
+            mark = folderMark;
+        }
+        joinIfNeeded();
+    }
+
+    private void joinIfNeeded() {
+        synchronized (joining) {
+            if (journaled == null && mark != null && shared.hasJournal() && config.syncsCommits()) {
+                journaled = new JournaledLog(segments, view, shared.commits(), this, mark);
+            }
+        }
+    }
+
+    /** See {@link LogDurability#written}. */
+    void written(LogView before, LogView after, ByteBuffer batches) {
+        if (journaled != null && config.syncsEachCommit()) {
+            journaled.offer(before, after, batches);
+        }
+    }
+
     /** See {@link LogDurability#gatherSyncs}. */
     boolean gather(int logs) {
-        boolean gathers = config.syncsCommits() && shared.areEnough(logs);
-        if (gathers) {
-            shared.commits().gather();
-        }
+        boolean gathers = logs > 1 && journaled != null && config.syncsEachCommit();
+        isGathered = gathers;
         return gathers;
     }
 
     void endGathering() {
-        shared.commits().endGathering();
+        journaled.commits().start();
+    }
+
+    private boolean isInJournal(long offset) {
+        return journaled != null && journaled.hasAdded(offset);
     }
 
     void reconfigure(FlushConfig next) {
@@ -104,6 +134,7 @@ final class FlushScheduler implements SyncRequest {
             return;
         }
         config = next;
+        joinIfNeeded();
         if (timer.cancel(false)) {
             timed.set(false);
         }
@@ -114,6 +145,15 @@ final class FlushScheduler implements SyncRequest {
 
     /** Records up to {@code endOffset} were appended. */
     void appended(long endOffset) {
+        if (isInJournal(endOffset)) {
+            if (isGathered) {
+                isGathered = false;
+                journaled.commits().startSoon();
+            } else {
+                journaled.commits().start();
+            }
+            return;
+        }
         FlushConfig now = config;
         if (now.syncsCommits()) {
             if (endOffset - segments.durableOffset() >= now.messages()) {
@@ -157,7 +197,7 @@ final class FlushScheduler implements SyncRequest {
             waiting.add(new Waiting(offset, synced));
         }
         completeWaiting(); // the sync may have ended before the future was in the queue
-        if (config.syncsCommits() && state.get() == State.IDLE && !synced.isDone()) {
+        if (config.syncsCommits() && state.get() == State.IDLE && !synced.isDone() && !isInJournal(offset)) {
             request(); // an earlier request failed
         }
         return synced;
@@ -191,6 +231,11 @@ final class FlushScheduler implements SyncRequest {
         }
     }
 
+    @Override
+    public void requestAgain() {
+        request();
+    }
+
     private void request() {
         State before = state.getAndUpdate(now -> now == State.IDLE ? State.SYNCING : State.SYNCING_WITH_MORE_TO_COME);
         if (before == State.IDLE) {
@@ -200,21 +245,14 @@ final class FlushScheduler implements SyncRequest {
 
     private void submit() {
         try {
-            if (shared.hasJournal() && config.syncsCommits()) {
-                shared.commits().add(journaledLog(), this);
+            if (journaled != null && config.syncsCommits() && journaled.hasShortTail()) {
+                journaled.commits().catchUp(journaled);
             } else {
                 syncLater(() -> segments.sync(view.get()));
             }
         } catch (OutOfMemoryError e) {
             notSubmitted(e);
         }
-    }
-
-    private JournaledLog journaledLog() {
-        if (journaled == null) {
-            journaled = new JournaledLog(segments, view, () -> closed);
-        }
-        return journaled;
     }
 
     @Override

@@ -1,156 +1,202 @@
 package io.minikafka.broker.log.sync;
 
+import io.minikafka.broker.log.journal.JournalEntry;
 import io.minikafka.broker.log.sync.JournaledLog.Tail;
-import java.util.ArrayDeque;
-import java.util.LinkedHashMap;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Queue;
-import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
- * Group commit across logs. A round takes all logs that wait for a sync. If they are many, one fsync of the {@link Journal} serves
- * them. Otherwise each syncs its segments, side by side and outside the round.
+ * Group commit across logs. Appends copy their batches into the open {@link Round} while the journal's thread syncs the one before.
  *
- * <p>Threads: any; one round at a time runs on a flush thread. {@code lock} guards the fields after it.
+ * <p>Threads: any; one round at a time runs on the journal's thread. {@code lock} guards the fields after it, and is held for a copy at most.
  */
 final class GroupCommit {
-    /** The longest time for which a slow or failed request can delay a round. */
+    private static final Logger LOG = LoggerFactory.getLogger(GroupCommit.class);
+
+    /** The longest time for which a slow or failed request can delay its own appends. */
     private static final long MAX_GATHER_MS = 20;
 
     private final Journal journal;
-    private final FlushThreads threads;
-    private final int minLogs;
+    private final FlushThreads thread;
+    private Round other = new Round(); // only for the round that runs
     private final Object lock = new Object();
-    private Map<JournaledLog, SyncRequest> waiting = new LinkedHashMap<>();
+    private Round open = new Round();
+    private List<JournaledLog> behind = new ArrayList<>(); // whose batches have to be read from their segments
+    private final Map<Long, Long> lastRounds = new HashMap<>(); // by mark id
     private boolean isRunning;
-    private boolean isDue; // whether the next round begins although a request is still appending
-    private volatile Future<?> gathering; // the timer that ends it; null if no request is appending
+    private boolean isDue;
+    private boolean isTimed;
+    private boolean isDropping;
 
-    GroupCommit(Journal journal, FlushThreads threads, int minLogs) {
+    GroupCommit(Journal journal, FlushThreads thread) {
         this.journal = journal;
-        this.threads = threads;
-        this.minLogs = minLogs;
+        this.thread = thread;
     }
 
-    /** A log has at most one request at a time. */
-    void add(JournaledLog log, SyncRequest request) {
-        synchronized (lock) {
-            waiting.put(log, request);
-            isDue |= gathering == null;
-        }
-        startIfDue();
+    boolean isUsable() {
+        return journal.isUsable();
     }
 
-    /** Lets the logs that are added from now on wait for the next {@link #endGathering}, whoever calls it. */
-    void gather() {
-        if (gathering != null) {
-            return;
-        }
+    /** Returns false if the round is full, or the journal cannot be written. Starts no round. */
+    boolean add(JournaledLog log, JournalEntry entry, ByteBuffer batches, long endOffset) {
         synchronized (lock) {
-            try {
-                if (gathering == null) {
-                    gathering = threads.schedule(this::endGathering, MAX_GATHER_MS);
-                }
-            } catch (RejectedExecutionException e) {
-                // The broker stops, so nothing is delayed.
+            if (isDropping || !journal.isUsable() || !open.frame.add(entry, batches)) {
+                return false;
             }
+            open.logs.merge(log, new Round.Part(endOffset, entry.bytes()), Round.Part::followedBy);
+            lastRounds.put(entry.markId(), open.number);
+            return true;
         }
     }
 
-    void endGathering() {
+    /** The next round takes what the log has appended without {@link #add}, and then ends its request. */
+    void catchUp(JournaledLog log) {
         synchronized (lock) {
-            if (gathering != null) {
-                gathering.cancel(false);
-                gathering = null;
+            behind.add(log);
+        }
+        start();
+    }
+
+    /** Whether a replay could find entries with this mark. */
+    boolean mayHave(long markId) {
+        synchronized (lock) {
+            return lastRounds.getOrDefault(markId, 0L) > journal.releasedRound();
+        }
+    }
+
+    void forgetReleased() {
+        synchronized (lock) {
+            lastRounds.values().removeIf(round -> round <= journal.releasedRound());
+        }
+    }
+
+    /** For appends whose request will call {@link #start} after its last one, unless it is slow. */
+    void startSoon() {
+        synchronized (lock) {
+            if (isTimed) {
+                return;
             }
-            isDue = isRunning || !waiting.isEmpty(); // a running round adds those logs again that have grown
+            isTimed = true;
         }
-        startIfDue();
+        try {
+            thread.schedule(this::onTimer, MAX_GATHER_MS);
+        } catch (RejectedExecutionException | OutOfMemoryError e) {
+            onTimer();
+        }
     }
 
-    private void startIfDue() {
+    private void onTimer() {
         synchronized (lock) {
+            isTimed = false;
+        }
+        start();
+    }
+
+    /** Syncs all that was added, now or after the round that runs. */
+    void start() {
+        synchronized (lock) {
+            isDue = !open.logs.isEmpty() || !behind.isEmpty();
             if (isRunning || !isDue) {
                 return;
             }
             isRunning = true;
         }
+        submit();
+    }
+
+    private void submit() {
         try {
-            threads.execute(this::runRound);
+            thread.execute(this::runRound);
         } catch (RejectedExecutionException | OutOfMemoryError e) {
-            Map<JournaledLog, SyncRequest> logs = take();
-            endRound();
-            logs.forEach((log, request) -> request.syncLater(log::syncSegments)); // fails those who wait, if need be
+            journal.close(); // the logs sync their segments, or fail those who wait
+            runRound();
         }
     }
 
-    private Map<JournaledLog, SyncRequest> take() {
+    private void runRound() {
+        try {
+            takeTails();
+            Round round = swap();
+            if (round.logs.isEmpty() || journal.write(round)) {
+                round.logs.forEach(GroupCommit::written);
+            } else {
+                drop(round);
+            }
+        } finally {
+            if (isAnotherDue()) {
+                submit();
+            }
+        }
+    }
+
+    private void takeTails() {
+        List<JournaledLog> logs = List.of();
         synchronized (lock) {
-            Map<JournaledLog, SyncRequest> taken = waiting;
-            waiting = new LinkedHashMap<>();
-            isDue = false;
+            if (!behind.isEmpty()) {
+                logs = behind;
+                behind = new ArrayList<>();
+            }
+        }
+        Tail last = Tail.TAKEN;
+        List<JournaledLog> later = new ArrayList<>();
+        for (JournaledLog log : logs) {
+            last = last == Tail.NO_ROOM ? last : log.takeTail();
+            switch (last) {
+                case TAKEN -> log.request().sync(() -> {});
+                case UNSUITABLE -> log.request().syncLater(log::syncSegments);
+                case NO_ROOM -> later.add(log);
+            }
+        }
+        if (!later.isEmpty()) {
+            synchronized (lock) {
+                behind.addAll(0, later);
+            }
+        }
+    }
+
+    private Round swap() {
+        synchronized (lock) {
+            Round taken = open;
+            open = other;
+            other = taken;
+            open.begin(taken.number + 1);
+            isDue = !behind.isEmpty();
             return taken;
         }
     }
 
-    private void endRound() {
-        synchronized (lock) {
-            isRunning = false;
-            isDue &= !waiting.isEmpty();
-        }
-        startIfDue();
-    }
-
-    private void runRound() {
-        Map<JournaledLog, SyncRequest> logs = Map.of();
+    private static void written(JournaledLog log, Round.Part part) {
         try {
-            logs = take();
-            if (areMany(logs) && journal.prepare()) {
-                writeJournal(logs);
-            }
-        } finally {
-            endRound();
-            syncSeparately(logs);
+            log.written(part);
+        } catch (RuntimeException | Error e) { // or the other logs of the round would wait for ever
+            LOG.error("Whoever waited for a sync of {} has failed", log, e);
         }
     }
 
-    private boolean areMany(Map<JournaledLog, SyncRequest> logs) {
-        return logs.size() >= minLogs
-                && logs.keySet().stream().filter(log -> !log.isDurable()).count() >= minLogs;
+    /** The entries of the open round continue those of the failed one, so they are dropped too. */
+    private void drop(Round failed) {
+        synchronized (lock) {
+            isDropping = true;
+        }
+        List<JournaledLog> logs = new ArrayList<>(failed.logs.keySet());
+        logs.addAll(swap().logs.keySet());
+        logs.forEach(JournaledLog::dropped);
+        synchronized (lock) {
+            isDropping = false;
+        }
+        logs.forEach(log -> log.request().requestAgain());
     }
 
-    /** Removes the logs that it has dealt with. */
-    private void writeJournal(Map<JournaledLog, SyncRequest> logs) {
-        Queue<Tail> tails = new ArrayDeque<>();
-        for (JournaledLog log : List.copyOf(logs.keySet())) {
-            if (!log.isDurable()) {
-                log.tail().ifPresentOrElse(tails::add, () -> logs.remove(log).syncLater(log::join));
-            }
-        }
-        while (!tails.isEmpty()) {
-            for (Tail tail : journal.write(tails)) {
-                JournaledLog log = tail.owner();
-                logs.remove(log).sync(() -> log.journaled(tail.view()));
-            }
-        }
-    }
-
-    /** This thread syncs the last log itself, so a single log costs no further hand-off. */
-    private static void syncSeparately(Map<JournaledLog, SyncRequest> logs) {
-        int left = logs.size();
-        for (Map.Entry<JournaledLog, SyncRequest> entry : logs.entrySet()) {
-            JournaledLog log = entry.getKey();
-            SyncRequest request = entry.getValue();
-            left--;
-            if (log.isDurable()) {
-                request.sync(() -> {});
-            } else if (left > 0) {
-                request.syncLater(log::syncSegments);
-            } else {
-                request.sync(log::syncSegments);
-            }
+    private boolean isAnotherDue() {
+        synchronized (lock) {
+            isRunning = isDue;
+            return isDue;
         }
     }
 }

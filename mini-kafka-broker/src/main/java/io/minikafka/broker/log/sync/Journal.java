@@ -1,18 +1,14 @@
 package io.minikafka.broker.log.sync;
 
 import io.minikafka.broker.health.FailureLog;
-import io.minikafka.broker.log.journal.Frame;
+import io.minikafka.broker.log.journal.FileSupply;
+import io.minikafka.broker.log.journal.FileSupply.Blank;
 import io.minikafka.broker.log.journal.JournalFile;
 import io.minikafka.broker.log.journal.JournalWriter;
-import io.minikafka.broker.log.sync.JournaledLog.Tail;
 import io.minikafka.broker.storage.DataFolder;
 import io.minikafka.broker.storage.FileSystem;
-import io.minikafka.broker.storage.FolderFeature;
-import io.minikafka.broker.storage.RandomIds;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -27,160 +23,181 @@ import org.slf4j.LoggerFactory;
  * A redo log that all logs share. It keeps each file until the segments have its entries on the disk. The segments are written
  * first, so whatever the journal cannot take is made durable by syncing them.
  *
- * <p>Threads: any that may wait for the disk. {@code lock} guards the fields after it, and is held during the fsyncs of the journal.
+ * <p>Threads: any that may wait for the disk. {@code lock} guards the writing of the fields after it, and is held during the fsyncs of
+ * frames. {@code releasing} lets one thread at a time release files.
  */
 final class Journal {
     private static final Logger LOG = LoggerFactory.getLogger(Journal.class);
     private static final int MAX_FILES = 4;
 
-    /** A file, and the offset at which the entries of each log in it end. */
-    private record Contents(JournalFile file, Map<JournaledLog, Long> endOffsets) {}
+    /** A file, and what was written to it. It no longer changes once it is sealed. */
+    private static final class Contents {
+        final Blank blank;
+        final Map<JournaledLog, Long> endOffsets = new LinkedHashMap<>(); // of the entries of each log
+        long lastRound;
+        int finishedBytes; // 0 after a failure
 
-    private final DataFolder data;
+        Contents(Blank blank) {
+            this.blank = blank;
+        }
+    }
+
     private final Path folder;
-    private final FileSystem files;
     private final SyncContext context;
-    private final int fileBytes;
+    private final FileSupply supply;
+    private final int maxFileBytes;
     private final FailureLog writes = new FailureLog();
     private final Queue<Contents> sealed = new ConcurrentLinkedQueue<>();
+    private final ReentrantLock releasing = new ReentrantLock();
+    private volatile long releasedRound;
     private final ReentrantLock lock = new ReentrantLock();
-    private Frame frame; // null before the first use, like the next
-    private ByteBuffer readBuffer;
-    private JournalFile next; // null unless the last file was finished
     private JournalWriter writer; // null between two files, like current
     private Contents current;
-    private boolean isPaused; // from a failure until the next checkpoint
-    private boolean isClosed;
+    private volatile boolean isPaused; // from a failure or a lack of space until the next checkpoint
+    private volatile boolean isClosed;
 
-    Journal(DataFolder data, SyncContext context, int fileBytes) {
-        this.data = data;
+    Journal(DataFolder data, SyncContext context, JournalConfig config) {
         this.folder = data.path().resolve(JournalFile.FOLDER);
-        this.files = context.files();
         this.context = context;
-        this.fileBytes = fileBytes;
+        this.supply = new FileSupply(data, config.filledBytes());
+        this.maxFileBytes = config.maxFileBytes();
     }
 
-    /** Returns whether the journal can be written now. It leaves scarce disk space to the logs. */
-    boolean prepare() {
-        lock.lock();
-        try {
-            return !files.isRoomScarce() && open();
-        } finally {
-            lock.unlock();
+    /** Whether a frame would probably be written now. Does not wait. */
+    boolean isUsable() {
+        return !isPaused && !isClosed && sealed.size() < MAX_FILES;
+    }
+
+    /** No power cut brings back a frame of this round, or of an earlier one. */
+    long releasedRound() {
+        return releasedRound;
+    }
+
+    /** Opens a file, so that the first frame need not wait for that. */
+    void prepare() {
+        attempt(this::open);
+    }
+
+    private void open() throws IOException {
+        if (writer != null || !isUsable()) {
+            return;
+        }
+        if (supply.hasRoom()) {
+            Blank blank = supply.take();
+            current = new Contents(blank);
+            writer = JournalWriter.open(context.files(), blank.file(), blank.bytes());
+        } else {
+            pause();
         }
     }
 
-    private boolean open() {
-        if (writer == null && !isPaused && !isClosed && sealed.size() < MAX_FILES) {
-            try {
-                createFile();
-            } catch (IOException | RuntimeException | OutOfMemoryError e) {
-                failed(e);
+    /** Returns whether the frame is on the disk. */
+    boolean write(Round round) {
+        attempt(() -> {
+            if (writer != null && !writer.hasRoomFor(round.frame) && !supply.hasRoom()) {
+                pause();
             }
-        }
-        return writer != null;
-    }
-
-    private void createFile() throws IOException {
-        if (frame == null) {
-            readBuffer = ByteBuffer.allocateDirect(Tail.BUFFER_BYTES);
-            frame = new Frame();
-        }
-        if (next == null) {
-            data.require(FolderFeature.JOURNAL);
-            files.createFolders(folder);
-            files.syncFolder(data.path());
-            next = new JournalFile(folder, RandomIds.next().getLeastSignificantBits());
-        }
-        current = new Contents(next, new LinkedHashMap<>());
-        writer = JournalWriter.create(files, next);
-        files.syncFolder(folder);
-    }
-
-    /** Takes as many of {@code tails} as one fsync can cover, and returns those of them that are now durable. */
-    List<Tail> write(Queue<Tail> tails) {
-        lock.lock();
-        try {
-            if (open()) {
-                return writeFrame(tails);
+            open();
+            if (writer != null) {
+                append(round);
             }
-        } catch (IOException | RuntimeException | OutOfMemoryError e) {
-            failed(e);
-        } finally {
-            lock.unlock();
-        }
-        tails.clear();
-        return List.of();
+        });
+        return round.isWritten;
     }
 
-    private List<Tail> writeFrame(Queue<Tail> tails) throws IOException {
-        List<Tail> copied = new ArrayList<>();
-        frame.clear();
-        while (!tails.isEmpty() && frame.hasRoomFor(tails.peek().entry())) {
-            Tail tail = tails.remove();
-            try {
-                frame.add(tail.entry(), tail.read(readBuffer));
-                current.endOffsets().put(tail.owner(), tail.view().logEndOffset());
-                copied.add(tail);
-            } catch (IOException | RuntimeException e) { // the sync of its segment reports a lasting failure
-                LOG.debug("{} is left out of the journal", tail.entry(), e);
-            }
-        }
-        if (!copied.isEmpty()) {
-            long begun = System.nanoTime();
-            writer.append(frame);
-            context.stats().journalSynced(System.nanoTime() - begun);
-            writes.succeeded(() -> LOG.info("The journal in {} works again", folder));
-        }
-        if (writer.sizeInBytes() >= fileBytes) {
+    private void append(Round round) throws IOException {
+        current.lastRound = round.number;
+        round.logs.forEach((log, part) -> current.endOffsets.put(log, part.endOffset()));
+        long begun = System.nanoTime();
+        writer.append(round.frame);
+        round.isWritten = true;
+        context.stats().journalSynced(System.nanoTime() - begun);
+        writes.succeeded(() -> LOG.info("The journal in {} works again", folder));
+        if (writer.position() >= maxFileBytes) {
             finishFile();
             releaseSoon();
         }
-        return copied;
     }
 
-    /** The file is never written again: after a failed fsync, a later one would prove nothing. */
-    private void failed(Throwable failure) {
-        isPaused = true;
-        next = null;
-        closeFile();
-        releaseSoon();
-        writes.failed(() -> LOG.warn(
-                "The journal in {} cannot be written, so each partition is synced separately; check the disk: {}",
-                folder,
-                failure.toString()));
-    }
-
-    /** Ends the current file before a checkpoint, so that {@link #release} can delete it afterwards without further fsyncs. */
-    void seal() {
+    private void attempt(FileSystem.Change change) {
         lock.lock();
         try {
-            isPaused = false;
-            if (writer != null) {
-                finishFile();
-            }
+            change.run();
+        } catch (IOException | RuntimeException | OutOfMemoryError e) {
+            pause();
+            writes.failed(() -> LOG.warn(
+                    "The journal in {} cannot be written, so each partition is synced separately; check the disk: {}",
+                    folder,
+                    e.toString()));
         } finally {
             lock.unlock();
         }
     }
 
-    private void finishFile() {
+    /** The file is never written again: after a failed fsync, a later one would prove nothing. */
+    private void pause() {
+        isPaused = true;
+        closeFile();
         try {
-            writer.finish();
-            next = current.file().successor();
-            closeFile();
-        } catch (IOException | RuntimeException | OutOfMemoryError e) {
-            failed(e);
+            supply.skip();
+        } catch (IOException e) {
+            LOG.debug("An unused file stays in {} until the next start", folder, e);
+        }
+        releaseSoon();
+    }
+
+    /**
+     * Begins a new file before a checkpoint, so that {@link #release} can reuse the old one afterwards without further fsyncs of logs. An
+     * idle journal does that only until its files have no records any more.
+     */
+    void seal() {
+        isPaused = false;
+        attempt(() -> {
+            if (writer != null && !supply.hasRoom()) {
+                pause();
+            }
+        });
+        if (hasRecords()) {
+            try {
+                if (sealed.size() + 1 < MAX_FILES) {
+                    supply.prepare(); // without the lock, so frames go on meanwhile
+                }
+            } catch (IOException | RuntimeException e) {
+                LOG.debug("The next file in {} is not ready", folder, e); // opening it tries again
+            }
+            attempt(() -> {
+                if (writer != null) {
+                    finishFile();
+                    open();
+                }
+            });
         }
     }
 
+    private boolean hasRecords() {
+        lock.lock();
+        try {
+            return writer != null && (writer.position() > 0 || current.blank.staleBytes() > 0 || supply.isSpareStale());
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    private void finishFile() throws IOException {
+        writer.finish();
+        current.finishedBytes = writer.position();
+        closeFile();
+    }
+
     private void closeFile() {
-        try (JournalWriter last = writer) {
-            writer = null;
-            if (last != null) {
-                sealed.add(current);
-            }
+        if (current != null) {
+            sealed.add(current);
             current = null;
+        }
+        try (JournalWriter last = writer) {
+            if (last != null) {
+                writer = null;
+            }
         } catch (IOException e) {
             LOG.debug("A file in {} could not be closed", folder, e);
         }
@@ -194,16 +211,21 @@ final class Journal {
         }
     }
 
-    /** Syncs the logs of the sealed files, and deletes these. A file stays for the next start if one of its logs cannot be synced. */
+    /** Syncs the logs of the sealed files, and voids these. A file stays for the next start if one of its logs cannot be synced. */
     void release() {
-        for (Contents contents : List.copyOf(sealed)) {
-            boolean isNeeded = false;
-            for (Map.Entry<JournaledLog, Long> log : contents.endOffsets().entrySet()) {
-                isNeeded |= !sync(log.getKey(), log.getValue());
+        releasing.lock();
+        try {
+            for (Contents contents : List.copyOf(sealed)) {
+                boolean isNeeded = false;
+                for (Map.Entry<JournaledLog, Long> log : contents.endOffsets.entrySet()) {
+                    isNeeded |= !sync(log.getKey(), log.getValue());
+                }
+                if (!isNeeded) {
+                    release(contents);
+                }
             }
-            if (!isNeeded) {
-                delete(contents);
-            }
+        } finally {
+            releasing.unlock();
         }
     }
 
@@ -219,39 +241,37 @@ final class Journal {
         }
     }
 
-    /** A power cut may bring the file back. That is harmless, because its entries equal the segments or are void. */
-    private void delete(Contents contents) {
+    private void release(Contents contents) {
+        JournalFile file = contents.blank.file();
         try {
-            files.delete(contents.file().path());
-            sealed.remove(contents);
+            if (contents.finishedBytes > 0 && context.files().exists(file.path())) {
+                supply.reuse(contents.blank, contents.finishedBytes);
+            } else {
+                supply.delete(file);
+            }
         } catch (IOException e) {
-            writes.failed(
-                    () -> LOG.warn("{} cannot be deleted: {}", contents.file().path(), e.toString()));
+            writes.failed(() -> LOG.warn("{} cannot be reused or deleted: {}", file.path(), e.toString()));
+            return;
         }
+        if (contents.equals(sealed.peek())) { // otherwise an earlier file still has earlier entries
+            releasedRound = Math.max(releasedRound, contents.lastRound);
+            contents.endOffsets.forEach(JournaledLog::released);
+        }
+        sealed.remove(contents);
     }
 
-    /** Ends all writing. The files stay. */
+    /** Ends all writing. The files that were used stay. */
     void close() {
-        lock.lock();
-        try {
+        attempt(() -> {
             isClosed = true;
             closeFile();
-        } finally {
-            lock.unlock();
-        }
+            supply.close();
+        });
     }
 
     /** After {@link #close}: deletes the files that no log needs, and returns whether that was all of them. */
-    boolean removeFiles() throws IOException {
+    boolean removeFiles() {
         release();
-        if (files.exists(folder)) {
-            files.syncFolder(folder);
-        }
         return sealed.isEmpty();
-    }
-
-    /** After {@link #removeFiles}, and after the logs have durably deleted their marks. */
-    void removeFolder() throws IOException {
-        JournalFile.deleteFolderIfEmpty(files, folder);
     }
 }

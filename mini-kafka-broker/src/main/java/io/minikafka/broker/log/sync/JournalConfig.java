@@ -1,15 +1,16 @@
 package io.minikafka.broker.log.sync;
 
 /**
- * When logs use the journal.
+ * How logs use the journal.
  *
- * @param minLogs so many waiting logs, or more, share one fsync of the journal; 0 for never
- * @param fileBytes the size at which a file of the journal is finished
+ * @param filledBytes the size of a new file; 0 for no journal
+ * @param maxFileBytes the size at which a file is finished, even before the next checkpoint
+ * @param thread writes the journal and nothing else, so that no frame waits for the fsync of a segment
  */
-public record JournalConfig(int minLogs, int fileBytes) {
-    public static final JournalConfig NONE = from(0);
+public record JournalConfig(int filledBytes, int maxFileBytes, FlushThreads thread) {
+    public static final JournalConfig NONE = from(0, FlushThreads.NONE);
 
-    public static JournalConfig from(int minLogs) {
-        return new JournalConfig(minLogs, 128 << 20);
+    public static JournalConfig from(int filledBytes, FlushThreads thread) {
+        return new JournalConfig(filledBytes, 128 << 20, thread);
     }
 }

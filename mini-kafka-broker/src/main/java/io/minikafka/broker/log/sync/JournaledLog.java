@@ -4,165 +4,237 @@ import io.minikafka.broker.log.journal.JournalEntry;
 import io.minikafka.broker.log.journal.JournalMark;
 import io.minikafka.broker.log.segment.LogView;
 import io.minikafka.broker.log.segment.Segment;
-import io.minikafka.broker.storage.RandomIds;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.file.Path;
-import java.util.Optional;
 import java.util.concurrent.locks.ReentrantLock;
-import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
- * A log's part in the {@link Journal}. The journal only extends a segment that is on the disk together with a {@link JournalMark}, so
- * a replay never creates a file. Before bytes of a segment are removed or replaced, the log has to {@link #leave}.
+ * A log's part in the {@link Journal}. Each entry continues batches that are durable or in an earlier entry, so a replay leaves no hole.
+ * Before a segment with entries is cut, replaced or deleted, the log has to {@link #leave}.
  *
- * <p>Threads: any that may wait for the disk. {@code lock} guards the next two fields, and is not held during an fsync.
+ * <p>Threads: any. {@code lock} guards the writing of the fields after it, and is not held during an fsync. {@code leaving} lets one thread
+ * at a time leave.
  */
 final class JournaledLog {
+    private static final Logger LOG = LoggerFactory.getLogger(JournaledLog.class);
+
     /** Writing more than this twice takes longer than an fsync of the segment. */
-    private static final int MAX_ENTRY_BYTES = 256 << 10;
+    private static final int MAX_WAITING_BYTES = 256 << 10;
 
-    private enum State {
-        OUTSIDE,
-        /** The mark may not be on the disk yet. */
-        JOINING,
-        JOINED,
-        LEAVING
-    }
+    private static final long NO_ENTRIES = Long.MAX_VALUE;
 
-    /** The batches of {@code view} that are not durable yet. */
-    record Tail(JournaledLog owner, LogView view, JournalEntry entry) {
-        static final int BUFFER_BYTES = MAX_ENTRY_BYTES + Segment.OVERLAP_BYTES;
-
-        ByteBuffer read(ByteBuffer buffer) throws IOException {
-            Segment segment = activeSegment(view);
-            return segment.whileUsed(() -> segment.readUnchanged(entry.position(), activeBytes(view), buffer));
-        }
+    /** What became of batches that are in the segment only. */
+    enum Tail {
+        TAKEN,
+        NO_ROOM,
+        /** The segments have to be synced. */
+        UNSUITABLE
     }
 
     private final SegmentSync segments;
     private final Supplier<LogView> newestView;
-    private final BooleanSupplier isStopped;
+    private final GroupCommit commits;
+    private final SyncRequest request;
     private final String name;
+    private final ReentrantLock leaving = new ReentrantLock();
     private final ReentrantLock lock = new ReentrantLock();
-    private State state = State.OUTSIDE;
-    private JournalMark mark; // null while OUTSIDE
+    private JournalMark mark; // null while it is not known which one the disk has
+    private volatile LogView added; // the log at its last entry; null if there is none to continue
+    private int waitingBytes; // of the entries that are not synced yet
+    private long firstOffset = NO_ENTRIES; // of the entries that a replay could find
+    private long endOffset; // of the same
     private volatile boolean isDeleted;
 
-    JournaledLog(SegmentSync segments, Supplier<LogView> newestView, BooleanSupplier isStopped) {
+    JournaledLog(
+            SegmentSync segments,
+            Supplier<LogView> newestView,
+            GroupCommit commits,
+            SyncRequest request,
+            JournalMark mark) {
         this.segments = segments;
         this.newestView = newestView;
-        this.isStopped = isStopped;
+        this.commits = commits;
+        this.request = request;
+        this.mark = mark;
         this.name = segments.partition().toString();
     }
 
-    boolean isDurable() {
-        return segments.durableOffset() >= newestView.get().logEndOffset();
+    GroupCommit commits() {
+        return commits;
     }
 
-    /** Empty if the segments have to be synced instead. */
-    Optional<Tail> tail() {
-        lock.lock(); // a later leave then syncs all of this view
+    SyncRequest request() {
+        return request;
+    }
+
+    /** Whether a round has the batches below {@code offset}, or has had them. */
+    boolean hasAdded(long offset) {
+        LogView last = added;
+        return last != null && last.logEndOffset() >= offset;
+    }
+
+    /** Adds the batches of an append to the open round, if they are few and continue what is there. Under the log's append lock. */
+    void offer(LogView before, LogView after, ByteBuffer batches) {
+        lock.lock();
         try {
-            if (state != State.JOINED) {
-                return Optional.empty();
+            if (coveredOffset() == before.logEndOffset() && takes(batches.remaining())) {
+                add(before.logEndOffset(), after, batches);
             }
-            LogView view = newestView.get();
-            return segments.durableView().flatMap(durable -> between(durable, view));
         } finally {
             lock.unlock();
         }
     }
 
-    private Optional<Tail> between(LogView durable, LogView view) {
-        Segment segment = activeSegment(view);
-        int position = activeBytes(durable);
-        int bytes = activeBytes(view) - position;
-        return segment == activeSegment(durable) && bytes > 0 && bytes <= MAX_ENTRY_BYTES
-                ? Optional.of(
-                        new Tail(this, view, new JournalEntry(name, mark.id(), segment.baseOffset(), position, bytes)))
-                : Optional.empty();
+    /** Whether {@link #takeTail} would probably suit the log. */
+    boolean hasShortTail() {
+        lock.lock();
+        try {
+            return tailBytes(newestView.get()) >= 0;
+        } finally {
+            lock.unlock();
+        }
     }
 
-    /** The journal has the tail of {@code view} on the disk. */
-    void journaled(LogView view) {
-        segments.journaled(view);
+    /** Reads what {@link #offer} has left out from the segment, and adds it. Later appends can then be offered again. */
+    Tail takeTail() {
+        lock.lock();
+        try {
+            LogView view = newestView.get();
+            long from = coveredOffset();
+            int bytes = tailBytes(view);
+            if (bytes <= 0) {
+                return bytes == 0 ? Tail.TAKEN : Tail.UNSUITABLE;
+            }
+            Segment segment = activeSegment(view);
+            int end = activeBytes(view);
+            ByteBuffer buffer = ByteBuffer.allocate(bytes + Segment.OVERLAP_BYTES);
+            ByteBuffer batches = segment.whileUsed(() -> segment.readUnchanged(end - bytes, end, buffer));
+            return add(from, view, batches) ? Tail.TAKEN : Tail.NO_ROOM;
+        } catch (IOException | RuntimeException | OutOfMemoryError e) { // its sync reports a lasting failure
+            LOG.debug("{} is left out of the journal", name, e);
+            return Tail.UNSUITABLE;
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /** The size of the batches that are neither durable nor added; -1 if the journal cannot take them. */
+    private int tailBytes(LogView view) {
+        LogView synced = segments.syncedView();
+        long from = coveredOffset();
+        if (from >= view.logEndOffset()) {
+            return 0;
+        }
+        LogView covered = added != null && added.logEndOffset() == from ? added : synced;
+        if (covered == null || covered.logEndOffset() != from) {
+            return -1;
+        }
+        Segment active = activeSegment(view);
+        boolean isSameSegment = activeSegment(covered).equals(active);
+        int bytes = activeBytes(view) - (isSameSegment ? activeBytes(covered) : 0);
+        return (isSameSegment || active.baseOffset() == from) && takes(bytes) && commits.isUsable() ? bytes : -1;
+    }
+
+    private long coveredOffset() {
+        return Math.max(segments.durableOffset(), added == null ? 0 : added.logEndOffset());
+    }
+
+    private boolean takes(int bytes) {
+        return mark != null && bytes <= MAX_WAITING_BYTES - waitingBytes && segments.mayBeContinued();
+    }
+
+    /** The batches are those from offset {@code from} to the end of {@code view}. */
+    private boolean add(long from, LogView view, ByteBuffer batches) {
+        int bytes = batches.remaining();
+        int position = activeBytes(view) - bytes;
+        JournalEntry entry =
+                new JournalEntry(name, mark.id(), activeSegment(view).baseOffset(), position, position == 0, bytes);
+        if (!commits.add(this, entry, batches, view.logEndOffset())) {
+            return false;
+        }
+        added = view;
+        waitingBytes += bytes;
+        firstOffset = Math.min(firstOffset, from);
+        endOffset = view.logEndOffset();
+        return true;
+    }
+
+    /** The journal has these entries on the disk. */
+    void written(Round.Part part) {
+        lock.lock();
+        try {
+            waitingBytes -= part.bytes();
+        } finally {
+            lock.unlock();
+        }
+        segments.journaled(part.endOffset());
+    }
+
+    /** The entries that are not written yet never will be. */
+    void dropped() {
+        lock.lock();
+        try {
+            added = null;
+            waitingBytes = 0;
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /** No replay finds an entry below {@code offset} any more. */
+    void released(long offset) {
+        lock.lock();
+        try {
+            firstOffset = endOffset > offset ? Math.max(firstOffset, offset) : NO_ENTRIES;
+        } finally {
+            lock.unlock();
+        }
     }
 
     void syncSegments() throws IOException {
         segments.sync(newestView.get());
     }
 
-    /** Syncs the segments, and lets later syncs use the journal. */
-    void join() throws IOException {
-        Optional<JournalMark> created = createMark();
-        syncSegments();
-        created.ifPresent(synced -> advance(synced, State.JOINING, State.JOINED));
+    /**
+     * If a replay could find entries below {@code offset}, syncs the segments and then voids all entries durably. After a failure they may
+     * still apply, and no others are added until a later call succeeds.
+     */
+    void leave(long offset) throws IOException {
+        leaving.lock();
+        try {
+            if (beginLeaving(offset)) {
+                syncSegments();
+                renewMark();
+            }
+        } finally {
+            leaving.unlock();
+        }
     }
 
-    private Optional<JournalMark> createMark() {
+    private boolean beginLeaving(long offset) {
         lock.lock();
         try {
-            if (state == State.OUTSIDE
-                    && !isStopped.getAsBoolean()
-                    && segments.outOfService().isEmpty()) {
-                JournalMark next =
-                        new JournalMark(segments.folder(), RandomIds.next().getLeastSignificantBits());
-                next.create(segments.files());
-                segments.folderChanged();
-                mark = next;
-                state = State.JOINING;
-            }
-            return Optional.ofNullable(mark);
+            mark = firstOffset < offset ? null : mark;
+            return mark == null;
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    private void renewMark() throws IOException {
+        JournalMark next;
+        try {
+            next = JournalMark.renew(segments.files(), segments.folder());
         } catch (IOException e) {
-            return Optional.empty(); // the log needs no journal, and its next sync tries again
-        } finally {
-            lock.unlock();
+            throw segments.reportFailure(e);
         }
-    }
-
-    /** Syncs the segments, and then voids the log's entries durably. After a failure they may still apply. */
-    void leave() throws IOException {
-        Optional<JournalMark> left = beginLeaving();
-        if (left.isPresent()) {
-            syncSegments();
-            try {
-                segments.files().delete(left.get().path());
-                segments.files().syncFolder(segments.folder());
-            } catch (IOException e) {
-                throw segments.reportFailure(e);
-            }
-            advance(left.get(), State.LEAVING, State.OUTSIDE);
-        }
-    }
-
-    /** For a clean stop, after the files of the journal are gone. Returns the folder that the caller has to sync. */
-    Optional<Path> deleteMark() throws IOException {
-        Optional<JournalMark> left = beginLeaving();
-        if (left.isPresent()) {
-            segments.files().delete(left.get().path());
-        }
-        return left.map(JournalMark::folder);
-    }
-
-    private Optional<JournalMark> beginLeaving() {
         lock.lock();
         try {
-            state = mark == null ? State.OUTSIDE : State.LEAVING;
-            return Optional.ofNullable(mark);
-        } finally {
-            lock.unlock();
-        }
-    }
-
-    private void advance(JournalMark expected, State from, State to) {
-        lock.lock();
-        try {
-            if (state == from && expected.equals(mark)) {
-                state = to;
-                mark = to == State.OUTSIDE ? null : mark;
-            }
+            mark = next;
+            firstOffset = NO_ENTRIES;
         } finally {
             lock.unlock();
         }
@@ -184,5 +256,10 @@ final class JournaledLog {
 
     private static int activeBytes(LogView view) {
         return view.bytesOf(view.segmentCount() - 1);
+    }
+
+    @Override
+    public String toString() {
+        return name;
     }
 }

@@ -1,10 +1,12 @@
 package io.minikafka.broker.log.sync;
 
+import io.minikafka.broker.log.journal.JournalMark;
 import io.minikafka.broker.log.segment.FlushConfig;
 import io.minikafka.broker.log.segment.LogView;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.error.BrokerException;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -21,9 +23,11 @@ public final class LogDurability {
      * A log that has just been recovered.
      *
      * @param progress how far it is on the disk
-     * @param isEmpty then the name of its folder may not be on the disk yet
+     * @param syncedOffset the batches before it are on the disk. It is at least the recovery point
+     * @param areNamesSafe whether a power cut would bring back no file that was removed from the folder
      */
-    public record Opened(TopicPartition partition, Path folder, FlushProgress progress, boolean isEmpty) {}
+    public record Opened(
+            TopicPartition partition, Path folder, FlushProgress progress, long syncedOffset, boolean areNamesSafe) {}
 
     private final Supplier<LogView> view;
     private final SegmentSync segments;
@@ -33,7 +37,7 @@ public final class LogDurability {
     public LogDurability(
             Opened log, FlushConfig config, SyncContext context, SharedSyncs shared, Supplier<LogView> view) {
         this.view = view;
-        this.segments = new SegmentSync(log.partition(), log.folder(), context, log.progress(), log.isEmpty(), view);
+        this.segments = new SegmentSync(log, context, view);
         this.scheduler = new FlushScheduler(log.partition(), config, context.threads(), segments, view, shared);
     }
 
@@ -53,6 +57,11 @@ public final class LogDurability {
         if (durableOffset() < endOffset) {
             appended(endOffset);
         }
+    }
+
+    /** Lets the log use the journal, under the mark of its folder. The name of that must be durable. Before the first append. */
+    public void useJournal(JournalMark mark) {
+        scheduler.useJournal(mark);
     }
 
     /** Runs {@code listener} after each sync, and when the log goes out of service. Set once, before the first append. */
@@ -121,6 +130,11 @@ public final class LogDurability {
         scheduler.endGathering();
     }
 
+    /** The log has gone from one view to the other with these batches. Under its append lock, and before {@link #appended}. */
+    public void written(LogView before, LogView after, ByteBuffer batches) {
+        scheduler.written(before, after, batches);
+    }
+
     /** The log has published the records up to {@code endOffset}. Not under its append lock. */
     public void appended(long endOffset) {
         scheduler.appended(endOffset);
@@ -141,15 +155,18 @@ public final class LogDurability {
         scheduler.reconfigure(next);
     }
 
-    /** Has to succeed before a segment is cut or replaced, or a replay of the journal would undo that. Waits for the disk. */
-    public void leaveJournal() throws IOException {
+    /**
+     * Has to succeed before records below {@code offset} are removed from the files, or a replay of the journal would undo that. Waits for
+     * the disk if the journal may still have some.
+     */
+    public void leaveJournal(long offset) throws IOException {
         Optional<JournaledLog> journaled = journaled();
         if (journaled.isPresent()) {
-            journaled.get().leave();
+            journaled.get().leave(offset);
         }
     }
 
-    /** Empty if the log has never waited for a shared sync. */
+    /** Empty if the log has never synced its commits, or there is no journal. */
     Optional<JournaledLog> journaled() {
         return scheduler.journaled();
     }

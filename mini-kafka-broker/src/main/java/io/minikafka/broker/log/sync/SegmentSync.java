@@ -40,32 +40,25 @@ final class SegmentSync {
     private final long syncedBeforeOpen; // damage before this offset is no failed write
     private final ReentrantLock syncLock = new ReentrantLock(); // guards the writing of the next five
     private volatile long syncedOffset;
-    private volatile LogView syncedView; // null before the first fsync of batches
+    private volatile LogView syncedView; // null while it is not known
     private volatile OutOfService outOfService; // null while the log is in service
     private volatile boolean folderChanged = true; // set before new batches are published
-    private boolean folderMayBeNew;
-    private volatile LogView journaledView; // written by one round of the journal at a time, like the next
-    private volatile long journaledOffset;
+    private volatile boolean areNamesSafe; // see LogDurability.Opened
+    private volatile long journaledOffset; // written by one round of the journal at a time
     private volatile long failedAppendOffset = -1; // written under the append lock
     private volatile long rewriteUpTo; // written before the first sync
     private volatile boolean closed; // written by close
     private volatile Runnable listener = () -> {};
 
-    SegmentSync(
-            TopicPartition partition,
-            Path folder,
-            SyncContext context,
-            FlushProgress opened,
-            boolean folderMayBeNew,
-            Supplier<LogView> newestView) {
-        this.partition = partition;
-        this.folder = folder;
+    SegmentSync(LogDurability.Opened log, SyncContext context, Supplier<LogView> newestView) {
+        this.partition = log.partition();
+        this.folder = log.folder();
         this.files = context.files();
         this.clock = context.clock();
         this.stats = context.stats();
-        this.syncedOffset = opened.recoveryPoint();
-        this.syncedBeforeOpen = opened.syncedOffset();
-        this.folderMayBeNew = folderMayBeNew;
+        this.syncedOffset = log.syncedOffset();
+        this.syncedBeforeOpen = log.progress().syncedOffset();
+        this.areNamesSafe = log.areNamesSafe();
         this.newestView = newestView;
     }
 
@@ -105,18 +98,20 @@ final class SegmentSync {
         return syncedOffset;
     }
 
-    /** The durable state that the journal can extend; empty if the segments have to be synced first. */
-    Optional<LogView> durableView() {
-        return outOfService == null && syncedOffset > failedAppendOffset
-                ? Optional.ofNullable(journaledOffset > syncedOffset ? journaledView : syncedView)
-                : Optional.empty();
+    /** The log at its last sync; null if that is not known. */
+    LogView syncedView() {
+        return syncedView;
     }
 
-    /** The journal has the rest of {@code view} on the disk. Does not wait for an fsync of the segments. */
-    void journaled(LogView view) {
-        assert view.logEndOffset() >= journaledOffset : "journaled up to " + journaledOffset + " before " + view;
-        journaledView = view;
-        journaledOffset = view.logEndOffset();
+    /** Whether the journal may continue the durable batches. Otherwise the segments have to be synced first. */
+    boolean mayBeContinued() {
+        return outOfService == null && areNamesSafe && syncedOffset > failedAppendOffset;
+    }
+
+    /** The journal has the batches up to {@code endOffset} on the disk. Does not wait for an fsync of the segments. */
+    void journaled(long endOffset) {
+        assert endOffset >= journaledOffset : "journaled up to " + journaledOffset + " before " + endOffset;
+        journaledOffset = endOffset;
         assert invariants();
         listener.run();
     }
@@ -150,16 +145,17 @@ final class SegmentSync {
 
     /**
      * With {@link FlushConfig#syncsCommits}, syncs the records that recovery found after the recovery point before anybody can read
-     * them. They may be in the page cache only.
+     * them. They may be in the page cache only. So may the changes of the folder, which the journal does not cover.
      *
      * @throws IOException if a file could not be opened
      */
     void opened(LogView view, FlushConfig flush) throws IOException {
         assert invariants();
         try {
-            if (flush.syncsCommits()) {
-                sync(view);
+            if (flush.syncsCommits() && (!areNamesSafe || view.logEndOffset() > syncedOffset)) {
+                sync(view, true);
             }
+            syncedView = view.logEndOffset() == syncedOffset ? view : null;
         } catch (IOException e) {
             if (outOfService == null) {
                 throw e;
@@ -169,6 +165,10 @@ final class SegmentSync {
 
     /** See {@link LogDurability#syncSegments}. */
     void sync(LogView view) throws IOException {
+        sync(view, view.logEndOffset() > 0); // otherwise there is nothing to lose: many new logs are never written
+    }
+
+    private void sync(LogView view, boolean isNeeded) throws IOException {
         boolean changed = true;
         syncLock.lock();
         try {
@@ -177,7 +177,9 @@ final class SegmentSync {
                 throw outOfService.asFailure();
             }
             changed = view.logEndOffset() > syncedOffset;
-            syncChanges(view);
+            if (isNeeded) {
+                syncChanges(view);
+            }
         } catch (SyncFailedException | SegmentChangedException e) {
             changed = true;
             if (closed) {
@@ -194,23 +196,17 @@ final class SegmentSync {
 
     private void syncChanges(LogView view) throws IOException {
         assert syncLock.isHeldByCurrentThread();
-        if (folderMayBeNew && view.logEndOffset() == 0) {
-            return; // nothing to lose: many new logs are never written
-        }
         if (folderChanged) {
             folderChanged = false; // before the fsync, which may not include a later change
             try {
                 files.syncFolder(folder);
+                areNamesSafe = true;
             } catch (IOException e) {
                 folderChanged = true;
                 throw e;
             }
         }
         if (view.logEndOffset() > syncedOffset) {
-            if (folderMayBeNew) {
-                files.syncFolder(folder.getParent());
-                folderMayBeNew = false;
-            }
             long begun = System.nanoTime();
             syncBatches(view);
             stats.flushed(System.nanoTime() - begun);

@@ -1,11 +1,11 @@
 package io.minikafka.broker.log.sync;
 
+import io.minikafka.broker.log.journal.FileSupply;
+import io.minikafka.broker.log.journal.JournalMark;
 import io.minikafka.broker.storage.DataFolder;
+import io.minikafka.common.error.BrokerException;
 import java.io.IOException;
-import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Optional;
+import java.util.concurrent.RejectedExecutionException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -23,6 +23,7 @@ public final class SharedSyncs {
     private final Object creating = new Object();
     private volatile Journal journal; // null before the first use, like commits
     private volatile GroupCommit commits;
+    private boolean isClosed;
 
     public SharedSyncs(DataFolder data, SyncContext context, JournalConfig config) {
         this.data = data;
@@ -36,31 +37,34 @@ public final class SharedSyncs {
     }
 
     boolean hasJournal() {
-        return config.minLogs() > 0;
+        return config.filledBytes() > 0;
     }
 
-    /** Whether so many logs would share an fsync. */
-    boolean areEnough(int logs) {
-        return hasJournal() && logs >= config.minLogs();
-    }
-
+    /** The first call prepares a file in the background. */
     GroupCommit commits() {
-        if (commits == null) {
-            synchronized (creating) {
-                if (commits == null) {
-                    journal = new Journal(data, context, config.fileBytes());
-                    commits = new GroupCommit(journal, context.threads(), config.minLogs());
+        synchronized (creating) {
+            if (commits == null) {
+                Journal created = new Journal(data, context, config);
+                commits = new GroupCommit(created, config.thread());
+                journal = created;
+                try {
+                    config.thread().execute(isClosed ? created::close : created::prepare);
+                } catch (RejectedExecutionException e) {
+                    LOG.debug("The broker stops, so it needs no journal", e);
                 }
             }
+            return commits;
         }
-        return commits;
+    }
+
+    /** Whether a replay could find entries with this mark that were written since the start. */
+    public boolean mayHaveEntries(JournalMark mark) {
+        return commits != null && commits.mayHave(mark.id());
     }
 
     /** Nobody needs the entries of {@code log} any more. */
     public void deleted(LogDurability log) {
-        if (journal != null) {
-            log.journaled().ifPresent(JournaledLog::deleted);
-        }
+        log.journaled().ifPresent(JournaledLog::deleted);
     }
 
     public void beforeCheckpoint() {
@@ -72,37 +76,29 @@ public final class SharedSyncs {
     public void afterCheckpoint() {
         if (journal != null) {
             journal.release();
+            commits.forgetReleased();
         }
     }
 
     public void close() {
+        synchronized (creating) {
+            isClosed = true;
+        }
         if (journal != null) {
             journal.close();
         }
     }
 
-    /** After {@link #close}: removes the journal and the marks of {@code logs}. Returns false if the next start has to replay it. */
-    public boolean removeJournal(List<LogDurability> logs) {
+    /** After {@link #close}: removes the journal. Returns false if the next start has to replay it. */
+    public boolean removeJournal() {
         if (journal == null) {
             return true;
         }
         try {
-            if (!journal.removeFiles()) {
-                return false;
-            }
-            List<Path> changed = new ArrayList<>();
-            for (LogDurability log : logs) {
-                Optional<JournaledLog> journaled = log.journaled();
-                if (journaled.isPresent()) {
-                    journaled.get().deleteMark().ifPresent(changed::add);
-                }
-            }
-            for (Path folder : changed) { // after all deletions, because the first fsync usually covers the others
-                data.files().syncFolder(folder);
-            }
-            journal.removeFolder();
-            return true;
-        } catch (IOException e) {
+            boolean isEmpty = journal.removeFiles();
+            FileSupply.removeFolder(data);
+            return isEmpty;
+        } catch (IOException | BrokerException e) {
             LOG.warn("The journal in {} could not be removed: {}", data.path(), e.toString());
             return false;
         }

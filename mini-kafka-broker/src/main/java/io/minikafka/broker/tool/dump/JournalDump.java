@@ -6,12 +6,15 @@ import io.minikafka.broker.log.journal.JournalMark;
 import io.minikafka.broker.log.journal.JournalReader;
 import io.minikafka.broker.log.segment.SegmentFiles;
 import io.minikafka.broker.storage.FileSystem;
+import io.minikafka.broker.storage.FolderListing;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -22,6 +25,7 @@ final class JournalDump implements JournalReader.Visitor {
     private final Optional<Path> only;
     private final Path dataFolder;
     private final Report report;
+    private final Map<Path, Optional<JournalMark>> marks = new HashMap<>(); // by folder
     private final Set<Path> incomplete = new HashSet<>();
 
     /** @param only limits the output to the problems of this partition folder or segment */
@@ -52,10 +56,8 @@ final class JournalDump implements JournalReader.Visitor {
     static void check(Path part, boolean running, Report report) throws IOException {
         Path only = part.toAbsolutePath().normalize();
         Path partition = Files.isDirectory(only) ? only : only.getParent();
-        if (!JournalMark.in(FileSystem.local(), partition).isEmpty()) {
-            for (JournalFile file : JournalFile.in(FileSystem.local(), partition.resolveSibling(JournalFile.FOLDER))) {
-                report.examine(running, () -> new JournalDump(file.path(), Optional.of(only), report).read());
-            }
+        for (JournalFile file : JournalFile.in(FileSystem.local(), partition.resolveSibling(JournalFile.FOLDER))) {
+            report.examine(running, () -> new JournalDump(file.path(), Optional.of(only), report).read());
         }
     }
 
@@ -87,12 +89,14 @@ final class JournalDump implements JournalReader.Visitor {
 
     @Override
     public void entry(JournalEntry entry, int batchesAt) throws IOException {
-        JournalMark mark = JournalMark.of(dataFolder, entry);
-        Path segment = SegmentFiles.path(mark.folder(), entry.baseOffset(), SegmentFiles.LOG);
+        Path folder = dataFolder.resolve(entry.partition());
+        Path segment = SegmentFiles.path(folder, entry.baseOffset(), SegmentFiles.LOG);
         if (only.isPresent() && !segment.startsWith(only.get())) {
             return;
         }
-        boolean applies = Files.exists(mark.path()) && Files.exists(segment);
+        boolean applies =
+                markOf(folder).filter(mark -> mark.id() == entry.markId()).isPresent()
+                        && (entry.createsSegment() || Files.exists(segment));
         if (only.isEmpty()) {
             report.journalEntry(path, out -> {
                 out.writeNumberField("position", batchesAt);
@@ -102,9 +106,19 @@ final class JournalDump implements JournalReader.Visitor {
                 out.writeBooleanField("applies", applies);
             });
         }
-        if (applies && Files.size(segment) < entry.position() + entry.bytes() && incomplete.add(segment)) {
+        if (applies && segment.toFile().length() < entry.position() + entry.bytes() && incomplete.add(segment)) {
             report.problem(path, batchesAt, segment + " lacks batches of the journal; the next start restores them");
         }
+    }
+
+    private Optional<JournalMark> markOf(Path folder) throws IOException {
+        if (!marks.containsKey(folder)) {
+            marks.put(
+                    folder,
+                    JournalMark.of(
+                            FileSystem.local(), new FolderListing(FileSystem.local(), folder), Optional.empty()));
+        }
+        return marks.get(folder);
     }
 
     @Override

@@ -133,10 +133,10 @@ public final class TopicSettings {
     static final TopicSetting<String> FLUSH_POLICY = TopicSetting.of(
             "flush.policy",
             "log.flush.policy",
-            "os",
+            "commit",
             Parser.oneOf("os", "interval", "commit"),
-            "When records are synced to disk: by the next checkpoint (os), within flush.ms (interval), or before they"
-                    + " are acknowledged (commit). With interval, flush.ms defaults to one second");
+            "When records are synced to disk: before they are acknowledged (commit), within flush.ms (interval), or by the"
+                    + " next checkpoint (os). With interval, flush.ms defaults to one second");
     static final TopicSetting<Long> FLUSH_MS = TopicSetting.of(
             "flush.ms",
             "log.flush.interval.ms",

@@ -25,7 +25,7 @@ final class JournalDumpTest {
         Dumped dumped = Dumped.run(logs.data());
 
         assertThat(dumped.problems()).isEmpty();
-        assertThat(dumped.lines("journalEntry")).hasSize(6);
+        assertThat(dumped.lines("journalEntry")).hasSize(8);
         assertThat(dumped.values()).hasSize(8);
     }
 
@@ -67,7 +67,7 @@ final class JournalDumpTest {
         for (Path path : List.of(kept, kept.getParent(), logs.data())) {
             Dumped dumped = Dumped.run(path);
             assertThat(dumped.problems()).singleElement().asString().contains("records may be lost");
-            assertThat(dumped.lines("journalEntry")).hasSize(6);
+            assertThat(dumped.lines("journalEntry")).hasSize(8);
         }
     }
 
@@ -86,6 +86,6 @@ final class JournalDumpTest {
         Dumped dumped = Dumped.run(file);
 
         assertThat(dumped.problems()).singleElement().asString().endsWith("bytes are not a valid frame");
-        assertThat(dumped.lines("journalEntry")).hasSize(4);
+        assertThat(dumped.lines("journalEntry")).hasSize(6);
     }
 }

@@ -1,0 +1,178 @@
+package io.minikafka.broker.log.journal;
+
+import io.minikafka.broker.storage.DataFolder;
+import io.minikafka.broker.storage.FileSystem;
+import io.minikafka.broker.storage.RandomIds;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.concurrent.locks.ReentrantLock;
+
+/**
+ * Prepares the files of the journal, and reuses them. Overwriting a file changes no metadata that an fdatasync has to store, so it takes
+ * one write and one flush of the device, and not three and two. A reused file gets a new id, which voids its frames.
+ *
+ * <p>Threads: any that may wait for the disk. {@code lock} guards the fields after it, and is held during fsyncs.
+ */
+public final class FileSupply {
+    /** Zeros are synced in pieces, so that no frame waits long behind them in the queue of the disk. */
+    private static final int PIECE_BYTES = 256 << 10;
+
+    /**
+     * A file without frames of its id.
+     *
+     * @param staleBytes so many at its start may be records of earlier uses
+     */
+    public record Blank(JournalFile file, int bytes, int staleBytes) {}
+
+    private final DataFolder data;
+    private final FileSystem files;
+    private final Path folder;
+    private final int filledBytes;
+    private final ReentrantLock lock = new ReentrantLock();
+    private long nextId = RandomIds.next().getLeastSignificantBits() >>> 1;
+    private volatile Blank spare; // null if there is none
+    private boolean hasFolder;
+    private boolean isClosed;
+
+    /** @param filledBytes the size of a new file */
+    public FileSupply(DataFolder data, int filledBytes) {
+        this.data = data;
+        this.files = data.files();
+        this.folder = data.path().resolve(JournalFile.FOLDER);
+        this.filledBytes = filledBytes;
+    }
+
+    /** Whether the disk has so much free space that the logs do not need what the journal takes. */
+    public boolean hasRoom() throws IOException {
+        return !files.isRoomScarce() && files.diskSpace(data.path()).usableBytes() > 8L * filledBytes;
+    }
+
+    /** Whether the next file still has records. */
+    public boolean isSpareStale() {
+        Blank next = spare;
+        return next != null && next.staleBytes() > 0;
+    }
+
+    /** Lets the next {@link #take} return at once. */
+    public void prepare() throws IOException {
+        locked(() -> {
+            if (spare == null && !isClosed) {
+                spare = create();
+            }
+        });
+    }
+
+    /** The file with the next id. The one before it must be finished, or {@link #skip} must have been called. */
+    public Blank take() throws IOException {
+        lock.lock();
+        try {
+            Blank next = spare == null ? create() : spare;
+            spare = null;
+            return next;
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    private Blank create() throws IOException {
+        if (!hasFolder) {
+            files.createFolders(folder);
+            files.syncFolder(data.path());
+            data.setHasJournal(true);
+            hasFolder = true;
+        }
+        JournalFile file = new JournalFile(folder, nextId++);
+        files.open(file.path(), StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)
+                .close();
+        return blank(file, filledBytes, filledBytes, 0);
+    }
+
+    /**
+     * Durably voids the frames of a file, and keeps it as the next one if there is none. After light traffic it is overwritten with
+     * zeros, so that deleted records do not stay in it. After heavy traffic it keeps the size that it has needed.
+     *
+     * @param usedBytes the size of its frames
+     */
+    public void reuse(Blank used, int usedBytes) throws IOException {
+        locked(() -> {
+            if (spare != null || isClosed || !hasRoom()) {
+                delete(used.file());
+                return;
+            }
+            JournalFile file = new JournalFile(folder, nextId++);
+            files.rename(used.file().path(), file.path());
+            spare = usedBytes > filledBytes
+                    ? blank(file, usedBytes, 0, usedBytes)
+                    : blank(file, filledBytes, Math.min(filledBytes, Math.max(usedBytes, used.staleBytes())), 0);
+        });
+    }
+
+    /** Makes the name durable first: zeros under an earlier name would look like damage. */
+    private Blank blank(JournalFile file, int bytes, int zeros, int staleBytes) throws IOException {
+        try (FileChannel channel = files.open(file.path(), StandardOpenOption.WRITE)) {
+            files.syncFolder(folder);
+            channel.truncate(bytes);
+            ByteBuffer piece = ByteBuffer.allocate(Math.min(zeros, PIECE_BYTES));
+            for (int at = 0; at < zeros; at += piece.limit()) {
+                FileSystem.writeFully(channel, piece.clear().limit(Math.min(piece.capacity(), zeros - at)), at);
+                channel.force(false);
+            }
+            return new Blank(file, bytes, staleBytes);
+        } catch (IOException e) {
+            files.delete(file.path());
+            throw e;
+        }
+    }
+
+    /** Durably deletes a file. */
+    public void delete(JournalFile file) throws IOException {
+        files.delete(file.path());
+        files.syncFolder(folder);
+    }
+
+    /** Deletes the next file, and leaves out an id, so that no reader expects the last file to be finished. */
+    public void skip() throws IOException {
+        locked(() -> {
+            Blank unused = spare;
+            spare = null;
+            nextId++;
+            if (unused != null) {
+                files.delete(unused.file().path());
+            }
+        });
+    }
+
+    /** Deletes the next file, and prepares no other. */
+    public void close() throws IOException {
+        locked(() -> {
+            isClosed = true;
+            skip();
+        });
+    }
+
+    /** Makes the deletions of files durable. If none is left, the data folder has no journal any more. */
+    public static void removeFolder(DataFolder data) throws IOException {
+        Path folder = data.path().resolve(JournalFile.FOLDER);
+        if (data.files().exists(folder)) {
+            data.files().syncFolder(folder);
+        }
+        if (JournalFile.in(data.files(), folder).isEmpty()) {
+            data.setHasJournal(false);
+        }
+        if (data.files().list(folder).isEmpty()) {
+            data.files().delete(folder);
+        }
+    }
+
+    private void locked(FileSystem.Change change) throws IOException {
+        lock.lock();
+        try {
+            change.run();
+        } finally {
+            lock.unlock();
+        }
+    }
+}
