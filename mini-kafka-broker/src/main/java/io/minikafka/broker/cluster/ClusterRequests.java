@@ -38,6 +38,7 @@ import io.netty.channel.Channel;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -234,9 +235,17 @@ public final class ClusterRequests {
                         request.sender.brokerId,
                         request.sender.brokerEpoch,
                         partition.partition,
-                        new IsrProposal(partition.leaderEpoch, partition.partitionEpoch, partition.isr)))
+                        proposalOf(partition)))
                 .toList();
-        return refusals(voter.service().askAll(proposals)).thenApply(AlterPartitions.Result::new);
+        return refusals(voter.service().askAll(proposals))
+                .thenApply(errors -> new AlterPartitions.Result(
+                        errors.stream().map(AlterPartitions.Outcome::new).toList()));
+    }
+
+    private static IsrProposal proposalOf(AlterPartitions.Partition partition) {
+        Map<Integer, Long> isr = new LinkedHashMap<>();
+        partition.isr.forEach(member -> isr.put(member.id, member.epoch));
+        return new IsrProposal(partition.leaderEpoch, partition.partitionEpoch, isr);
     }
 
     public CompletableFuture<ChangeMetadata.Result> change(ChangeMetadata.Request request) {

@@ -51,9 +51,10 @@ final class IsrProposals implements IsrRequests {
 
     @Override
     public CompletableFuture<Void> propose(TopicPartition partition, IsrProposal proposal) {
+        List<AlterPartitions.Member> isr = new ArrayList<>();
+        proposal.isr().forEach((id, epoch) -> isr.add(new AlterPartitions.Member(id, epoch)));
         Waiting next = new Waiting(
-                new AlterPartitions.Partition(
-                        partition, proposal.leaderEpoch(), proposal.partitionEpoch(), proposal.isr()),
+                new AlterPartitions.Partition(partition, proposal.leaderEpoch(), proposal.partitionEpoch(), isr),
                 new CompletableFuture<>());
         try {
             loop.execute(() -> {
@@ -117,8 +118,9 @@ final class IsrProposals implements IsrRequests {
     private static void answer(List<Waiting> sent, AlterPartitions.Result result) {
         for (int i = 0; i < sent.size(); i++) {
             CompletableFuture<Void> answer = sent.get(i).answer;
-            result.errors
+            result.partitions
                     .get(i)
+                    .error
                     .ifPresentOrElse(
                             error -> answer.completeExceptionally(error.exception()), () -> answer.complete(null));
         }

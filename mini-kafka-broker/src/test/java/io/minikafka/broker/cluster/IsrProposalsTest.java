@@ -56,7 +56,8 @@ final class IsrProposalsTest {
     }
 
     private void accept(Request request) {
-        request.answer.complete(new AlterPartitions.Result(Collections.nCopies(request.size, Optional.empty())));
+        request.answer.complete(new AlterPartitions.Result(
+                Collections.nCopies(request.size, new AlterPartitions.Outcome(Optional.empty()))));
         channel.runPendingTasks();
     }
 
@@ -89,7 +90,11 @@ final class IsrProposalsTest {
         accept(requests.get(0));
 
         RpcError refusal = RpcError.of(new BrokerException(ErrorCode.INELIGIBLE_REPLICA, "refused by the test"));
-        requests.get(1).answer.complete(new AlterPartitions.Result(List.of(Optional.of(refusal), Optional.empty())));
+        requests.get(1)
+                .answer
+                .complete(new AlterPartitions.Result(List.of(
+                        new AlterPartitions.Outcome(Optional.of(refusal)),
+                        new AlterPartitions.Outcome(Optional.empty()))));
         channel.runPendingTasks();
 
         assertThat(code(answers.get(1))).isEqualTo(ErrorCode.INELIGIBLE_REPLICA);
