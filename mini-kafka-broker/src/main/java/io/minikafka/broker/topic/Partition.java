@@ -444,7 +444,13 @@ public final class Partition {
     public long latestOffset(IsolationLevel isolation) {
         requireRestored();
         long latest = role.latestOffset();
-        return isolation == IsolationLevel.READ_COMMITTED ? lastStableOffset() : latest;
+        if (isolation != IsolationLevel.READ_COMMITTED) {
+            return latest;
+        }
+        log.transactions().requireKnown();
+        // A marker that still waits for its sync counts: the decision is durable, and its producer may have the
+        // response.
+        return Math.min(latest, log.transactions().lastStableOffset(log.logEndOffset()));
     }
 
     /** Runs {@code waiter} once, on the thread that raises the high watermark or calls {@link #wakeWaiters}. */
