@@ -68,7 +68,7 @@ public final class MiniKafkaAdmin implements Admin {
     }
 
     /**
-     * Reads the settings from a properties file in UTF-8, ISO 8859-1, or UTF-16 with a byte-order mark.
+     * Reads the settings from a properties file in UTF-8, or in UTF-16 with a byte-order mark.
      *
      * @throws IOException if the file cannot be read
      */

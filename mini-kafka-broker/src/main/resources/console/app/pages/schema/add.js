@@ -7,7 +7,7 @@ import { notify } from '../../components/notices.js';
 import { SCHEMA_TYPES } from '../../decode.js';
 import { fill, h } from '../../dom.js';
 import { bytes } from '../../format.js';
-import { cleanText, readTextFile } from '../../text-file.js';
+import { readTextFile } from '../../text-file.js';
 import { canBeSaved, check, checkView } from './check.js';
 import { referenceFields } from './reference-fields.js';
 import { topicNames } from './topics.js';
@@ -166,7 +166,7 @@ function textFields(start, changed, refused) {
         ],
         /** @returns {import('./version.js').Schema} */
         read: () => {
-            const schema = cleanText(text.value);
+            const schema = text.value.replace(/^\uFEFF/, ''); // a text area has only line feeds
             const { size } = new Blob([schema]);
             if (schema.trim() === '') throw new Error('The schema is missing: type it, paste it, or read a file');
             if (size > MAX_BYTES) throw new Error(`The schema has ${size} bytes; allowed: ${bytes(MAX_BYTES)}`);

@@ -43,7 +43,7 @@ final class CellRules {
     }
 
     private static Optional<Quoted> detect(byte[] head, CsvLayout layout, CsvSettings settings) throws IOException {
-        CsvRows rows = new CsvRows(new ByteArrayInputStream(head), layout.delimiter(), StandardCharsets.ISO_8859_1);
+        CsvRows rows = new CsvRows(new ByteArrayInputStream(head), layout.delimiter());
         CsvRow row = rows.row();
         BitSet bare = new BitSet(); // the columns with bare numbers or booleans
         BitSet delimited = new BitSet(); // those with numbers that need quotes, because they contain the delimiter

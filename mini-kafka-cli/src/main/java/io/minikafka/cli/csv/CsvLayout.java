@@ -59,7 +59,7 @@ record CsvLayout(char delimiter, long firstLine, boolean hasTitle) {
 
     private static List<Shape> shapes(byte[] head, char delimiter, long firstLine) throws IOException {
         List<Shape> shapes = new ArrayList<>();
-        CsvRows rows = new CsvRows(new ByteArrayInputStream(head), delimiter, StandardCharsets.ISO_8859_1);
+        CsvRows rows = new CsvRows(new ByteArrayInputStream(head), delimiter);
         CsvRow row = rows.row();
         boolean followsBlank = false;
         try {

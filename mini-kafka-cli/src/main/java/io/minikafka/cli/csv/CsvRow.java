@@ -1,5 +1,6 @@
 package io.minikafka.cli.csv;
 
+import io.minikafka.common.text.TextInput;
 import de.siegmar.fastcsv.reader.AbstractBaseCsvCallbackHandler;
 import io.minikafka.cli.failure.CliException;
 import io.minikafka.cli.failure.ExitCode;
@@ -12,7 +13,7 @@ import java.util.Arrays;
 import java.util.stream.IntStream;
 
 /**
- * The row that was read last, as the bytes of the file. The parser gets one character for each byte, so that a cell of plain ASCII is
+ * The row that was read last, as UTF-8. The parser gets one character for each byte, so that a cell of plain ASCII is
  * neither decoded nor encoded.
  */
 final class CsvRow extends AbstractBaseCsvCallbackHandler<CsvRow> {
@@ -25,17 +26,12 @@ final class CsvRow extends AbstractBaseCsvCallbackHandler<CsvRow> {
             .map(next -> next < ' ' || next > 0x7f || next == '"' || next == '\\' ? 1 : 0)
             .toArray();
 
-    private final CharsetDecoder decoder;
     private final int[] starts = new int[MAX_CELLS + 1];
     private final boolean[] plain = new boolean[MAX_CELLS];
     private final boolean[] quoted = new boolean[MAX_CELLS];
     private byte[] bytes = new byte[1024];
     private int cells;
     private boolean isPadded;
-
-    CsvRow(Charset encoding) {
-        this.decoder = encoding.newDecoder();
-    }
 
     @Override
     protected void handleBegin(long line) {
@@ -133,19 +129,18 @@ final class CsvRow extends AbstractBaseCsvCallbackHandler<CsvRow> {
     }
 
     String text(int cell) {
-        int length = end(cell) - start(cell);
-        try {
-            return plain[cell]
-                    ? new String(bytes, start(cell), length, StandardCharsets.ISO_8859_1)
-                    : decoder.decode(ByteBuffer.wrap(bytes, start(cell), length))
-                            .toString();
-        } catch (CharacterCodingException e) {
-            throw new CliException(
-                    ExitCode.USAGE,
-                    "line " + line() + " is not " + decoder.charset(),
-                    "save the file as UTF-8, or name its encoding, as in --encoding windows-1252",
-                    e);
+        return new String(bytes, start(cell), end(cell) - start(cell), StandardCharsets.UTF_8);
+    }
+
+    /** Whether all cells could be decoded. A zero is the sign of another encoding, except in quotes, where an export may have one. */
+    boolean isText() {
+        for (int cell = 0; cell < cells; cell++) {
+            String text = plain[cell] ? "" : text(cell);
+            if (text.indexOf(TextInput.UNDECODABLE) >= 0 || (!quoted[cell] && text.indexOf('\0') >= 0)) {
+                return false;
+            }
         }
+        return true;
     }
 
     /** Begins a message about a cell. */

@@ -11,7 +11,7 @@ import java.nio.charset.Charset;
 import java.util.Iterator;
 import java.util.Objects;
 
-/** Cuts text into rows by the rules of RFC 4180. Only one row is in memory. */
+/** Cuts UTF-8 into rows by the rules of RFC 4180. Only one row is in memory. */
 final class CsvRows {
     private static final String QUOTING = "a quote inside a cell is written twice, as in \"12\"\" pizza\"";
 
@@ -20,9 +20,9 @@ final class CsvRows {
     private final Iterator<CsvRow> parser;
 
     /** LF, CRLF and CR end a row. Inside quotes they stay as they are. */
-    CsvRows(InputStream text, char delimiter, Charset encoding) {
+    CsvRows(InputStream text, char delimiter) {
         this.characters = new Characters(text, delimiter);
-        this.row = new CsvRow(encoding);
+        this.row = new CsvRow();
         this.parser = CsvReader.builder()
                 .fieldSeparator(delimiter)
                 .skipEmptyLines(false)

@@ -14,7 +14,6 @@ import java.util.Optional;
  * @param placeholders the cells that stand for no value, besides blank ones
  * @param quoted empty to detect it
  * @param decimal empty if each column has to show it
- * @param encoding one that includes ASCII
  */
 public record CsvSettings(
         Optional<Character> delimiter,
@@ -23,8 +22,7 @@ public record CsvSettings(
         List<String> textColumns,
         List<String> placeholders,
         Optional<Quoted> quoted,
-        Optional<DecimalMark> decimal,
-        Charset encoding) {
+        Optional<DecimalMark> decimal) {
     boolean hasHeader() {
         return columns.isEmpty() || headerLine.isPresent();
     }

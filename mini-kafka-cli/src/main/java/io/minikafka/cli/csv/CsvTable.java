@@ -1,5 +1,6 @@
 package io.minikafka.cli.csv;
 
+import io.minikafka.common.text.TextException;
 import io.minikafka.cli.failure.CliException;
 import io.minikafka.cli.terminal.Amount;
 import io.minikafka.common.config.Nearest;
@@ -44,6 +45,7 @@ public final class CsvTable {
     private CellRules rules; // null until the first pass
     private CsvColumn[] columns; // null until the header is read
     private byte[] header = {}; // its cells without delimiters
+    private TextInput input;
     private CsvRows rows;
     private CsvRow row;
 
@@ -68,6 +70,7 @@ public final class CsvTable {
 
     /** Begins a pass. The first one waits for the lines that show the layout. */
     public void open(TextInput text, Typing typing) throws IOException {
+        input = text;
         if (layout != null) {
             begin(text);
             return;
@@ -151,7 +154,7 @@ public final class CsvTable {
             while (toNextRow()) {
                 convert();
             }
-        } catch (CliException e) {
+        } catch (CliException | TextException e) {
             // The head may end inside a cell. A real mistake is reported when its row is read.
         }
     }
@@ -161,7 +164,7 @@ public final class CsvTable {
     }
 
     private void begin(InputStream text) throws IOException {
-        rows = new CsvRows(text, layout.delimiter(), settings.encoding());
+        rows = new CsvRows(text, layout.delimiter());
         row = rows.row();
         if (settings.hasHeader()) {
             if (!toRow(() -> row.width() > 0)) {
@@ -208,6 +211,9 @@ public final class CsvTable {
     private boolean toRow(BooleanSupplier isWanted) throws IOException {
         while (rows.next()) {
             if (row.line() >= layout.firstLine() && isWanted.getAsBoolean()) {
+                if (!row.isText()) {
+                    throw input.refusal(row.line());
+                }
                 return true;
             }
         }

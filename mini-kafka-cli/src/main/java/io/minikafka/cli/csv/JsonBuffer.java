@@ -61,7 +61,7 @@ public final class JsonBuffer {
         for (int at = addPlain(text, 0); at < text.length; at = addPlain(text, at)) {
             if (text[at] >= 0) {
                 addEscape((char) text[at++]);
-            } else if (!isChecked && !UserText.isUtf8(text)) {
+            } else if (!isChecked && !Arrays.equals(new String(text, StandardCharsets.UTF_8).getBytes(StandardCharsets.UTF_8), text)) {
                 size = before;
                 return false;
             } else {

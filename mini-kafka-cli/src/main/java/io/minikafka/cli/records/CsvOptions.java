@@ -68,21 +68,15 @@ final class CsvOptions {
                     "The decimal mark of the table: '.' or ','. Needed if a column has only numbers such as 1,234.")
     private String decimal;
 
-    @Option(
-            names = "--encoding",
-            paramLabel = "NAME",
-            description = "The encoding of a table without a byte-order mark, such as windows-1252. Default: UTF-8.")
-    private String encoding;
-
     /** Empty unless the input is a table. */
     Optional<CsvSettings> settings() {
         if (!isGiven) {
-            if (Stream.of(delimiter, headerLine, quoted, decimal, encoding).anyMatch(Objects::nonNull)
+            if (Stream.of(delimiter, headerLine, quoted, decimal).anyMatch(Objects::nonNull)
                     || !columns.isEmpty()
                     || !textColumns.isEmpty()
                     || !placeholders.isEmpty()) {
                 throw CliException.usage(
-                        "--delimiter, --header-line, --columns, --text, --null, --quoted, --decimal and --encoding need --csv",
+                        "--delimiter, --header-line, --columns, --text, --null, --quoted and --decimal need --csv",
                         "");
             }
             return Optional.empty();
@@ -99,19 +93,6 @@ final class CsvOptions {
                 textColumns,
                 placeholders.stream().map(String::strip).toList(),
                 Optional.ofNullable(quoted).map(typed -> Choice.of("--quoted", typed, Quoted.class, "")),
-                Optional.ofNullable(decimal).map(DecimalMark::of),
-                encoding == null ? StandardCharsets.UTF_8 : charset()));
-    }
-
-    private Charset charset() {
-        String ascii = "a1,;\"\n";
-        return Optional.of(encoding)
-                .filter(name -> name.matches("\\p{Alnum}[-\\w]*") && Charset.isSupported(name))
-                .map(Charset::forName)
-                .filter(found -> new String(ascii.getBytes(StandardCharsets.US_ASCII), found).equals(ascii))
-                .orElseThrow(
-                        () -> CliException.usage(
-                                "--encoding is '" + encoding + "'",
-                                "allowed: an encoding that includes ASCII, such as windows-1252; UTF-16 is recognized by its byte-order mark"));
+                Optional.ofNullable(decimal).map(DecimalMark::of)));
     }
 }

@@ -1,5 +1,8 @@
 package io.minikafka.cli.records;
 
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
+import io.minikafka.cli.failure.ExitCode;
 import io.minikafka.cli.csv.CsvSettings;
 import io.minikafka.cli.csv.CsvTable;
 import io.minikafka.cli.failure.CliException;
@@ -14,7 +17,7 @@ import picocli.CommandLine.Option;
 
 /** The options of {@code produce} that say how its input is read. */
 final class InputFormat {
-    static final String RAW_HINT = "--raw takes the bytes as they are";
+    static final String RAW_HINT = "--encoding names another encoding, and --raw takes lines of binary data";
     private static final String VALUES_HINT = "--json-values reads JSON, in which a string needs its quotes";
 
     @Option(
@@ -27,8 +30,14 @@ final class InputFormat {
     @Option(
             names = "--raw",
             description = "Keeps the bytes as they are: only a line feed ends a line, and nothing is decoded. Default:"
-                    + " CRLF ends a line too, a byte-order mark is skipped, and UTF-16 with one becomes UTF-8.")
+                    + " the input must be text, and CRLF ends a line too.")
     private boolean raw;
+
+    @Option(
+            names = "--encoding",
+            paramLabel = "NAME",
+            description = "The encoding of text without a byte-order mark, such as windows-1252. Default: UTF-8.")
+    private String encoding;
 
     @Option(
             names = "--whole",
@@ -87,9 +96,25 @@ final class InputFormat {
     Reader reader(RecordTemplate template, boolean json, InputWarnings warnings) {
         Optional<CsvSettings> table = csv.settings();
         requireOneReading(template, json, table.isPresent());
+        Charset charset = charset();
         return table.isPresent()
-                ? ofTable(table.get(), template, warnings)
-                : fields.applyTo(ofText(template, json, warnings), FieldRecords.inJson(), schemas::asKey);
+                ? ofTable(table.get(), charset, template, warnings)
+                : fields.applyTo(ofText(charset, template, json, warnings), FieldRecords.inJson(), schemas::asKey);
+    }
+
+    private Charset charset() {
+        if (encoding != null && (raw || (whole && !schemas.encodesValues()))) {
+            throw CliException.usage("--encoding cannot be combined with --raw or --whole, which keep the bytes", "");
+        }
+        try {
+            return encoding == null ? StandardCharsets.UTF_8 : Charset.forName(encoding);
+        } catch (IllegalArgumentException e) {
+            throw new CliException(
+                    ExitCode.USAGE,
+                    "--encoding is '" + encoding + "'",
+                    "allowed: an encoding that Java knows, such as windows-1252 or UTF-16LE",
+                    e);
+        }
     }
 
     private void requireOneReading(RecordTemplate template, boolean json, boolean isTable) {
@@ -120,24 +145,24 @@ final class InputFormat {
         }
     }
 
-    private Reader ofTable(CsvSettings settings, RecordTemplate template, InputWarnings warnings) {
+    private Reader ofTable(CsvSettings settings, Charset charset, RecordTemplate template, InputWarnings warnings) {
         CsvTable table = new CsvTable(settings, fields.times(), schemas::fieldKinds, warnings::tell);
         Reader rows = (name, bytes) -> {
             boolean mayBeProvisional =
                     ProduceInput.isChecked(bytes) && !schemas.encodesValues(); // a schema checks the types
             return new CsvRecords(
                     table,
-                    TextInput.keepingCarriageReturns(name, bytes),
+                    TextInput.lenient(name, bytes, charset),
                     mayBeProvisional ? CsvTable.Typing.FIRST_PASS : CsvTable.Typing.FIRST_LINES,
                     template);
         };
         return fields.applyTo(rows, (column, value, place) -> table.cell(column), schemas::asKey);
     }
 
-    private Reader ofText(RecordTemplate template, boolean json, InputWarnings warnings) {
+    private Reader ofText(Charset charset, RecordTemplate template, boolean json, InputWarnings warnings) {
         if (jsonValues && !schemas.encodesValues()) {
             return (name, bytes) -> new JsonRecords(
-                    new TextInput(name, bytes),
+                    TextInput.strict(name, bytes, charset),
                     warnings,
                     VALUES_HINT,
                     one -> template.with(null, null, one.plainValue(), List.of()));
@@ -147,17 +172,17 @@ final class InputFormat {
         }
         if (whole) {
             return (name, bytes) ->
-                    new OneRecord(schemas.encodesValues() && !raw ? new TextInput(name, bytes) : bytes, template);
+                    new OneRecord(schemas.encodesValues() && !raw ? TextInput.strict(name, bytes, charset) : bytes, template);
         }
         LineRecords.Kind kind = tombstone ? LineRecords.Kind.KEY_OF_TOMBSTONE : LineRecords.Kind.VALUE;
         String between = separator == null ? null : Separator.of(separator);
         return (name, bytes) -> {
             if (json) {
-                InputStream in = raw ? bytes : new TextInput(name, bytes);
+                InputStream in = raw ? bytes : TextInput.strict(name, bytes, charset);
                 return new JsonRecords(
                         in, warnings, JsonFields.EXAMPLE, one -> one.record(template, schemas.decodedFields(), origin));
             }
-            Lines lines = raw ? new LineReader(bytes, RecordSource.MAX_BYTES) : new TextLines(name, bytes, warnings);
+            Lines lines = raw ? new LineReader(bytes, RecordSource.MAX_BYTES) : new TextLines(name, TextInput.strict(name, bytes, charset), warnings);
             return schemas.encodesValues() && between == null && !tombstone
                     ? new JsonValues(lines, template, warnings, schemas::valueSchema, schemas::fitsValue)
                     : new LineRecords(

@@ -27,7 +27,7 @@ final class SimpleJson {
     static Optional<byte[]> withoutWhiteSpace(byte[] json, int maxDepth) {
         SimpleJson check = new SimpleJson(json);
         int end = check.value(check.skipSpace(0), maxDepth);
-        if (end == REFUSED || check.skipSpace(end) < json.length || !(check.isAscii || UserText.isUtf8(json))) {
+        if (end == REFUSED || check.skipSpace(end) < json.length || !(check.isAscii || UserText.isUtf8Text(json))) {
             return Optional.empty();
         }
         return Optional.of(check.hasWhiteSpace ? check.stripped() : json);

@@ -1,6 +1,7 @@
 package io.minikafka.cli.records;
 
-import io.minikafka.common.text.TextInput;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.minikafka.common.text.UserText;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -18,10 +19,10 @@ final class TextLines implements Lines {
     private final InputWarnings warnings;
     private LineReader reader;
 
-    TextLines(String name, InputStream bytes, InputWarnings warnings) {
+    TextLines(String name, InputStream utf8, InputWarnings warnings) {
         this.name = name;
         this.warnings = warnings;
-        this.reader = new LineReader(TextInput.keepingCarriageReturns(name, bytes), RecordSource.MAX_BYTES);
+        this.reader = new LineReader(utf8, RecordSource.MAX_BYTES);
     }
 
     @Override
@@ -32,13 +33,9 @@ final class TextLines implements Lines {
         }
         if (!reader.hadLineFeed() && reader.lineNumber() == 1 && ByteSearch.indexOf(line, CARRIAGE_RETURN) >= 0) {
             warnings.tell(name, "has no line feed, so each carriage return ends a line; --raw keeps them", "");
-            reader = new LineReader(new TextInput(name, new ByteArrayInputStream(line)), RecordSource.MAX_BYTES);
+            byte[] lines = new String(line, UTF_8).replace('\r', '\n').getBytes(UTF_8);
+            reader = new LineReader(new ByteArrayInputStream(lines), RecordSource.MAX_BYTES);
             return next();
-        }
-        if (!UserText.isUtf8Text(line)) {
-            warnings.tell(
-                    new RecordSource.Place("line", lineNumber()),
-                    "is not text in UTF-8, and is not converted; save text as UTF-8, or use --raw for binary data");
         }
         boolean endsWithCrlf = reader.hadLineFeed() && line.length > 0 && line[line.length - 1] == '\r';
         return endsWithCrlf ? Arrays.copyOf(line, line.length - 1) : line;

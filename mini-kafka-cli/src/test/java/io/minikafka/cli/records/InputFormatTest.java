@@ -63,29 +63,23 @@ final class InputFormatTest {
     }
 
     @Test
-    void binaryLinesThatBeginLikeUtf16StayAsTheyAre() throws IOException {
-        byte[] lines = "\u00ff\u00feab\n\u00ff\u00fecd\n".getBytes(ISO_8859_1);
-        RecordSource source = open(inPieces(lines, new Random(1)));
+    void theLinesBeforeOneInAnotherEncodingAreRead() throws IOException {
+        byte[] lines = "a\n".repeat(9000).concat("zoë\n").getBytes(ISO_8859_1);
+        RecordSource source = open(new ByteArrayInputStream(lines));
+        for (int line = 0; line < 9000; line++) {
+            assertThat(source.next()).isPresent();
+        }
 
-        assertThat(source.next().orElseThrow().value()).isEqualTo("\u00ff\u00feab".getBytes(ISO_8859_1));
-        assertThat(source.next().orElseThrow().value()).isEqualTo("\u00ff\u00fecd".getBytes(ISO_8859_1));
-        assertThat(source.next()).isEmpty();
-        assertThat(pairs(open(new ByteArrayInputStream("\uFEFF上海".getBytes(UTF_16LE)))))
-                .containsExactly("null|上海");
-        InputStream many =
-                new ByteArrayInputStream("\u00ff\u00feab\n".repeat(5000).getBytes(ISO_8859_1));
-        assertThatThrownBy(() -> open(many).next()).hasMessageContaining("may be binary data");
+        assertThatThrownBy(source::next).hasMessage("input is not UTF-8 in line 9001; save it as UTF-8");
+        assertThat(pairs(open(new ByteArrayInputStream(lines), "--encoding", "windows-1252")))
+                .endsWith("null|zoë");
     }
 
     @Test
-    void binaryLinesWithAZeroAfterEachCharacterStayAsTheyAre() throws IOException {
-        assertThat(pairs("a\0b\0\n")).containsExactly("null|a\0b\0");
-        assertThat(pairs("a\0b\0\nc\0\nd\0")).containsExactly("null|a\0b\0", "null|c\0", "null|d\0");
-        for (String text : List.of("ab\n", "a上b\n", "ab\ncd\n")) {
-            assertThatThrownBy(() -> open(new ByteArrayInputStream(text.getBytes(UTF_16LE)))
-                            .next())
-                    .hasMessageContaining("looks like UTF-16");
-        }
+    void aMarkOverridesTheNamedEncoding() throws IOException {
+        assertThat(pairs("\uFEFFzoë\n", "--encoding", "windows-1252")).containsExactly("null|zoë");
+        assertThatThrownBy(() -> pairs("a", "--encoding", "morse")).hasMessage("--encoding is 'morse'");
+        assertThatThrownBy(() -> pairs("a", "--encoding", "UTF-8", "--raw")).hasMessageContaining("cannot be combined");
     }
 
     @Test
@@ -114,7 +108,7 @@ final class InputFormatTest {
     void aWholeInputIsOneRecordWithAllItsBytes() throws IOException {
         assertThat(pairs("\uFEFFa\r\n\nb\n", "--whole")).containsExactly("null|\uFEFFa\r\n\nb\n");
         assertThat(pairs("", "--whole")).containsExactly("null|");
-        assertThat(pairs("\uFEFF{\r\n}", "--whole", "--schema")).containsExactly("null|{\n}");
+        assertThat(pairs("\uFEFF{\r\n}", "--whole", "--schema")).containsExactly("null|{\r\n}");
     }
 
     @Test
@@ -141,18 +135,6 @@ final class InputFormatTest {
 
         assertThat(source.next().orElseThrow().value()).isEqualTo(line);
         assertThat(warnings.size()).isZero();
-    }
-
-    @Test
-    void linesInAnotherEncodingStayAsTheyAreWithOneWarning() throws IOException {
-        RecordSource source = open(new ByteArrayInputStream("a\nzoë\né\n".getBytes(ISO_8859_1)));
-        source.next();
-
-        assertThat(source.next().orElseThrow().value()).isEqualTo("zoë".getBytes(ISO_8859_1));
-        assertThat(source.next()).isPresent();
-        assertThat(warnings.toString(UTF_8))
-                .contains("line 2 is not text in UTF-8")
-                .hasLineCount(1);
     }
 
     @Test
@@ -238,12 +220,13 @@ final class InputFormatTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"UTF-16LE", "UTF-16BE", "UTF-32LE", "UTF-32BE"})
-    void aWideEncodingWithoutItsMarkIsNamed(String encoding) {
-        InputStream in = new ByteArrayInputStream("ключ:値\r\n".getBytes(Charset.forName(encoding)));
+    void aWideEncodingWithoutItsMarkMustBeNamed(String encoding) throws IOException {
+        byte[] line = "ключ:値\r\n".getBytes(Charset.forName(encoding));
 
-        assertThatThrownBy(() -> open(in).next())
-                .hasMessage("input looks like " + encoding.substring(0, 6)
-                        + " without a byte-order mark; save it as UTF-8");
+        assertThatThrownBy(() -> open(new ByteArrayInputStream(line)).next())
+                .hasMessage("input is not UTF-8 in line 1; save it as UTF-8");
+        assertThat(pairs(open(new ByteArrayInputStream(line), "--encoding", encoding)))
+                .containsExactly("null|ключ:値");
     }
 
     @Test
@@ -256,15 +239,15 @@ final class InputFormatTest {
     }
 
     @Test
-    void packedAndCutInputsAreNamed() {
+    void packedAndCutInputsAreRefused() {
         byte[] cut = "\uFEFFab".getBytes(UTF_16LE);
 
-        assertThatThrownBy(() -> pairs("PK\3\4")).hasMessageStartingWith("input is a ZIP archive");
+        assertThatThrownBy(() -> pairs("PK\3\4\24\0")).hasMessageStartingWith("input is not UTF-8");
         assertThatThrownBy(() -> open(new ByteArrayInputStream(new byte[] {0x1f, (byte) 0x8b, 8}))
                         .next())
-                .hasMessageStartingWith("input is compressed with gzip");
+                .hasMessageStartingWith("input is not UTF-8");
         assertThatThrownBy(() -> open(new ByteArrayInputStream(cut, 0, 5)).next())
-                .hasMessageStartingWith("input begins as UTF-16, but is cut off");
+                .hasMessageStartingWith("input is not UTF-16 in line 1");
     }
 
     @ParameterizedTest
@@ -320,14 +303,14 @@ final class InputFormatTest {
     /** With blank lines, with LF and CRLF or with CR alone, with marks where files were joined, and in any encoding. */
     private static byte[] saved(String text, Random random) {
         Charset charset =
-                Charset.forName(oneOf(random, "UTF-8", "UTF-8", "UTF-16LE", "UTF-16BE", "UTF-32LE", "UTF-32BE"));
+                Charset.forName(oneOf(random, "UTF-8", "UTF-8", "UTF-16LE", "UTF-16BE"));
         StringBuilder saved = new StringBuilder(charset.equals(UTF_8) && random.nextBoolean() ? "" : "\uFEFF");
         String padded = oneOf(random, "", "\n") + text + oneOf(random, "", "\n", "\n\n");
         for (int i = 0; i < padded.length(); i++) {
             char c = padded.charAt(i);
             saved.append(c == '\n' ? oneOf(random, "\n", "\r\n", "\r\n \t\r\n", "\n\uFEFF") : String.valueOf(c));
         }
-        return (random.nextInt(4) == 0 ? saved.toString().replaceAll("\r?\n", "\r") : saved.toString())
+        return (random.nextInt(4) == 0 ? saved.toString().replaceAll("\r?\n\uFEFF?", "\r") : saved.toString())
                 .getBytes(charset);
     }
 

@@ -1,5 +1,6 @@
 package io.minikafka.common.rpc;
 
+import java.nio.charset.StandardCharsets;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import io.minikafka.common.text.TextInput;
@@ -31,7 +32,8 @@ public final class JsonBody {
             return new ByteBufInputStream(body);
         }
         try {
-            return new ByteArrayInputStream(new TextInput("the body", new ByteBufInputStream(body)).readAllBytes());
+            InputStream text = TextInput.strict("the body", new ByteBufInputStream(body), StandardCharsets.UTF_8);
+            return new ByteArrayInputStream(text.readAllBytes());
         } catch (IOException e) {
             throw new BrokerException(ErrorCode.PARSE_ERROR, "not JSON: " + e.getMessage(), e);
         }

@@ -1,202 +1,119 @@
 package io.minikafka.common.text;
 
+import java.io.BufferedInputStream;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.io.Reader;
-import java.io.SequenceInputStream;
-import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
+import java.nio.charset.CodingErrorAction;
 import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
-import java.util.Objects;
-import java.util.Optional;
 
 /**
- * A user's text as a stream of bytes in which each line ends with a line feed. CRLF and a lone CR are line ends. UTF-16 and UTF-32
- * with a byte-order mark become UTF-8. A mark is skipped at the start of each line, because files get joined. All other bytes stay
- * as they are, also if they are not UTF-8.
- *
- * <p>A line can be read as soon as its end has arrived, so a pipe or a terminal has no delay. Reading throws a {@link
- * TextException} if the input is in an encoding that cannot be known for sure, or breaks the rules of its encoding.
+ * A user's text as a stream of UTF-8. It has the given encoding, unless a byte-order mark declares UTF-8 or UTF-16. A mark is skipped at
+ * the start of each line, because files get joined. A line can be read as soon as it has arrived, so a pipe has no delay.
  */
 public final class TextInput extends InputStream {
-    private static final int CHUNK_BYTES = 8192;
-    private static final int LATER_CHUNK_BYTES = 64 << 10;
-    private static final byte[] MARK = "\uFEFF".getBytes(StandardCharsets.UTF_8);
-    private static final byte[] NONE = {};
+    /** Stands for bytes that cannot be decoded in a {@linkplain #lenient lenient} input. Unicode reserves it for such uses. */
+    public static final char UNDECODABLE = '\uFFFF';
+
+    private static final String MARK = "\uFEFF";
 
     private final String name;
     private final InputStream in;
-    private final boolean keepsCarriageReturns;
+    private final boolean isStrict;
+    private final char[] chars = new char[8192];
 
-    private Chunks chunks; // null until the first read
-    private byte[] text = NONE;
-    private int position;
-    private int limit;
-    private boolean ended;
+    private Charset encoding;
+    private Reader reader; // null until the first read
+    private ByteArrayInputStream chunk = new ByteArrayInputStream(new byte[0]);
+    private long line = 1;
     private boolean atLineStart = true;
-    private boolean afterCarriageReturn;
-    private int heldOfMark;
     private boolean hadMark;
+    private boolean isRefused;
+    private boolean hasEnded; // a terminal reports its end once
 
-    private interface Chunks {
-        /** Waits for some bytes. Returns none at the end. */
-        byte[] next() throws IOException;
+    private TextInput(String name, InputStream in, Charset encoding, boolean isStrict) {
+        this.name = name;
+        this.in = new BufferedInputStream(in);
+        this.encoding = encoding;
+        this.isStrict = isStrict;
     }
 
     /**
+     * Reading throws a {@link TextException} at bytes that cannot be decoded, and at a zero, which no text has.
+     *
      * @param name what messages call the input, such as its path
-     * @param in is closed with this stream
      */
-    public TextInput(String name, InputStream in) {
-        this(name, in, false);
+    public static TextInput strict(String name, InputStream in, Charset encoding) {
+        return new TextInput(name, in, encoding, true);
     }
 
-    private TextInput(String name, InputStream in, boolean keepsCarriageReturns) {
-        this.name = name;
-        this.in = in;
-        this.keepsCarriageReturns = keepsCarriageReturns;
+    /** For text with comments, in which a stray byte does no harm. The caller checks the other parts. */
+    public static TextInput lenient(String name, InputStream in, Charset encoding) {
+        return new TextInput(name, in, encoding, false);
     }
 
-    /** The same for text in which a CR may be data. Each CR stays as it is, and only a line feed begins a new line. */
-    public static TextInput keepingCarriageReturns(String name, InputStream in) {
-        return new TextInput(name, in, true);
-    }
-
-    /** Whether a byte-order mark was skipped so far. */
+    /** Whether the input has begun with a byte-order mark. */
     public boolean hadMark() {
         return hadMark;
     }
 
+    /** The failure for a line that is not text. */
+    public TextException refusal(long inLine) {
+        return new TextException(name + " is not " + encoding + " in line " + inLine + "; save it as UTF-8");
+    }
+
     @Override
     public int read() throws IOException {
-        return hasText() ? text[position++] & 0xff : -1;
+        return hasText() ? chunk.read() : -1;
     }
 
     @Override
     public int read(byte[] into, int offset, int length) throws IOException {
-        Objects.checkFromIndexSize(offset, length, into.length);
-        if (length == 0) {
-            return 0;
-        }
-        if (!hasText()) {
-            return -1;
-        }
-        int count = Math.min(length, limit - position);
-        System.arraycopy(text, position, into, offset, count);
-        position += count;
-        return count;
-    }
-
-    @Override
-    public void close() throws IOException {
-        in.close();
+        return length == 0 ? 0 : hasText() ? chunk.read(into, offset, length) : -1;
     }
 
     private boolean hasText() throws IOException {
-        while (position == limit && !ended) {
-            clean(chunks == null ? first() : chunks.next());
-        }
-        return position < limit;
-    }
-
-    /** Waits for the first line and no longer, and chooses the encoding by what has arrived. */
-    private byte[] first() throws IOException {
-        byte[] buffer = new byte[CHUNK_BYTES];
-        int length = 0;
-        int count = 0;
-        boolean hasLine = false;
-        while (count >= 0 && length < buffer.length && (!hasLine || Encodings.isInDoubt(buffer, length))) {
-            count = in.read(buffer, length, buffer.length - length);
-            hasLine |= hasLineEnd(buffer, length, length + count);
-            length += Math.max(0, count);
-        }
-        byte[] head = Arrays.copyOf(buffer, length);
-        InputStream rest = count < 0 ? InputStream.nullInputStream() : in; // a terminal reports its end once
-        Optional<Charset> wide = Encodings.of(name, head, count < 0);
-        if (wide.isPresent()) {
-            chunks = decoded(new SequenceInputStream(new ByteArrayInputStream(head), rest), wide.get());
-            return chunks.next();
-        }
-        byte[] later = count < 0 ? buffer : new byte[LATER_CHUNK_BYTES];
-        chunks = () -> Arrays.copyOf(later, Math.max(0, rest.read(later)));
-        return head;
-    }
-
-    private static boolean hasLineEnd(byte[] bytes, int from, int to) {
-        for (int i = from; i < to; i++) {
-            if (bytes[i] == '\n' || bytes[i] == '\r') {
-                return true;
+        while (chunk.available() == 0 && !hasEnded) {
+            if (isRefused) { // only now, so that the lines before it are read
+                throw refusal(line);
+            }
+            reader = reader == null ? open() : reader;
+            int count = reader.read(chars);
+            hasEnded = count < 0;
+            if (count > 0) {
+                chunk = new ByteArrayInputStream(clean(new String(chars, 0, count)).getBytes(StandardCharsets.UTF_8));
             }
         }
-        return false;
+        return !hasEnded;
     }
 
-    private Chunks decoded(InputStream bytes, Charset wide) {
-        Reader reader = new InputStreamReader(bytes, wide.newDecoder());
-        char[] chars = new char[CHUNK_BYTES];
-        return () -> {
-            try {
-                return new String(chars, 0, Math.max(0, reader.read(chars))).getBytes(StandardCharsets.UTF_8);
-            } catch (CharacterCodingException e) {
-                throw new TextException(
-                        name + " begins as " + Encodings.family(wide)
-                                + ", but is cut off or goes on in another encoding; save it as UTF-8",
-                        e);
-            }
-        };
+    private Reader open() throws IOException {
+        in.mark(3);
+        int first = in.read();
+        int start = first < 0xEF ? first : (first << 8) | in.read();
+        boolean isUtf16 = start == 0xFFFE || start == 0xFEFF;
+        hadMark = isUtf16 || (start == 0xEFBB && in.read() == 0xBF);
+        encoding = isUtf16 ? StandardCharsets.UTF_16 : hadMark ? StandardCharsets.UTF_8 : encoding;
+        in.reset();
+        return new InputStreamReader(
+                first < 0 ? InputStream.nullInputStream() : in,
+                encoding.newDecoder()
+                        .onMalformedInput(CodingErrorAction.REPLACE)
+                        .onUnmappableCharacter(CodingErrorAction.REPLACE)
+                        .replaceWith(String.valueOf(isStrict ? '\0' : UNDECODABLE)));
     }
 
-    private void clean(byte[] chunk) {
-        position = 0;
-        if (chunk.length > 0 && heldOfMark == 0 && !afterCarriageReturn && staysAsItIs(chunk)) {
-            text = chunk;
-            limit = chunk.length;
-            atLineStart = chunk[limit - 1] == '\n';
-            return;
+    private String clean(String decoded) {
+        isRefused = isStrict && decoded.indexOf('\0') >= 0;
+        String text = isRefused ? decoded.substring(0, decoded.indexOf('\0')) : decoded;
+        for (int at = text.indexOf('\n'); at >= 0; at = text.indexOf('\n', at + 1)) {
+            line++;
         }
-        text = new byte[heldOfMark + chunk.length];
-        limit = 0;
-        for (byte next : chunk) {
-            if (atLineStart && next == MARK[heldOfMark]) {
-                heldOfMark = (heldOfMark + 1) % MARK.length;
-                hadMark |= heldOfMark == 0;
-                afterCarriageReturn = false;
-                continue;
-            }
-            releaseHeld();
-            boolean endsLine = next == '\r' && !keepsCarriageReturns;
-            if (next != '\n' || !afterCarriageReturn) {
-                text[limit++] = endsLine ? (byte) '\n' : next;
-            }
-            afterCarriageReturn = endsLine;
-            atLineStart = afterCarriageReturn || next == '\n';
-        }
-        ended = chunk.length == 0;
-        if (ended) {
-            releaseHeld();
-        }
-    }
-
-    /** Whether the chunk has neither the first byte of a mark nor a CR that ends a line, as most chunks do. */
-    private boolean staysAsItIs(byte[] chunk) {
-        byte mark = MARK[0];
-        byte lineEnd = keepsCarriageReturns ? mark : (byte) '\r';
-        for (byte next : chunk) {
-            if (next == mark || next == lineEnd) {
-                return false;
-            }
-        }
-        return true;
-    }
-
-    /** The bytes began like a mark, but are another character. */
-    private void releaseHeld() {
-        for (int i = 0; i < heldOfMark; i++) {
-            text[limit++] = MARK[i];
-        }
-        heldOfMark = 0;
+        int start = atLineStart && text.startsWith(MARK) ? 1 : 0;
+        atLineStart = text.endsWith("\n");
+        return text.substring(start).replace("\n" + MARK, "\n");
     }
 }

@@ -1,5 +1,8 @@
 package io.minikafka.common.text;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.util.Arrays;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -42,7 +45,9 @@ public final class UserText {
      * @param name what messages call the input, such as "standard input"
      */
     public static String read(String name, InputStream in) throws IOException {
-        return decode(name, limited(name, in.readNBytes(MAX_BYTES + 1)));
+        byte[] bytes = in.readNBytes(MAX_BYTES + 1);
+        requireLimit(name, bytes.length);
+        return decode(name, bytes);
     }
 
     /** Returns the one value that a file holds, such as a password: its text without the blank lines and line ends around it. */
@@ -58,20 +63,22 @@ public final class UserText {
 
     /** Returns the first line that is not blank, and waits for no more. The stream stays open, but more may have been read of it. */
     public static Optional<String> readFirstLine(String name, InputStream in) throws IOException {
-        InputStream text = new TextInput(name, in);
-        ByteArrayOutputStream read = new ByteArrayOutputStream();
-        boolean hasText = false;
-        int next = text.read();
-        while (next >= 0 && !(hasText && next == '\n') && read.size() <= MAX_BYTES) {
-            hasText |= next != '\n' && next != ' ' && next != '\t';
-            read.write(next);
-            next = text.read();
+        InputStream text = TextInput.strict(name, in, UTF_8);
+        ByteArrayOutputStream line = new ByteArrayOutputStream();
+        for (int next = text.read(), count = 0; next >= 0; next = text.read()) {
+            requireLimit(name, ++count);
+            if (next != '\n' && next != '\r') {
+                line.write(next);
+            } else if (line.toString(UTF_8).isBlank()) {
+                line.reset();
+            } else {
+                break;
+            }
         }
-        String lines = decode(name, limited(name, read.toByteArray()));
-        return hasText ? Optional.of(lines.substring(lines.lastIndexOf('\n') + 1)) : Optional.empty();
+        return Optional.of(line.toString(UTF_8)).filter(found -> !found.isBlank());
     }
 
-    /** Reads a file in the format of {@link Properties}, in the encodings of {@link #decodeLeniently}. */
+    /** Reads a file in the format of {@link Properties}. Only its comments may have bytes that cannot be decoded. */
     public static Properties readSettings(Path file) throws IOException {
         return parseSettings(file.toString(), decodeLeniently(file.toString(), readBytes(file)));
     }
@@ -92,6 +99,12 @@ public final class UserText {
                             + "; in a path, write / or \\\\ for each backslash",
                     e);
         }
+        for (String key : settings.stringPropertyNames()) {
+            if (!isDecoded(key + settings.getProperty(key))) {
+                throw new TextException(
+                        name + " is not UTF-8" + (isDecoded(key) ? " in the value of " + key : "") + "; save it as UTF-8");
+            }
+        }
         return settings;
     }
 
@@ -107,7 +120,8 @@ public final class UserText {
         } catch (IOException e) {
             throw new IOException(file + " cannot be read: " + e.getMessage(), e);
         }
-        return limited(file.toString(), bytes);
+        requireLimit(file.toString(), bytes.length);
+        return bytes;
     }
 
     /** The end of the message for a missing file. It is empty unless the path has a drive that no separator follows. */
@@ -117,79 +131,33 @@ public final class UserText {
                 : "";
     }
 
-    /** Returns the text of bytes that have been read already. */
+    /** Returns the text of bytes that have been read already, with line feeds as line ends. */
     public static String decode(String name, byte[] bytes) throws IOException {
-        String[] lines = lines(name, bytes);
-        for (int i = 0; i < lines.length; i++) {
-            Optional<String> line = utf8(lines[i].getBytes(StandardCharsets.ISO_8859_1));
-            if (line.isEmpty()) {
-                throw new TextException(name + " is not UTF-8 in line " + (i + 1) + "; save it as UTF-8");
-            }
-            lines[i] = line.get();
-        }
-        return String.join("\n", lines);
+        return whole(TextInput.strict(name, new ByteArrayInputStream(bytes), UTF_8));
     }
 
-    /**
-     * As {@link #decode}, but a line that is not UTF-8 is read as ISO 8859-1, as Java reads properties, with the characters that
-     * Windows-1252 adds to it.
-     */
+    /** As {@link #decode}, but with {@link TextInput#UNDECODABLE} instead of a failure. */
     public static String decodeLeniently(String name, byte[] bytes) throws IOException {
-        String[] lines = lines(name, bytes);
-        for (int i = 0; i < lines.length; i++) {
-            byte[] line = lines[i].getBytes(StandardCharsets.ISO_8859_1);
-            lines[i] = utf8(line).orElseGet(() -> new String(line, Charset.forName("windows-1252")));
-        }
-        return String.join("\n", lines);
-    }
-
-    /** Whether the bytes are UTF-8. */
-    public static boolean isUtf8(byte[] bytes) {
-        return utf8(bytes).isPresent();
+        return whole(TextInput.lenient(name, new ByteArrayInputStream(bytes), UTF_8));
     }
 
     /** Whether the bytes are UTF-8 without a zero, which no text has. */
     public static boolean isUtf8Text(byte[] bytes) {
-        for (byte next : bytes) {
-            if (next <= 0) {
-                return utf8(bytes).filter(text -> text.indexOf('\0') < 0).isPresent();
-            }
-        }
-        return true;
+        String text = new String(bytes, UTF_8);
+        return text.indexOf('\0') < 0 && (text.indexOf('\uFFFD') < 0 || Arrays.equals(text.getBytes(UTF_8), bytes));
     }
 
-    /** Each character of a line stands for one byte. */
-    private static String[] lines(String name, byte[] bytes) throws IOException {
-        byte[] text = new TextInput(name, new ByteArrayInputStream(bytes)).readAllBytes();
-        String[] lines = new String(text, StandardCharsets.ISO_8859_1).split("\n", -1);
-        for (int i = 0; i < lines.length; i++) {
-            if (lines[i].indexOf('\0') >= 0) {
-                throw new TextException(name + " has a zero byte in line " + (i + 1)
-                        + ", so it is not text, or partly UTF-16; save it as UTF-8");
-            }
-        }
-        return lines;
+    private static boolean isDecoded(String text) {
+        return text.indexOf('\0') < 0 && text.indexOf(TextInput.UNDECODABLE) < 0;
     }
 
-    private static Optional<String> utf8(byte[] line) {
-        String lenient = new String(line, StandardCharsets.UTF_8);
-        if (lenient.indexOf('\uFFFD') < 0) {
-            return Optional.of(lenient); // nothing was replaced, and this is much faster than a decoder
-        }
-        try {
-            return Optional.of(StandardCharsets.UTF_8
-                    .newDecoder()
-                    .decode(ByteBuffer.wrap(line))
-                    .toString());
-        } catch (CharacterCodingException e) {
-            return Optional.empty();
-        }
+    private static String whole(TextInput text) throws IOException {
+        return new String(text.readAllBytes(), UTF_8).replace("\r\n", "\n").replace('\r', '\n');
     }
 
-    private static byte[] limited(String name, byte[] bytes) throws TextException {
-        if (bytes.length > MAX_BYTES) {
+    private static void requireLimit(String name, int bytes) throws TextException {
+        if (bytes > MAX_BYTES) {
             throw new TextException(name + " is too long; allowed: " + MAX_BYTES + " bytes");
         }
-        return bytes;
     }
 }

@@ -23,7 +23,7 @@ final class UserTextTest {
     Path folder;
 
     @ParameterizedTest
-    @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE", "UTF-32LE", "UTF-32BE"})
+    @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
     void readsSettingsAndValuesWithAMarkAndTheLineEndsOfWindows(String encoding) throws IOException {
         Charset charset = Charset.forName(encoding);
 
@@ -34,10 +34,13 @@ final class UserTextTest {
     }
 
     @Test
-    void readsEachLineOfSettingsInItsOwnEncoding() throws IOException {
-        Path file = file("# Zoë\na=é\u0080\nb=\u00c3\u00a9\nc=\\u00e9\n", ISO_8859_1);
+    void onlyACommentMayHaveBytesThatAreNotUtf8() throws IOException {
+        Path file = file("# Zoë\nb=\u00c3\u00a9\nc=\\u00e9\n", ISO_8859_1);
 
-        assertThat(UserText.readSettings(file)).isEqualTo(Map.of("a", "é€", "b", "é", "c", "é"));
+        assertThat(UserText.readSettings(file)).isEqualTo(Map.of("b", "é", "c", "é"));
+        Path wrong = file("password=sécret\n", ISO_8859_1);
+        assertThatThrownBy(() -> UserText.readSettings(wrong))
+                .hasMessage(wrong + " is not UTF-8 in the value of password; save it as UTF-8");
     }
 
     @Test
@@ -66,13 +69,13 @@ final class UserTextTest {
     }
 
     @Test
-    void namesUtf16WithoutAMarkAlsoWhereItWasAppended() throws IOException {
+    void refusesUtf16WithoutAMarkAlsoWhereItWasAppended() throws IOException {
         Path whole = file("a=1\r\n", UTF_16LE);
         Path appended = file("a=" + "1".repeat(9000) + "\nb\0=\0", UTF_8);
 
         assertThatThrownBy(() -> UserText.readSettings(whole))
-                .hasMessage(whole + " looks like UTF-16 without a byte-order mark; save it as UTF-8");
-        assertThatThrownBy(() -> UserText.readSettings(appended)).hasMessageContaining("zero byte in line 2");
+                .hasMessage(whole + " is not UTF-8; save it as UTF-8");
+        assertThatThrownBy(() -> UserText.readSettings(appended)).hasMessageContaining("is not UTF-8");
     }
 
     @Test

@@ -149,10 +149,8 @@ final class ConsoleSchemaChangesTest extends ConsoleTestBase {
         browser.type("dialog [name=subject]", " bills-value ");
 
         Map<String, byte[]> refused = Map.of(
-                "is not UTF-8 in line 2", bill.getBytes(ISO_8859_1),
-                "is UTF-32", (MARK + bill).getBytes(Charset.forName("UTF-32LE")),
-                "has zero bytes", bill.getBytes(UTF_16LE),
-                "is a ZIP archive", new byte[] {'P', 'K', 3, 4},
+                "is not UTF-8", bill.getBytes(ISO_8859_1),
+                "is not UTF-8; save it as UTF-8", bill.getBytes(UTF_16LE),
                 "is empty", (MARK + "\r\n").getBytes(UTF_8),
                 "has 1.0 MiB, which is too long", "x".repeat((1 << 20) + 1).getBytes(UTF_8));
         for (Map.Entry<String, byte[]> file : refused.entrySet()) {
