@@ -58,7 +58,11 @@ final class EncryptedKey {
      */
     static byte[] decrypt(byte[] encoded, String password) throws IOException, GeneralSecurityException {
         Der info = Der.decode(encoded);
-        byte[] key = decrypt(info.element(0), info.element(1).content(), password);
+        Der algorithm = info.element(0);
+        Cipher cipher = algorithm.element(0).identifier().equals(PBES2)
+                ? pbes2(algorithm.element(1), password)
+                : olderScheme(new EncryptedPrivateKeyInfo(info.encoded()), password);
+        byte[] key = cipher.doFinal(info.element(1).content());
         try {
             Der.decode(key).element(2);
         } catch (IOException e) { // one wrong password in 256 gives a valid padding
@@ -67,19 +71,7 @@ final class EncryptedKey {
         return key;
     }
 
-    /** Decrypts any content. The parts of a PKCS12 file are encrypted as keys are. */
-    static byte[] decrypt(Der algorithm, byte[] content, String password) throws IOException, GeneralSecurityException {
-        Cipher cipher = algorithm.element(0).identifier().equals(PBES2)
-                ? pbes2(algorithm.element(1), password)
-                : olderScheme(
-                        new EncryptedPrivateKeyInfo(
-                                Der.encode(Der.SEQUENCE, algorithm.encoded(), Der.encode(Der.OCTET_STRING, content))),
-                        password);
-        return cipher.doFinal(content);
-    }
-
-    /** Reads the number of iterations for a password. */
-    static int iterations(Der number) throws IOException {
+    private static int iterations(Der number) throws IOException {
         if (number.number().bitLength() > MAX_ITERATION_BITS) {
             throw new IOException(
                     "its password needs too many iterations; allowed: less than " + (1 << MAX_ITERATION_BITS));

@@ -41,32 +41,25 @@ public final class KeyStoreFile {
 
     static OwnKeys keys(TlsFile file, String type, String password, String keyPassword) throws IOException {
         Optional<KeyStore> store = file.keystore(type, password);
-        if (store.isEmpty() && !file.isPkcs12()) {
+        if (store.isEmpty()) {
             return PemKey.keys(file, keyPassword, file.certificates());
         }
-        String ofKeys = keyPassword.isEmpty() ? password : keyPassword;
+        List<OwnKey> keys;
         try {
-            List<OwnKey> keys = store.isPresent() ? keysOf(store.get(), ofKeys) : List.of();
-            if (!keys.isEmpty()) {
-                return new OwnKeys(keys, true);
-            }
+            keys = keysOf(store.get(), keyPassword.isEmpty() ? password : keyPassword);
         } catch (UnrecoverableKeyException e) {
-            if (!file.isPkcs12With(ofKeys)) {
-                throw new IOException(
-                        file + " has a key with another password; that of a key is ssl.key.password, or else"
-                                + " ssl.keystore.password",
-                        e);
-            }
+            throw new IOException(
+                    file + " has a key with another password; that of a key is ssl.key.password, or else"
+                            + " ssl.keystore.password" + file.keystoreAdvice(),
+                    e);
         } catch (GeneralSecurityException e) {
-            throw new IOException(file + " has a key that cannot be used: " + e.getMessage(), e);
+            throw new IOException(file + " has a key that cannot be used: " + e.getMessage() + file.keystoreAdvice(), e);
         }
-        if (file.isPkcs12()) {
-            TlsFile unpacked = file.unpacked(password, "ssl.keystore.password");
-            if (unpacked.hasKey()) {
-                return PemKey.keys(unpacked, ofKeys, unpacked.certificates());
-            }
+        if (keys.isEmpty()) {
+            throw new IOException(file + " has no private key with a certificate that Java can read"
+                    + (password.isEmpty() ? " without ssl.keystore.password" : "") + file.keystoreAdvice());
         }
-        throw new IOException(file + " has no private key with a certificate");
+        return new OwnKeys(keys, true);
     }
 
     /** Skips keys with other passwords, if one has this password. */

@@ -36,10 +36,12 @@ final class TlsFile {
     private static final Pattern PKCS12 =
             Pattern.compile("\\x30(?:[\\x00-\\x80]|\\x81.|\\x82..|\\x83...)\\x02\\x01\\x03", Pattern.DOTALL);
 
+    /** A keystore without entries has about 100 bytes, and a certificate alone has more than this. */
+    private static final int MAX_EMPTY_BYTES = 200;
+
     private final String path; // or the name of a setting
     private final byte[] bytes;
     private final String text; // one character for each byte
-    private final Optional<List<Block>> unpacked; // the entries of a PKCS12 file that Java cannot read
     private final boolean isFile;
 
     /** What stands between a line with BEGIN and its line with END. */
@@ -58,17 +60,16 @@ final class TlsFile {
         }
     }
 
-    private TlsFile(String path, byte[] bytes, Optional<List<Block>> unpacked, boolean isFile) {
+    private TlsFile(String path, byte[] bytes, boolean isFile) {
         this.path = path;
         this.bytes = bytes;
         this.text = new String(bytes, StandardCharsets.ISO_8859_1);
-        this.unpacked = unpacked;
         this.isFile = isFile;
     }
 
     static TlsFile read(Path path) throws IOException {
         try {
-            return new TlsFile(path.toString(), UserText.readBytes(path), Optional.empty(), true);
+            return new TlsFile(path.toString(), UserText.readBytes(path), true);
         } catch (NoSuchFileException e) {
             throw new IOException(path + " does not exist" + UserText.backslashHint(path), e);
         }
@@ -77,7 +78,7 @@ final class TlsFile {
     /** The value of a setting, in place of a file. In a variable, its line breaks are often escaped as in a properties file. */
     static TlsFile inline(String setting, String value) {
         return new TlsFile(
-                setting, value.replaceAll("\\\\[nr]", "\n").getBytes(StandardCharsets.UTF_8), Optional.empty(), false);
+                setting, value.replaceAll("\\\\[nr]", "\n").getBytes(StandardCharsets.UTF_8), false);
     }
 
     @Override
@@ -87,9 +88,6 @@ final class TlsFile {
 
     /** Skips all text around the blocks. */
     List<Block> blocks() throws IOException {
-        if (unpacked.isPresent()) {
-            return unpacked.get();
-        }
         String ascii = isDer() || typeOfContent().isPresent() ? "" : UserText.decodeLeniently(path, bytes);
         List<Block> blocks = new ArrayList<>();
         Matcher begin = BEGIN.matcher(ascii);
@@ -105,13 +103,9 @@ final class TlsFile {
         return blocks;
     }
 
-    boolean hasKey() throws IOException {
-        return blocks().stream().anyMatch(block -> block.label.endsWith(PemKey.PKCS8));
-    }
-
     /** One at least, and none twice. */
     List<X509Certificate> certificates() throws IOException {
-        if (unpacked.isEmpty() && typeOfContent().isPresent()) {
+        if (typeOfContent().isPresent()) {
             throw new IOException(path + " has no certificate in PEM" + keyAdvice());
         }
         List<Certificate> all = new ArrayList<>();
@@ -139,7 +133,7 @@ final class TlsFile {
     }
 
     /**
-     * Empty if the file is no keystore, or a PKCS12 file that only {@link #unpacked} may be able to read.
+     * Empty if the file is no keystore.
      *
      * @param type counts only if it is one that another provider adds to Java
      * @param password empty to read what can be read without one
@@ -153,56 +147,32 @@ final class TlsFile {
         try {
             return Optional.of(load(found.get(), password));
         } catch (IOException | GeneralSecurityException e) {
-            if (isPkcs12With(password)) {
-                return Optional.empty();
-            }
-            throw new IOException(
-                    isWrongPassword(e)
-                            ? path + " has another password"
-                            : path + " cannot be read as a keystore of type " + found.get() + ": " + e,
-                    e);
+            String cause = isWrongPassword(e)
+                    ? " has another password"
+                    : " cannot be read as a keystore of type " + found.get() + ": " + e;
+            throw new IOException(path + cause + keystoreAdvice(), e);
         }
     }
 
-    boolean isPkcs12() {
-        return PKCS12.matcher(text).lookingAt();
+    /** Whether Java may have skipped entries, as it does with plain keys, and with certificates that keytool has not marked as trusted. */
+    boolean mayHideEntries() {
+        return isPkcs12() && bytes.length > MAX_EMPTY_BYTES;
     }
 
-    /** Whether it is a PKCS12 file, and nothing shows that it has another password. */
-    boolean isPkcs12With(String password) {
-        return isPkcs12() && Pkcs12.mayHavePassword(bytes, password);
-    }
-
-    /**
-     * The keys and certificates of a PKCS12 file, as if it were PEM.
-     *
-     * @param setting that of the password
-     */
-    TlsFile unpacked(String password, String setting) throws IOException {
-        try {
-            return new TlsFile(path, bytes, Optional.of(Pkcs12.entries(bytes, password)), isFile);
-        } catch (UnrecoverableKeyException e) {
-            throw new IOException(
-                    path + (password.isEmpty() ? " cannot be read without " + setting : " has another password"), e);
-        } catch (IOException | GeneralSecurityException e) {
-            throw new IOException(
-                    path + " has a format or an encryption that Java cannot read" + pkcs12Conversion(), e);
-        }
+    /** The end of a message about a keystore. Java takes an unknown encryption, and a password outside ASCII, for a wrong password. */
+    String keystoreAdvice() {
+        return isPkcs12()
+                ? "; if OpenSSL can read it, this converts it: openssl pkcs12 -legacy -nodes -in " + shown("") + " -out "
+                        + shown(".new")
+                : "";
     }
 
     /** The end of a message about a key that cannot be read. */
     String conversion(Block key) throws IOException {
-        if (isPkcs12()) {
-            return pkcs12Conversion();
-        }
         String command = key.label.startsWith("OPENSSH")
                 ? "cp -p " + shown("") + " " + shown(".new") + " && ssh-keygen -p -m PKCS8 -f " + shown(".new")
                 : "openssl pkcs8 -topk8 -v2 aes256 -in " + shown("") + " -out " + shown(".new");
         return converts(blocks().size() == 1 ? command : command + " && cat " + shown("") + " >>" + shown(".new"));
-    }
-
-    String pkcs12Conversion() {
-        return converts("openssl pkcs12 -legacy -nodes -in " + shown("") + " -out " + shown(".new"));
     }
 
     /** The end of the message for a file without PEM. */
@@ -221,6 +191,10 @@ final class TlsFile {
     private String shown(String suffix) {
         String name = (isFile ? path : "key.pem") + suffix;
         return PLAIN_WORD.matcher(name).matches() ? name : "'" + name.replace("'", "'\\''") + "'";
+    }
+
+    private boolean isPkcs12() {
+        return PKCS12.matcher(text).lookingAt();
     }
 
     /** The tag of a sequence is also the digit 0, with which text may begin. */

@@ -44,16 +44,6 @@ public final class TrustStore {
         return new TrustStore(null, TlsFile.inline(setting, pem), PEM, "");
     }
 
-    /**
-     * The file, or null if the certificates are in a setting.
-     *
-     * @deprecated use {@link #files}
-     */
-    @Deprecated
-    public Path file() {
-        return file;
-    }
-
     /** The file, if the certificates are in one. */
     public List<Path> files() {
         return file == null ? List.of() : List.of(file);
@@ -73,7 +63,7 @@ public final class TrustStore {
             return keystore.get();
         }
         List<X509Certificate> certificates =
-                keystore.isPresent() || content.isPkcs12() ? unmarked(content) : content.certificates();
+                keystore.isPresent() ? none(content) : content.certificates();
         KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
         store.load(null, null);
         for (Certificate certificate : certificates) {
@@ -91,20 +81,11 @@ public final class TrustStore {
         return false;
     }
 
-    /** Java sees only the certificates that keytool has marked as trusted. An empty store may be meant to admit nobody. */
-    private List<X509Certificate> unmarked(TlsFile keystore) throws IOException {
-        if (keystore.isPkcs12()) {
-            TlsFile unpacked = keystore.unpacked(password, "ssl.truststore.password");
-            if (unpacked.hasKey()) { // the issuers of a key are not meant to be trusted
-                throw new IOException(file + " has a private key, and no certificate that Java can read as trusted"
-                        + unpacked.pkcs12Conversion());
-            }
-            if (!unpacked.blocks().isEmpty()) {
-                return unpacked.certificates();
-            }
-        }
-        if (password.isEmpty()) {
-            throw new IOException(file + " has no certificate that Java can read without ssl.truststore.password");
+    /** An empty store may be meant to admit nobody. */
+    private List<X509Certificate> none(TlsFile keystore) throws IOException {
+        if (password.isEmpty() || keystore.mayHideEntries()) {
+            throw new IOException(file + " has no certificate that Java can read as trusted"
+                    + (password.isEmpty() ? " without ssl.truststore.password" : "") + keystore.keystoreAdvice());
         }
         LOG.warn("{} has no certificate; add them with keytool -importcert, or name a PEM file", file);
         return List.of();

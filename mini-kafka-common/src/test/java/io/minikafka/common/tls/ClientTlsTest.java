@@ -158,27 +158,12 @@ final class ClientTlsTest {
     }
 
     @Test
-    void aDamagedPkcs12FileIsReadOrNamed() throws Exception {
-        long seed = Seeds.one();
-        Random random = new Random(seed);
-        byte[] whole = Files.readAllBytes(file("ec-plain.p12"));
-        Path damaged = folder.resolve("damaged.p12");
-        assertThat(KeyStoreFile.read(file("ec-plain.p12"), "PKCS12", "", "")).hasSize(1);
+    void aPkcs12FileThatJavaCannotReadIsRefusedWithItsConversion() throws Exception {
+        Path plain = file("ec-plain.p12");
+        String command = "openssl pkcs12 -legacy -nodes -in " + plain;
 
-        for (int i = 0; i < 300; i++) {
-            byte[] bytes = whole.clone();
-            bytes[random.nextInt(bytes.length)] = (byte) random.nextInt();
-            Files.write(damaged, Arrays.copyOf(bytes, i % 8 == 0 ? random.nextInt(bytes.length) : bytes.length));
-
-            Throwable thrown = catchThrowable(() -> KeyStoreFile.read(damaged, "PKCS12", "", ""));
-
-            if (thrown != null) {
-                assertThat(thrown)
-                        .as("seed " + seed)
-                        .isInstanceOf(IOException.class)
-                        .hasMessageStartingWith(damaged.toString());
-            }
-        }
+        assertThatThrownBy(() -> KeyStoreFile.read(plain, "PKCS12", "", "")).hasMessageContaining(command);
+        assertThatThrownBy(() -> trusted(plain, "PKCS12", "secret")).hasMessageContaining(command);
     }
 
     @Test

@@ -128,7 +128,7 @@ final class KeyFilesOfToolsTest {
 
     @Tag("representative")
     @ParameterizedTest
-    @CsvSource({"RSA_PSS, PKCS7", "ED25519, PLAIN_PKCS12", "P384, PKCS12_WITH_UMLAUTS", "P256, TWO_FILES"})
+    @CsvSource({"RSA_PSS, PKCS7", "ED25519, LEGACY_PKCS12", "P384, PKCS12", "P256, TWO_FILES"})
     void brokerAndAllClientsUseTheSameFile(KeyType type, Container container) throws Exception {
         issueOnce(type);
         Map<String, String> packed =
@@ -160,18 +160,6 @@ final class KeyFilesOfToolsTest {
         }
     }
 
-    @ParameterizedTest
-    @CsvSource({"'', secret", "-legacy, secret", "'', ''", "-certpbe NONE -nomac, ''", "-macalg sha512, " + UMLAUTS})
-    void aTruststoreOfOpenSslWorks(String options, String password) throws Exception {
-        files.run("openssl pkcs12 -export -nokeys -in root.pem -out trusted " + options + " -passout pass:" + password);
-        Map<String, String> packed = files.pack("own", Container.KEY_FIRST, REVERSED);
-        packed.putAll(Map.of("ssl.truststore.location", files.path("trusted"), "ssl.truststore.password", password));
-
-        try (Broker broker = start(packed)) {
-            connect(broker, packed, TlsClient.values());
-        }
-    }
-
     /** Each script prints a key, whose password is in the second column. */
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
@@ -197,6 +185,7 @@ final class KeyFilesOfToolsTest {
             value = {
                 "(cat own.pem; openssl ec -aes256 -in own.key -passout pass:secret; cat issuer.pem) | secret",
                 "$EXPORT -legacy -passout pass:" + UMLAUTS + " | " + UMLAUTS,
+                "$EXPORT -keypbe NONE -certpbe NONE -nomac -passout pass: | ''",
                 "$EXPORT -keypbe camellia-256-cbc -passout pass:secret | secret",
                 "$EXPORT -certpbe camellia-256-cbc -passout pass:secret | secret"
             })
@@ -212,13 +201,14 @@ final class KeyFilesOfToolsTest {
         assertThat(subjects(packed)).containsExactly("CN=own", "CN=issuer");
     }
 
-    @Test
-    void theCommandInTheMessageConvertsATruststore() throws Exception {
-        files.run("openssl pkcs12 -export -legacy -nokeys -in root.pem -out odd -passout pass:" + UMLAUTS);
+    @ParameterizedTest
+    @CsvSource({"'', secret", "'', ''", "-certpbe NONE -nomac, ''", "-legacy, " + UMLAUTS})
+    void theCommandInTheMessageConvertsATruststore(String options, String password) throws Exception {
+        files.run("openssl pkcs12 -export -nokeys -in root.pem -out odd " + options + " -passout pass:" + password);
         Map<String, String> packed = files.pack("own", Container.KEY_FIRST, REVERSED);
-        packed.putAll(Map.of("ssl.truststore.location", files.path("odd"), "ssl.truststore.password", UMLAUTS));
+        packed.putAll(Map.of("ssl.truststore.location", files.path("odd"), "ssl.truststore.password", password));
 
-        convert(packed, "ssl.truststore.location", UMLAUTS);
+        convert(packed, "ssl.truststore.location", password);
 
         try (Broker broker = start(packed)) {
             connect(broker, packed, TlsClient.ADMIN);

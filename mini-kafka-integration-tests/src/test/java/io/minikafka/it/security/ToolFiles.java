@@ -45,8 +45,6 @@ final class ToolFiles {
         PKCS7("", "(openssl crl2pkcs7 -nocrl -certfile certs; cat key) >out"),
         PKCS12(PASSWORD, "$EXPORT -out out"),
         LEGACY_PKCS12(PASSWORD, "$EXPORT -legacy -out out"),
-        PLAIN_PKCS12("", "$EXPORT -keypbe NONE -certpbe NONE -nomac -out out"),
-        PKCS12_WITH_UMLAUTS(UMLAUTS, "$EXPORT -out out"),
         JKS(PASSWORD, "$EXPORT -out between; $IMPORT -srckeystore between -destkeystore out -deststoretype JKS");
 
         private final String password;
