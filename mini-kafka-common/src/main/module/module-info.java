@@ -27,6 +27,7 @@ module mini.kafka.common {
     exports io.minikafka.common.error;
     exports io.minikafka.common.filter;
     exports io.minikafka.common.formats;
+    exports io.minikafka.common.http;
     exports io.minikafka.common.metrics;
     exports io.minikafka.common.micrometer;
     exports io.minikafka.common.mirror;

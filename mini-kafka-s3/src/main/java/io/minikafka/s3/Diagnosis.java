@@ -2,9 +2,11 @@ package io.minikafka.s3;
 
 import io.minikafka.broker.feature.bucket.store.StoreFullException;
 import io.minikafka.broker.feature.bucket.store.StoreRefusedException;
+import io.minikafka.common.http.HttpsProxy;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.net.ConnectException;
+import java.net.MalformedURLException;
 import java.net.NoRouteToHostException;
 import java.net.SocketException;
 import java.net.SocketTimeoutException;
@@ -175,7 +177,7 @@ final class Diagnosis {
     private Optional<IOException> ofProxy(Exception e) {
         Matcher status = PROXY_STATUS.matcher(messages(e));
         if (!status.find()) {
-            return cause(e, StoreRefusedException.class)
+            return cause(e, MalformedURLException.class)
                     .map(invalid -> new StoreRefusedException(invalid.getMessage()));
         }
         String answer = "HTTP " + status.group(1);

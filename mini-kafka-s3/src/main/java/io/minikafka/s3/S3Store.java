@@ -4,6 +4,7 @@ import io.minikafka.broker.config.BucketConfig;
 import io.minikafka.broker.feature.bucket.store.Listing;
 import io.minikafka.broker.feature.bucket.store.ObjectStore;
 import io.minikafka.broker.feature.queue.core.Page;
+import io.minikafka.common.http.HttpsProxy;
 import java.io.ByteArrayInputStream;
 import java.io.EOFException;
 import java.io.IOException;

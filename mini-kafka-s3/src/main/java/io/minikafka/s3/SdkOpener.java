@@ -5,6 +5,7 @@ import io.minikafka.broker.feature.bucket.store.ObjectStore;
 import io.minikafka.broker.feature.bucket.store.S3Opener;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
+import io.minikafka.common.http.HttpsProxy;
 import java.time.Duration;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;

@@ -1,5 +1,6 @@
 package io.minikafka.s3;
 
+import io.minikafka.common.http.HttpsProxy;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.HttpURLConnection;

@@ -1,5 +1,6 @@
 package io.minikafka.s3;
 
+import io.minikafka.common.http.HttpsProxy;
 import software.amazon.awssdk.http.SdkHttpClient;
 import software.amazon.awssdk.http.SdkHttpService;
 import software.amazon.awssdk.utils.AttributeMap;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.minikafka.broker.config.BucketConfig;
 import io.minikafka.broker.feature.bucket.store.ObjectStore;
+import io.minikafka.common.http.HttpsProxy;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;

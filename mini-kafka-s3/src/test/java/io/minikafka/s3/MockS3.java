@@ -3,6 +3,7 @@ package io.minikafka.s3;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.minikafka.broker.feature.bucket.store.ObjectStore;
+import io.minikafka.common.http.HttpsProxy;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;

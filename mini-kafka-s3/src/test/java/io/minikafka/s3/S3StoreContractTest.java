@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.minikafka.broker.feature.bucket.store.ObjectStore;
+import io.minikafka.common.http.HttpsProxy;
 import io.minikafka.doubles.SeaweedFs;
 import java.io.IOException;
 import java.nio.file.Path;

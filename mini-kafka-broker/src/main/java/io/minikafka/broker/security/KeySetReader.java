@@ -1,11 +1,10 @@
 package io.minikafka.broker.security;
 
 import io.minikafka.common.config.ConfigException;
+import io.minikafka.common.http.HttpCall;
 import io.minikafka.common.text.UserText;
 import java.io.IOException;
 import java.io.InputStream;
-import java.net.HttpURLConnection;
-import java.net.URLConnection;
 import java.net.UnknownHostException;
 import java.security.GeneralSecurityException;
 import java.security.cert.CertificateException;
@@ -14,8 +13,10 @@ import java.security.cert.CertificateNotYetValidException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLException;
+import javax.net.ssl.SSLSocketFactory;
 import org.jose4j.json.JsonUtil;
 import org.jose4j.jwk.JsonWebKey;
 import org.jose4j.jwk.JsonWebKeySet;
@@ -52,46 +53,45 @@ record KeySetReader(JwtConfig config, Duration timeout) {
     }
 
     List<JsonWebKey> read() throws Failure {
-        byte[] bytes;
         try {
-            bytes = download(open());
+            return parse(config.keys().getScheme().equals("file") ? readFile() : download());
+        } catch (HttpCall.TooLongException e) {
+            throw new Failure("its answer is too long", "allowed: " + MAX_BYTES + " bytes", CHECK_URL);
         } catch (IOException | RuntimeException e) {
             throw explained(e);
         }
-        if (bytes.length > MAX_BYTES) {
-            throw new Failure("its answer is too long", "allowed: " + MAX_BYTES + " bytes", CHECK_URL);
-        }
-        return parse(bytes);
     }
 
-    private URLConnection open() throws IOException, Failure {
-        URLConnection connection = config.keys().toURL().openConnection();
-        connection.setConnectTimeout((int) timeout.toMillis());
-        connection.setReadTimeout((int) timeout.toMillis());
-        connection.setRequestProperty("Accept", "application/json, application/jwk-set+json, */*");
-        try {
-            config.tls().secure(connection);
-        } catch (IOException | GeneralSecurityException | ConfigException e) {
-            throw new Failure(
-                    "the broker's TLS settings for it cannot be used",
-                    e.getMessage(),
-                    "correct " + JwtConfig.TRUSTSTORE.name() + ", or the ssl. options of OAuthBearerLoginModule");
+    private byte[] readFile() throws IOException {
+        try (InputStream in = config.keys().toURL().openStream()) {
+            return in.readNBytes(MAX_BYTES); // what is cut off is no key set
         }
-        return connection;
     }
 
-    private static byte[] download(URLConnection connection) throws IOException, Failure {
-        if (connection instanceof HttpURLConnection http && http.getResponseCode() / 100 != 2) {
-            int status = http.getResponseCode();
-            http.disconnect();
+    private byte[] download() throws IOException, Failure {
+        HttpCall call = HttpCall.to(config.keys(), sockets(), (int) timeout.toMillis());
+        call.connection().setInstanceFollowRedirects(true); // the request has no secret
+        call.connection().setRequestProperty("Accept", "application/json, application/jwk-set+json, */*");
+        byte[] body = call.send(Optional.empty(), MAX_BYTES);
+        int status = call.connection().getResponseCode();
+        if (status / 100 != 2) {
             throw new Failure(
                     "it answers with the HTTP status " + status,
                     "",
                     status >= 500 ? "see its log" : CHECK_URL,
                     status >= 500 || status == TOO_MANY_REQUESTS);
         }
-        try (InputStream in = connection.getInputStream()) {
-            return in.readNBytes(MAX_BYTES + 1);
+        return body;
+    }
+
+    private Optional<SSLSocketFactory> sockets() throws Failure {
+        try {
+            return config.tls().sockets(config.keys());
+        } catch (IOException | GeneralSecurityException | ConfigException e) {
+            throw new Failure(
+                    "the broker's TLS settings for it cannot be used",
+                    e.getMessage(),
+                    "correct " + JwtConfig.TRUSTSTORE.name() + ", or the ssl. options of OAuthBearerLoginModule");
         }
     }
 
@@ -137,7 +137,7 @@ record KeySetReader(JwtConfig config, Duration timeout) {
             return new Failure("the TLS handshake with it fails", details, CHECK_URL + ", and see its log", true);
         }
         return e instanceof UnknownHostException
-                ? new Failure("its host name is unknown", details, CHECK_URL, true)
-                : new Failure("it does not answer", details, "start it, or " + CHECK_URL, true);
+                ? new Failure("its host name is unknown", details, CHECK_URL + " and HTTPS_PROXY", true)
+                : new Failure("it does not answer", details, "start it, or " + CHECK_URL + " and HTTPS_PROXY", true);
     }
 }

@@ -4,10 +4,10 @@ import io.minikafka.cli.failure.CliException;
 import io.minikafka.cli.failure.ExitCode;
 import io.minikafka.common.config.Settings;
 import io.minikafka.common.error.BrokerException;
+import io.minikafka.common.http.HttpCall;
 import io.minikafka.common.tls.ClientTls;
 import io.minikafka.common.tls.RestrictedSockets;
 import java.io.IOException;
-import java.io.InputStream;
 import java.net.HttpURLConnection;
 import java.net.InetSocketAddress;
 import java.net.Proxy;
@@ -22,7 +22,7 @@ import javax.net.ssl.SSLContext;
 public final class ReadinessPage {
     private static final String STARTING = "the broker is starting";
 
-    private static final int MAX_READY_BYTES = 1024;
+    private static final int MAX_BYTES = 1 << 20;
     private static final String HANGING = "the disk hangs";
 
     private final CommonOptions common;
@@ -49,14 +49,15 @@ public final class ReadinessPage {
 
     /** Whether a Mini Kafka broker says that it is ready. */
     public boolean isReady() {
-        try (InputStream in = open().getInputStream()) {
-            return new String(in.readNBytes(MAX_READY_BYTES), StandardCharsets.UTF_8).contains("\"ready\"");
+        try {
+            HttpCall call = open();
+            return body(call).contains("\"ready\"") && call.connection().getResponseCode() == HttpURLConnection.HTTP_OK;
         } catch (IOException | GeneralSecurityException | CliException | BrokerException e) {
             return false;
         }
     }
 
-    public HttpURLConnection open() throws IOException, GeneralSecurityException {
+    public HttpCall open() throws IOException, GeneralSecurityException {
         Settings settings = common.tlsSettings();
         Optional<SSLContext> tls = ClientTls.javaContext(settings);
         InetSocketAddress address = Reach.require(common);
@@ -64,30 +65,28 @@ public final class ReadinessPage {
         URI uri = URI.create((tls.isPresent() ? "https://" : "http://") + (host.contains(":") ? "[" + host + "]" : host)
                 + ":" + address.getPort() + "/health/ready");
         HttpURLConnection http = (HttpURLConnection) uri.toURL().openConnection(Proxy.NO_PROXY);
-        if (http instanceof HttpsURLConnection https) {
-            https.setSSLSocketFactory(new RestrictedSockets(tls.get(), settings));
-            if (settings.get(ClientTls.IDENTIFICATION).isEmpty()) {
-                https.setHostnameVerifier((name, session) -> true); // as the other clients
-            }
+        if (http instanceof HttpsURLConnection https
+                && settings.get(ClientTls.IDENTIFICATION).isEmpty()) {
+            https.setHostnameVerifier((name, session) -> true); // as the other clients
         }
         int timeoutMs = (int) Math.min(common.timeoutMs(), Integer.MAX_VALUE);
-        http.setConnectTimeout(timeoutMs);
-        http.setReadTimeout(timeoutMs);
-        return http;
+        return new HttpCall(http, tls.map(context -> new RestrictedSockets(context, settings)), timeoutMs);
     }
 
-    /** Why the broker is not ready; empty if it is. */
-    public static Optional<String> problems(HttpURLConnection http) throws IOException {
-        int status = http.getResponseCode();
+    /** Sends the request, and returns why the broker is not ready; empty if it is. */
+    public static Optional<String> problems(HttpCall call) throws IOException {
+        String body = body(call);
+        int status = call.connection().getResponseCode();
         if (status == HttpURLConnection.HTTP_OK) {
             return Optional.empty();
         }
-        try (InputStream in = http.getErrorStream()) {
-            String body = in == null ? "" : new String(in.readAllBytes(), StandardCharsets.UTF_8);
-            return Optional.of(
-                    status == HttpURLConnection.HTTP_UNAVAILABLE && body.startsWith("{")
-                            ? String.join("; ", Session.object(body).strings("problems"))
-                            : "/health/ready answered " + status);
-        }
+        return Optional.of(
+                status == HttpURLConnection.HTTP_UNAVAILABLE && body.startsWith("{")
+                        ? String.join("; ", Session.object(body).strings("problems"))
+                        : "/health/ready answered " + status);
+    }
+
+    private static String body(HttpCall call) throws IOException {
+        return new String(call.send(Optional.empty(), MAX_BYTES), StandardCharsets.UTF_8);
     }
 }

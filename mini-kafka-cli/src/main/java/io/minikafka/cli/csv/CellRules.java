@@ -3,7 +3,6 @@ package io.minikafka.cli.csv;
 import io.minikafka.cli.failure.CliException;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;

@@ -1,13 +1,8 @@
 package io.minikafka.cli.csv;
 
-import io.minikafka.common.text.TextInput;
 import de.siegmar.fastcsv.reader.AbstractBaseCsvCallbackHandler;
 import io.minikafka.cli.failure.CliException;
-import io.minikafka.cli.failure.ExitCode;
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
-import java.nio.charset.Charset;
-import java.nio.charset.CharsetDecoder;
+import io.minikafka.common.text.TextInput;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.stream.IntStream;

@@ -1,6 +1,5 @@
 package io.minikafka.cli.csv;
 
-import java.nio.charset.Charset;
 import java.util.List;
 import java.util.Optional;
 

@@ -1,10 +1,10 @@
 package io.minikafka.cli.csv;
 
-import io.minikafka.common.text.TextException;
 import io.minikafka.cli.failure.CliException;
 import io.minikafka.cli.terminal.Amount;
 import io.minikafka.common.config.Nearest;
 import io.minikafka.common.formats.FieldKind;
+import io.minikafka.common.text.TextException;
 import io.minikafka.common.text.TextInput;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;

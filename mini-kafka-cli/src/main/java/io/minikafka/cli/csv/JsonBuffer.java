@@ -1,7 +1,6 @@
 package io.minikafka.cli.csv;
 
 import com.fasterxml.jackson.core.io.JsonStringEncoder;
-import io.minikafka.common.text.UserText;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
@@ -61,7 +60,9 @@ public final class JsonBuffer {
         for (int at = addPlain(text, 0); at < text.length; at = addPlain(text, at)) {
             if (text[at] >= 0) {
                 addEscape((char) text[at++]);
-            } else if (!isChecked && !Arrays.equals(new String(text, StandardCharsets.UTF_8).getBytes(StandardCharsets.UTF_8), text)) {
+            } else if (!isChecked
+                    && !Arrays.equals(
+                            new String(text, StandardCharsets.UTF_8).getBytes(StandardCharsets.UTF_8), text)) {
                 size = before;
                 return false;
             } else {

@@ -6,9 +6,9 @@ import io.minikafka.cli.connection.ReadinessPage;
 import io.minikafka.cli.connection.ServerCertificate;
 import io.minikafka.cli.failure.CliException;
 import io.minikafka.cli.terminal.Amount;
+import io.minikafka.common.http.HttpCall;
 import io.minikafka.common.tls.Chains;
 import java.io.IOException;
-import java.net.HttpURLConnection;
 import java.security.GeneralSecurityException;
 import java.security.cert.Certificate;
 import java.security.cert.X509Certificate;
@@ -20,7 +20,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import javax.net.ssl.HttpsURLConnection;
 
 /** Checks the readiness of the broker at {@code /health/ready}, and its clock by the date of the answer. */
 final class HttpChecks {
@@ -41,14 +40,14 @@ final class HttpChecks {
     List<Finding> findings() {
         List<Finding> findings = new ArrayList<>();
         try {
-            HttpURLConnection http = new ReadinessPage(common).open();
-            Optional<String> problems = ReadinessPage.problems(http);
-            if (http instanceof HttpsURLConnection https) {
-                findings.add(chain(https.getServerCertificates(), Instant.now()));
+            HttpCall call = new ReadinessPage(common).open();
+            Optional<String> problems = ReadinessPage.problems(call);
+            if (!call.certificates().isEmpty()) {
+                findings.add(chain(call.certificates().toArray(Certificate[]::new), Instant.now()));
             }
             findings.add(readiness(problems));
-            if (http.getDate() > 0) {
-                findings.add(clock(http.getDate(), System.currentTimeMillis()));
+            if (call.connection().getDate() > 0) {
+                findings.add(clock(call.connection().getDate(), System.currentTimeMillis()));
             }
         } catch (IOException | GeneralSecurityException e) {
             findings.add(Finding.warn(

@@ -5,8 +5,6 @@ import io.minikafka.cli.csv.DecimalMark;
 import io.minikafka.cli.csv.Quoted;
 import io.minikafka.cli.failure.CliException;
 import io.minikafka.cli.terminal.Choice;
-import java.nio.charset.Charset;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -76,8 +74,7 @@ final class CsvOptions {
                     || !textColumns.isEmpty()
                     || !placeholders.isEmpty()) {
                 throw CliException.usage(
-                        "--delimiter, --header-line, --columns, --text, --null, --quoted and --decimal need --csv",
-                        "");
+                        "--delimiter, --header-line, --columns, --text, --null, --quoted and --decimal need --csv", "");
             }
             return Optional.empty();
         }

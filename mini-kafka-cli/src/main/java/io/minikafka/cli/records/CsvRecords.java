@@ -35,7 +35,8 @@ final class CsvRecords implements RecordSource {
             Optional<byte[]> json = table.next();
             return json.isEmpty() ? Optional.empty() : Optional.of(template.with(null, null, json.get(), List.of()));
         } catch (TextException e) { // the usual advice, --raw, does not apply to a table
-            throw new CliException(ExitCode.USAGE, e.getMessage(), "--encoding names another encoding, such as windows-1252", e);
+            throw new CliException(
+                    ExitCode.USAGE, e.getMessage(), "--encoding names another encoding, such as windows-1252", e);
         }
     }
 

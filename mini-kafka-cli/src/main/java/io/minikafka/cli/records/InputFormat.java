@@ -1,14 +1,14 @@
 package io.minikafka.cli.records;
 
-import java.nio.charset.Charset;
-import java.nio.charset.StandardCharsets;
-import io.minikafka.cli.failure.ExitCode;
 import io.minikafka.cli.csv.CsvSettings;
 import io.minikafka.cli.csv.CsvTable;
 import io.minikafka.cli.failure.CliException;
+import io.minikafka.cli.failure.ExitCode;
 import io.minikafka.common.text.TextInput;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -171,8 +171,8 @@ final class InputFormat {
             return (name, bytes) -> new OneRecord(null, template);
         }
         if (whole) {
-            return (name, bytes) ->
-                    new OneRecord(schemas.encodesValues() && !raw ? TextInput.strict(name, bytes, charset) : bytes, template);
+            return (name, bytes) -> new OneRecord(
+                    schemas.encodesValues() && !raw ? TextInput.strict(name, bytes, charset) : bytes, template);
         }
         LineRecords.Kind kind = tombstone ? LineRecords.Kind.KEY_OF_TOMBSTONE : LineRecords.Kind.VALUE;
         String between = separator == null ? null : Separator.of(separator);
@@ -182,7 +182,9 @@ final class InputFormat {
                 return new JsonRecords(
                         in, warnings, JsonFields.EXAMPLE, one -> one.record(template, schemas.decodedFields(), origin));
             }
-            Lines lines = raw ? new LineReader(bytes, RecordSource.MAX_BYTES) : new TextLines(name, TextInput.strict(name, bytes, charset), warnings);
+            Lines lines = raw
+                    ? new LineReader(bytes, RecordSource.MAX_BYTES)
+                    : new TextLines(name, TextInput.strict(name, bytes, charset), warnings);
             return schemas.encodesValues() && between == null && !tombstone
                     ? new JsonValues(lines, template, warnings, schemas::valueSchema, schemas::fitsValue)
                     : new LineRecords(

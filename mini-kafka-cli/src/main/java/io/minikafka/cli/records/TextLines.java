@@ -2,7 +2,6 @@ package io.minikafka.cli.records;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.minikafka.common.text.UserText;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;

@@ -267,17 +267,11 @@ final class OtherRegistry {
             return Optional.of(
                     Json.readTrustedObject(path, RegistryHttpClient.asObject(text.getBytes(StandardCharsets.UTF_8))));
         } catch (RegistryHttpClient.ResponseException e) {
-            if (e.status < 0) {
-                throw unreachable(path, "Invalid Http response", e);
-            }
             throw failure(path, e.getMessage() + (e.needsLogin() ? "; --from-config names a file with a login" : ""));
         } catch (IOException e) {
-            throw unreachable(path, e.getMessage(), e);
+            throw new CliException(
+                    ExitCode.UNREACHABLE, "cannot read " + path + " of " + url + ": " + e.getMessage(), "", e);
         }
-    }
-
-    private CliException unreachable(String path, String reason, Exception cause) {
-        return new CliException(ExitCode.UNREACHABLE, "cannot read " + path + " of " + url + ": " + reason, "", cause);
     }
 
     private CliException failure(String path, String reason) {

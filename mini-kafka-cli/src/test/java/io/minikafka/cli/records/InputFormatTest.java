@@ -302,8 +302,7 @@ final class InputFormatTest {
 
     /** With blank lines, with LF and CRLF or with CR alone, with marks where files were joined, and in any encoding. */
     private static byte[] saved(String text, Random random) {
-        Charset charset =
-                Charset.forName(oneOf(random, "UTF-8", "UTF-8", "UTF-16LE", "UTF-16BE"));
+        Charset charset = Charset.forName(oneOf(random, "UTF-8", "UTF-8", "UTF-16LE", "UTF-16BE"));
         StringBuilder saved = new StringBuilder(charset.equals(UTF_8) && random.nextBoolean() ? "" : "\uFEFF");
         String padded = oneOf(random, "", "\n") + text + oneOf(random, "", "\n", "\n\n");
         for (int i = 0; i < padded.length(); i++) {

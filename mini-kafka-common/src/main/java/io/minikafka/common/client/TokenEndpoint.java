@@ -3,16 +3,14 @@ package io.minikafka.common.client;
 import io.minikafka.common.config.ConfigException;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
+import io.minikafka.common.http.HttpCall;
 import io.minikafka.common.rpc.Json;
 import io.minikafka.common.rpc.JsonObject;
 import io.minikafka.common.tls.ProviderTls;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.OutputStream;
 import java.net.HttpURLConnection;
 import java.net.URI;
-import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.cert.CertificateException;
 import java.util.Map;
@@ -20,6 +18,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
+import javax.net.ssl.SSLSocketFactory;
 
 /**
  * The token endpoint of an identity provider (RFC 6749, section 3.2), or another one with such answers. Its methods block, and follow no
@@ -115,20 +114,13 @@ public final class TokenEndpoint {
 
     private JsonObject exchange(Map<String, String> headers, Optional<String> form, Set<String> expectedErrors) {
         try {
-            HttpURLConnection connection = open();
-            try {
-                headers.forEach(connection::setRequestProperty);
-                if (form.isPresent()) {
-                    connection.setDoOutput(true);
-                    connection.setRequestProperty("Content-Type", "application/x-www-form-urlencoded");
-                    try (OutputStream out = connection.getOutputStream()) {
-                        out.write(form.get().getBytes(StandardCharsets.UTF_8));
-                    }
-                }
-                return answer(connection, expectedErrors);
-            } finally {
-                connection.disconnect();
-            }
+            HttpCall call = HttpCall.to(url, sockets(), readTimeoutMs == 0 ? Integer.MAX_VALUE : readTimeoutMs);
+            HttpURLConnection http = call.connection();
+            http.setConnectTimeout(connectTimeoutMs);
+            headers.forEach(http::setRequestProperty);
+            form.ifPresent(some -> http.setRequestProperty("Content-Type", "application/x-www-form-urlencoded"));
+            JsonObject body = objectIn(call.send(form, MAX_ANSWER_BYTES));
+            return answer(http.getResponseCode(), body, expectedErrors);
         } catch (IOException e) {
             for (Throwable cause = e; cause != null; cause = cause.getCause()) {
                 if (cause instanceof CertificateException) {
@@ -140,26 +132,15 @@ public final class TokenEndpoint {
         }
     }
 
-    private HttpURLConnection open() throws IOException {
-        HttpURLConnection connection = (HttpURLConnection) url.toURL().openConnection();
-        connection.setConnectTimeout(connectTimeoutMs);
-        connection.setReadTimeout(readTimeoutMs);
-        connection.setInstanceFollowRedirects(false);
-        connection.setRequestProperty("Accept", "application/json");
+    private Optional<SSLSocketFactory> sockets() {
         try {
-            tls.secure(connection);
+            return tls.sockets(url);
         } catch (IOException | GeneralSecurityException | ConfigException e) {
             throw refusal("cannot be asked with the ssl. options of sasl.jaas.config: " + e.getMessage());
         }
-        return connection;
     }
 
-    private JsonObject answer(HttpURLConnection connection, Set<String> expectedErrors) throws IOException {
-        int status = connection.getResponseCode();
-        JsonObject body;
-        try (InputStream in = status >= 400 ? connection.getErrorStream() : connection.getInputStream()) {
-            body = objectIn(in == null ? new byte[0] : in.readNBytes(MAX_ANSWER_BYTES));
-        }
+    private JsonObject answer(int status, JsonObject body, Set<String> expectedErrors) {
         String error = text(body, "error");
         if (status / 100 == 2 || expectedErrors.contains(error)) {
             return body;

@@ -2,6 +2,7 @@ package io.minikafka.common.formats;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.minikafka.common.http.HttpCall;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -14,7 +15,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.IntPredicate;
-import javax.net.ssl.HttpsURLConnection;
 import javax.net.ssl.SSLSocketFactory;
 
 /**
@@ -58,7 +58,6 @@ public final class RegistryHttpClient {
     public static final class ResponseException extends Exception {
         private static final long serialVersionUID = 1L;
 
-        /** The HTTP status, or -1 if the response is not HTTP. */
         public final int status;
 
         private ResponseException(int status, String message) {
@@ -115,28 +114,8 @@ public final class RegistryHttpClient {
 
     /** Returns the response, or empty if {@code isAbsent} accepts its error status. */
     public Optional<Response> get(String path, IntPredicate isAbsent) throws IOException, ResponseException {
-        HttpURLConnection http = open(path);
-        int status = http.getResponseCode();
-        if (status == HttpURLConnection.HTTP_OK) {
-            String policy = Objects.requireNonNullElse(http.getHeaderField(OtherRegistries.POLICY_HEADER), "");
-            return Optional.of(new Response(readBody(http), policy));
-        }
-        InputStream error = http.getErrorStream();
-        if (error == null) {
-            http.disconnect();
-        } else {
-            error.close(); // keeps the connection, because most subjects answer 404 for their config
-        }
-        if (isAbsent.test(status)) {
-            return Optional.empty();
-        }
-        throw new ResponseException(status, "it answers " + status);
-    }
-
-    private HttpURLConnection open(String path) throws IOException {
-        HttpURLConnection http =
-                (HttpURLConnection) URI.create(url + path).toURL().openConnection();
-        http.setInstanceFollowRedirects(false);
+        HttpCall call = HttpCall.to(URI.create(url + path), tls, bodyTimeoutMs);
+        HttpURLConnection http = call.connection();
         http.setConnectTimeout(idleTimeoutMs);
         http.setReadTimeout(idleTimeoutMs);
         http.setRequestProperty("Accept", "application/vnd.schemaregistry.v1+json, application/json");
@@ -147,27 +126,20 @@ public final class RegistryHttpClient {
         } else if (login.containsKey(BEARER)) {
             http.setRequestProperty("Authorization", "Bearer " + login.get(BEARER));
         }
-        if (http instanceof HttpsURLConnection) {
-            tls.ifPresent(((HttpsURLConnection) http)::setSSLSocketFactory);
+        byte[] body;
+        try {
+            body = call.send(Optional.empty(), maxBodyBytes);
+        } catch (HttpCall.TooLongException e) {
+            throw new ResponseException(HttpURLConnection.HTTP_OK, e.getMessage());
         }
-        return http;
-    }
-
-    private byte[] readBody(HttpURLConnection http) throws IOException, ResponseException {
-        long deadlineNanos = System.nanoTime() + bodyTimeoutMs * 1_000_000L;
-        ByteArrayOutputStream body = new ByteArrayOutputStream();
-        byte[] part = new byte[8192];
-        try (InputStream in = http.getInputStream()) {
-            for (int count = in.read(part); count >= 0; count = in.read(part)) {
-                body.write(part, 0, count);
-                if (body.size() > maxBodyBytes || System.nanoTime() - deadlineNanos > 0) {
-                    throw new ResponseException(
-                            HttpURLConnection.HTTP_OK,
-                            "the response is too long; allowed: " + maxBodyBytes + " bytes in " + bodyTimeoutMs
-                                    + " ms");
-                }
-            }
+        int status = http.getResponseCode();
+        if (status == HttpURLConnection.HTTP_OK) {
+            String policy = Objects.requireNonNullElse(http.getHeaderField(OtherRegistries.POLICY_HEADER), "");
+            return Optional.of(new Response(body, policy));
         }
-        return body.toByteArray();
+        if (isAbsent.test(status)) {
+            return Optional.empty();
+        }
+        throw new ResponseException(status, "it answers " + status);
     }
 }

@@ -1,6 +1,5 @@
 package io.minikafka.common.rpc;
 
-import java.nio.charset.StandardCharsets;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import io.minikafka.common.text.TextInput;
@@ -32,8 +31,7 @@ public final class JsonBody {
             return new ByteBufInputStream(body);
         }
         try {
-            InputStream text = TextInput.strict("the body", new ByteBufInputStream(body), StandardCharsets.UTF_8);
-            return new ByteArrayInputStream(text.readAllBytes());
+            return new ByteArrayInputStream(new TextInput("the body", new ByteBufInputStream(body)).readAllBytes());
         } catch (IOException e) {
             throw new BrokerException(ErrorCode.PARSE_ERROR, "not JSON: " + e.getMessage(), e);
         }

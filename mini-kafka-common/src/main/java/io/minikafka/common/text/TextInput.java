@@ -34,6 +34,11 @@ public final class TextInput extends InputStream {
     private boolean isRefused;
     private boolean hasEnded; // a terminal reports its end once
 
+    /** A {@linkplain #strict strict} input in UTF-8. */
+    public TextInput(String name, InputStream in) {
+        this(name, in, StandardCharsets.UTF_8, true);
+    }
+
     private TextInput(String name, InputStream in, Charset encoding, boolean isStrict) {
         this.name = name;
         this.in = new BufferedInputStream(in);
@@ -84,7 +89,8 @@ public final class TextInput extends InputStream {
             int count = reader.read(chars);
             hasEnded = count < 0;
             if (count > 0) {
-                chunk = new ByteArrayInputStream(clean(new String(chars, 0, count)).getBytes(StandardCharsets.UTF_8));
+                chunk = new ByteArrayInputStream(
+                        clean(new String(chars, 0, count)).getBytes(StandardCharsets.UTF_8));
             }
         }
         return !hasEnded;

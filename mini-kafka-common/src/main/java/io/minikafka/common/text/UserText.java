@@ -2,20 +2,16 @@ package io.minikafka.common.text;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import java.util.Arrays;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.StringReader;
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
-import java.nio.charset.Charset;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.regex.Pattern;
@@ -63,7 +59,7 @@ public final class UserText {
 
     /** Returns the first line that is not blank, and waits for no more. The stream stays open, but more may have been read of it. */
     public static Optional<String> readFirstLine(String name, InputStream in) throws IOException {
-        InputStream text = TextInput.strict(name, in, UTF_8);
+        InputStream text = new TextInput(name, in);
         ByteArrayOutputStream line = new ByteArrayOutputStream();
         for (int next = text.read(), count = 0; next >= 0; next = text.read()) {
             requireLimit(name, ++count);
@@ -101,8 +97,8 @@ public final class UserText {
         }
         for (String key : settings.stringPropertyNames()) {
             if (!isDecoded(key + settings.getProperty(key))) {
-                throw new TextException(
-                        name + " is not UTF-8" + (isDecoded(key) ? " in the value of " + key : "") + "; save it as UTF-8");
+                throw new TextException(name + " is not UTF-8" + (isDecoded(key) ? " in the value of " + key : "")
+                        + "; save it as UTF-8");
             }
         }
         return settings;
@@ -133,7 +129,7 @@ public final class UserText {
 
     /** Returns the text of bytes that have been read already, with line feeds as line ends. */
     public static String decode(String name, byte[] bytes) throws IOException {
-        return whole(TextInput.strict(name, new ByteArrayInputStream(bytes), UTF_8));
+        return whole(new TextInput(name, new ByteArrayInputStream(bytes)));
     }
 
     /** As {@link #decode}, but with {@link TextInput#UNDECODABLE} instead of a failure. */

@@ -53,7 +53,8 @@ public final class KeyStoreFile {
                             + " ssl.keystore.password" + file.keystoreAdvice(),
                     e);
         } catch (GeneralSecurityException e) {
-            throw new IOException(file + " has a key that cannot be used: " + e.getMessage() + file.keystoreAdvice(), e);
+            throw new IOException(
+                    file + " has a key that cannot be used: " + e.getMessage() + file.keystoreAdvice(), e);
         }
         if (keys.isEmpty()) {
             throw new IOException(file + " has no private key with a certificate that Java can read"

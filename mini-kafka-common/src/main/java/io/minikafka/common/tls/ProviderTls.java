@@ -3,12 +3,13 @@ package io.minikafka.common.tls;
 import io.minikafka.common.config.Key;
 import io.minikafka.common.config.Settings;
 import java.io.IOException;
-import java.net.URLConnection;
+import java.net.URI;
 import java.security.GeneralSecurityException;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeSet;
-import javax.net.ssl.HttpsURLConnection;
+import javax.net.ssl.SSLSocketFactory;
 
 /** How a broker or a client connects to an identity provider with TLS. Immutable. Not for applications. */
 public final class ProviderTls {
@@ -30,15 +31,14 @@ public final class ProviderTls {
     }
 
     /** Reads the files each time, so that they can be renewed. The provider's host name is always verified, as in Kafka. */
-    public void secure(URLConnection connection) throws IOException, GeneralSecurityException {
-        if (connection instanceof HttpsURLConnection && !settings.isEmpty()) {
-            Map<String, String> all = new HashMap<>(settings);
-            all.put(ClientTls.SECURITY_PROTOCOL.name(), "SSL");
-            Settings parsed = Settings.parse(ClientTls.KEYS, all);
-            ((HttpsURLConnection) connection)
-                    .setSSLSocketFactory(
-                            new RestrictedSockets(ClientTls.javaContext(parsed).orElseThrow(), parsed));
+    public Optional<SSLSocketFactory> sockets(URI url) throws IOException, GeneralSecurityException {
+        if (settings.isEmpty() || !url.getScheme().equalsIgnoreCase("https")) {
+            return Optional.empty();
         }
+        Map<String, String> all = new HashMap<>(settings);
+        all.put(ClientTls.SECURITY_PROTOCOL.name(), "SSL");
+        Settings parsed = Settings.parse(ClientTls.KEYS, all);
+        return ClientTls.javaContext(parsed).map(context -> new RestrictedSockets(context, parsed));
     }
 
     @Override

@@ -77,8 +77,7 @@ final class TlsFile {
 
     /** The value of a setting, in place of a file. In a variable, its line breaks are often escaped as in a properties file. */
     static TlsFile inline(String setting, String value) {
-        return new TlsFile(
-                setting, value.replaceAll("\\\\[nr]", "\n").getBytes(StandardCharsets.UTF_8), false);
+        return new TlsFile(setting, value.replaceAll("\\\\[nr]", "\n").getBytes(StandardCharsets.UTF_8), false);
     }
 
     @Override
@@ -162,8 +161,8 @@ final class TlsFile {
     /** The end of a message about a keystore. Java takes an unknown encryption, and a password outside ASCII, for a wrong password. */
     String keystoreAdvice() {
         return isPkcs12()
-                ? "; if OpenSSL can read it, this converts it: openssl pkcs12 -legacy -nodes -in " + shown("") + " -out "
-                        + shown(".new")
+                ? "; if OpenSSL can read it, this converts it: openssl pkcs12 -legacy -nodes -in " + shown("")
+                        + " -out " + shown(".new")
                 : "";
     }
 

@@ -62,8 +62,7 @@ public final class TrustStore {
         if (keystore.isPresent() && hasCertificate(keystore.get())) {
             return keystore.get();
         }
-        List<X509Certificate> certificates =
-                keystore.isPresent() ? none(content) : content.certificates();
+        List<X509Certificate> certificates = keystore.isPresent() ? none(content) : content.certificates();
         KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
         store.load(null, null);
         for (Certificate certificate : certificates) {

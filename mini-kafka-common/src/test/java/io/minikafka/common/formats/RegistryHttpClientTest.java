@@ -43,14 +43,14 @@ final class RegistryHttpClientTest {
 
         assertThat(get("/fits", LONG_MS, LONG_MS).orElseThrow().body.length).isEqualTo(4 << 20);
         assertThatThrownBy(() -> get("/long", LONG_MS, LONG_MS))
-                .hasMessage("the response is too long; allowed: 4194304 bytes in 30000 ms");
+                .hasMessage("the response is too long; allowed: 4194304 bytes");
     }
 
     @Test
     void aBodyThatIsStillArrivingAtItsDeadlineIsRefused() {
         serve("/late", 200, 1 << 20);
 
-        assertThatThrownBy(() -> get("/late", LONG_MS, 0)).hasMessageEndingWith("bytes in 0 ms");
+        assertThatThrownBy(() -> get("/late", LONG_MS, 0)).hasMessage("the response takes more than 0 ms");
     }
 
     @Test

@@ -73,8 +73,7 @@ final class UserTextTest {
         Path whole = file("a=1\r\n", UTF_16LE);
         Path appended = file("a=" + "1".repeat(9000) + "\nb\0=\0", UTF_8);
 
-        assertThatThrownBy(() -> UserText.readSettings(whole))
-                .hasMessage(whole + " is not UTF-8; save it as UTF-8");
+        assertThatThrownBy(() -> UserText.readSettings(whole)).hasMessage(whole + " is not UTF-8; save it as UTF-8");
         assertThatThrownBy(() -> UserText.readSettings(appended)).hasMessageContaining("is not UTF-8");
     }
 

@@ -1,10 +1,10 @@
-package io.minikafka.s3;
+package io.minikafka.common.http;
 
-import io.minikafka.broker.feature.bucket.store.StoreRefusedException;
 import java.io.IOException;
 import java.net.Authenticator;
 import java.net.HttpURLConnection;
 import java.net.InetSocketAddress;
+import java.net.MalformedURLException;
 import java.net.PasswordAuthentication;
 import java.net.Proxy;
 import java.net.URI;
@@ -17,7 +17,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** The proxy that {@code HTTPS_PROXY} names, for all https addresses that {@code NO_PROXY} does not exempt. Threads: any. */
-final class HttpsProxy {
+public final class HttpsProxy {
     private static final Pattern ADDRESS = Pattern.compile(
             "(?i)(?:http://)?(?:([^:/]*):([^/]*)@)?([\\w.-]+|\\[[0-9a-f:]+])(?::([0-5]?\\d{1,4}|6[0-5]\\d{3}))?/?");
 
@@ -25,14 +25,14 @@ final class HttpsProxy {
     private final List<String> exempt;
     private final Authenticator login = new Login(); // one, or Java would not reuse connections
 
-    HttpsProxy(Map<String, String> variables) {
+    public HttpsProxy(Map<String, String> variables) {
         this.address = valueOf(variables, "HTTPS_PROXY");
         this.exempt =
                 List.of(valueOf(variables, "NO_PROXY").toLowerCase(Locale.ROOT).split("[,\\s]+", -1));
     }
 
     /** Java's own property overrides the variables. */
-    static HttpsProxy ofProcess() {
+    public static HttpsProxy ofProcess() {
         return new HttpsProxy(System.getProperty("https.proxyHost") == null ? System.getenv() : Map.of());
     }
 
@@ -42,7 +42,7 @@ final class HttpsProxy {
                 .strip();
     }
 
-    boolean appliesTo(URI uri) {
+    public boolean appliesTo(URI uri) {
         String host = "." + uri.getHost().toLowerCase(Locale.ROOT);
         return !address.isEmpty()
                 && uri.getScheme().equalsIgnoreCase("https")
@@ -52,13 +52,14 @@ final class HttpsProxy {
                         .noneMatch(domain -> host.endsWith(domain) || (host + ":" + uri.getPort()).endsWith(domain));
     }
 
-    HttpURLConnection open(URI uri) throws IOException {
+    /** Does not connect yet. Throws a {@link MalformedURLException} if the proxy applies, and its address is not valid. */
+    public HttpURLConnection open(URI uri) throws IOException {
         if (!appliesTo(uri)) {
             return (HttpURLConnection) uri.toURL().openConnection();
         }
         Matcher parts = ADDRESS.matcher(address);
         if (!parts.matches()) { // the value may have a password, so it is not shown
-            throw new StoreRefusedException(
+            throw new MalformedURLException(
                     "HTTPS_PROXY is not valid; allowed: http://HOST:PORT or http://USER:PASSWORD@HOST:PORT");
         }
         int port = parts.group(4) == null ? 80 : Integer.parseInt(parts.group(4));
