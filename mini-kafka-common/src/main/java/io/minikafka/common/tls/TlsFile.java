@@ -161,8 +161,8 @@ final class TlsFile {
     /** The end of a message about a keystore. Java takes an unknown encryption, and a password outside ASCII, for a wrong password. */
     String keystoreAdvice() {
         return isPkcs12()
-                ? "; if OpenSSL can read it, this converts it: openssl pkcs12 -legacy -nodes -in " + shown("")
-                        + " -out " + shown(".new")
+                ? "; Java cannot read some files of OpenSSL"
+                        + converts("openssl pkcs12 -legacy -nodes -in " + shown("") + " -out " + shown(".new"))
                 : "";
     }
 
