@@ -30,7 +30,8 @@ final class OneTextReaderTest {
             "PendingSwap",
             "ProcessAge",
             "SystemdService",
-            "UnpackedLibraries");
+            "UnpackedLibraries",
+            "Workspace");
 
     @Test
     void noOtherClassTurnsAFileOrAStreamIntoText() {

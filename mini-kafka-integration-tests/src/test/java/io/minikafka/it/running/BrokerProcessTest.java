@@ -162,7 +162,7 @@ final class BrokerProcessTest {
                 List.of("--broker-id", "2", "--port", "0", "--data-dir", data.toString()),
                 "belongs to broker 1, this is broker 2");
         Path meta = data.resolve("meta.json");
-        Files.writeString(meta, Files.readString(meta).replaceAll("(\"formatVersion\" : )1", "$1" + 99));
+        Files.writeString(meta, Files.readString(meta).replaceAll("(\"formatVersion\" : )\\d+", "$1" + 99));
         assertRefused(1, again, "format version 99", "knows up to ");
         assertThat(data.resolve("clean-shutdown")).exists();
     }
