@@ -15,8 +15,8 @@ import java.util.stream.IntStream;
  * but no bare text. If all cells have quotes, they may mean nothing, and a cell whose value depends on that is reported.
  */
 final class CellRules {
-    private static final Pattern NUMBER = Pattern.compile("-?\\d[\\d.,]*([eE][+-]?\\d+)?");
-    private static final Pattern NO_TEXT = Pattern.compile("(?i)-?\\d.*|true|false");
+    private static final Pattern NUMBER = Pattern.compile("-?[.,]?\\d[\\d.,]*([eE][+-]?\\d+)?");
+    private static final Pattern NO_TEXT = Pattern.compile("(?i)-?[.,]?\\d.*|true|false");
     private static final String AS_EXPORT = "; --quoted export reads cells as consume --csv writes them, and ";
 
     private final Optional<Quoted> quoted; // empty if the table does not show it
@@ -42,7 +42,7 @@ final class CellRules {
     }
 
     private static Optional<Quoted> detect(byte[] head, CsvLayout layout, CsvSettings settings) throws IOException {
-        CsvRows rows = new CsvRows(new ByteArrayInputStream(head), layout.delimiter());
+        CsvRows rows = new CsvRows(new ByteArrayInputStream(head), layout.delimiter(), settings);
         CsvRow row = rows.row();
         BitSet bare = new BitSet(); // the columns with bare numbers or booleans
         BitSet delimited = new BitSet(); // those with numbers that need quotes, because they contain the delimiter

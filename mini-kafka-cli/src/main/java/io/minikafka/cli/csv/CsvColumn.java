@@ -27,7 +27,8 @@ final class CsvColumn {
     /** How many cells after a first one such as "n/a" are tried as numbers, for the sake of a warning. */
     private static final int PROBED_CELLS = 10;
 
-    private static final int MAX_PLACEHOLDER_CHARS = 12;
+    private static final Pattern PLACEHOLDER =
+            Pattern.compile("(?i)#?n[/.]?a\\.?|nan|null|nil|none|\\\\N|missing|unknown|[^\\p{L}\\p{N}]{1,12}");
     private static final Pattern LITERAL = Pattern.compile("-?(0|[1-9]\\d*+)(\\.\\d++)?([eE][+-]?\\d++)?|true|false");
     private static final JsonFactory JSON = new JsonFactory();
     private static final byte[] NULL = "null".getBytes(StandardCharsets.UTF_8);
@@ -214,7 +215,7 @@ final class CsvColumn {
     /** The warning about a cell that makes the column text. Null for a code such as 01067, which is meant as text. */
     private String asOdd(CsvRow row, int cell) {
         String text = row.text(cell).strip();
-        String advice = text.length() <= MAX_PLACEHOLDER_CHARS
+        String advice = PLACEHOLDER.matcher(text).matches()
                 ? "; if it stands for no value, add --null " + ShellWord.of(text)
                 : "";
         return text.matches("\\d+") ? null : row.describe(cell, name) + ", so the whole column is text" + advice;

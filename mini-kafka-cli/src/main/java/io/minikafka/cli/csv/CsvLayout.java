@@ -24,13 +24,15 @@ record CsvLayout(char delimiter, long firstLine, boolean hasTitle) {
     /** Excel reads the delimiter from such a first line. */
     private static final Pattern DECLARATION = Pattern.compile("\"?sep=([,;\t|])\"?[\r\n]");
 
+    static final Pattern NUMBER_OR_DATE = Pattern.compile("[-\\d.,]+");
+
     private static final Comparator<Reading> BEST_FIRST = Comparator.comparingLong(Reading::fittingRows)
             .thenComparingInt(Reading::cells)
             .reversed();
 
     /** A row that is not blank. */
     private record Shape(
-            long line, int cells, int width, long filled, boolean beginsWithNumber, boolean followsBlank) {}
+            long line, int cells, int width, long filled, String first, boolean hasNumber, boolean followsBlank) {}
 
     private record Reading(CsvLayout layout, int cells, long fittingRows) {}
 
@@ -43,9 +45,15 @@ record CsvLayout(char delimiter, long firstLine, boolean hasTitle) {
         long firstLine = settings.headerLine().orElse(isDeclared ? 2L : 1L);
         boolean mayHaveTitle = settings.headerLine().isEmpty() && settings.hasHeader();
         List<Reading> readings = new ArrayList<>();
+        CsvLayout oneColumn = new CsvLayout(delimiters.get(0), firstLine, false);
         for (char delimiter : delimiters) {
-            List<Shape> rows = shapes(head, delimiter, firstLine);
-            reading(delimiter, rows, mayHaveTitle ? titleRows(rows) : 0).ifPresent(readings::add);
+            List<Shape> rows = shapes(head, delimiter, firstLine, settings);
+            int comments = mayHaveTitle ? commentRows(rows) : 0;
+            int titles = mayHaveTitle ? titleRows(rows.subList(comments, rows.size())) : 0;
+            reading(delimiter, rows, comments + titles, comments).ifPresent(readings::add);
+            if (comments > 0 && delimiter == oneColumn.delimiter) {
+                oneColumn = new CsvLayout(delimiter, rows.get(comments).line, true);
+            }
         }
         readings.sort(BEST_FIRST);
         if (readings.size() > 1 && BEST_FIRST.compare(readings.get(0), readings.get(1)) == 0) {
@@ -54,12 +62,13 @@ record CsvLayout(char delimiter, long firstLine, boolean hasTitle) {
                             + readings.get(1).layout.delimiter + "'",
                     "--delimiter says which");
         }
-        return readings.isEmpty() ? new CsvLayout(delimiters.get(0), firstLine, false) : readings.get(0).layout;
+        return readings.isEmpty() ? oneColumn : readings.get(0).layout;
     }
 
-    private static List<Shape> shapes(byte[] head, char delimiter, long firstLine) throws IOException {
+    private static List<Shape> shapes(byte[] head, char delimiter, long firstLine, CsvSettings settings)
+            throws IOException {
         List<Shape> shapes = new ArrayList<>();
-        CsvRows rows = new CsvRows(new ByteArrayInputStream(head), delimiter);
+        CsvRows rows = new CsvRows(new ByteArrayInputStream(head), delimiter, settings);
         CsvRow row = rows.row();
         boolean followsBlank = false;
         try {
@@ -73,7 +82,11 @@ record CsvLayout(char delimiter, long firstLine, boolean hasTitle) {
                             row.cells(),
                             row.width(),
                             filled,
-                            row.text(0).matches("[-\\d.,]+"),
+                            row.text(0),
+                            IntStream.range(0, row.cells())
+                                    .anyMatch(cell -> NUMBER_OR_DATE
+                                            .matcher(row.text(cell).strip())
+                                            .matches()),
                             followsBlank));
                 }
                 followsBlank = row.width() == 0;
@@ -82,6 +95,24 @@ record CsvLayout(char delimiter, long firstLine, boolean hasTitle) {
             // The delimiter is wrong, or the head ends inside a cell. A real mistake is reported when its row is read.
         }
         return shapes;
+    }
+
+    /** The rows with # above the header. The header may have one too, as in "#,name", or in "# x,y" above numbers. */
+    private static int commentRows(List<Shape> rows) {
+        int end =
+                (int) rows.stream().takeWhile(row -> row.first.startsWith("#")).count();
+        if (end == rows.size()) {
+            return 0;
+        }
+        Shape next = rows.get(end);
+        boolean isAboveNumbers = !next.hasNumber && end + 1 < rows.size() && rows.get(end + 1).hasNumber;
+        for (int i = 0; i < end && !isAboveNumbers; i++) {
+            Shape row = rows.get(i);
+            if (row.width >= next.width && (!row.first.startsWith("# ") || (i == end - 1 && next.hasNumber))) {
+                return i;
+            }
+        }
+        return end;
     }
 
     /** A title is narrower than the table, and either fills at most half of it or is set off by a blank row. */
@@ -102,7 +133,7 @@ record CsvLayout(char delimiter, long firstLine, boolean hasTitle) {
     }
 
     /** Empty if the delimiter separates nothing, or only occurs in the data of a single column. */
-    private static Optional<Reading> reading(char delimiter, List<Shape> rows, int titles) {
+    private static Optional<Reading> reading(char delimiter, List<Shape> rows, int titles, int comments) {
         if (rows.isEmpty() || rows.get(titles).cells < 2) {
             return Optional.empty();
         }
@@ -111,8 +142,8 @@ record CsvLayout(char delimiter, long firstLine, boolean hasTitle) {
                 .skip(titles)
                 .filter(row -> row.cells >= header.width && row.width <= header.width)
                 .count();
-        if (titles > 0 && (header.beginsWithNumber || fitting == 1)) {
-            return reading(delimiter, rows, 0);
+        if (titles > comments && (NUMBER_OR_DATE.matcher(header.first).matches() || fitting == 1)) {
+            return reading(delimiter, rows, comments, comments);
         }
         return Optional.of(new Reading(new CsvLayout(delimiter, header.line, titles > 0), header.width, fitting));
     }

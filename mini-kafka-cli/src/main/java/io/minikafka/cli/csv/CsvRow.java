@@ -13,6 +13,10 @@ import java.util.stream.IntStream;
  */
 final class CsvRow extends AbstractBaseCsvCallbackHandler<CsvRow> {
     static final int MAX_BYTES = 16 << 20;
+
+    /** This bit marks a character that replaces the backslash before it. */
+    static final int ESCAPED = 0x200;
+
     private static final int MAX_CELLS = 16_384;
     private static final int SHOWN_CHARS = 60;
 
@@ -27,10 +31,12 @@ final class CsvRow extends AbstractBaseCsvCallbackHandler<CsvRow> {
     private byte[] bytes = new byte[1024];
     private int cells;
     private boolean isPadded;
+    private boolean isPlain; // whether all cells are, so that the slow checks are not needed
 
     @Override
     protected void handleBegin(long line) {
         cells = 0;
+        isPlain = true;
     }
 
     @Override
@@ -49,14 +55,17 @@ final class CsvRow extends AbstractBaseCsvCallbackHandler<CsvRow> {
             bytes = Arrays.copyOf(bytes, Math.min(MAX_BYTES, 2 * (start + length)));
         }
         byte[] into = bytes;
+        int end = start;
         int escapes = 0;
-        for (int i = 0; i < length; i++) {
-            char next = chars[offset + i];
-            into[start + i] = (byte) next;
+        for (int i = offset; i < offset + length; i++) {
+            char next = chars[i];
+            end -= next / ESCAPED;
+            into[end++] = (byte) next;
             escapes |= NOT_PLAIN[next & 0xff];
         }
         plain[cell] = escapes == 0;
-        starts[cell + 1] = start + length;
+        isPlain &= plain[cell];
+        starts[cell + 1] = end;
         cells = cell + 1;
     }
 
@@ -68,6 +77,18 @@ final class CsvRow extends AbstractBaseCsvCallbackHandler<CsvRow> {
     /** If this row has a space after each delimiter, such a space is no part of a cell in later rows. */
     void takeAsHeader() {
         isPadded = IntStream.range(1, width()).allMatch(cell -> !isBlank(cell) && bytes[start(cell)] == ' ');
+    }
+
+    /** Adds blank cells until the row has so many. */
+    void fillUp(int wanted) {
+        for (; cells < wanted; cells++) {
+            starts[cells + 1] = starts[cells];
+            quoted[cells] = false;
+        }
+    }
+
+    boolean spansLines() {
+        return !isPlain && IntStream.range(0, starts[cells]).anyMatch(at -> bytes[at] == '\n' || bytes[at] == '\r');
     }
 
     /** The line on which the row begins. */
@@ -129,7 +150,7 @@ final class CsvRow extends AbstractBaseCsvCallbackHandler<CsvRow> {
 
     /** Whether all cells could be decoded. A zero is the sign of another encoding, except in quotes, where an export may have one. */
     boolean isText() {
-        for (int cell = 0; cell < cells; cell++) {
+        for (int cell = 0; cell < cells && !isPlain; cell++) {
             String text = plain[cell] ? "" : text(cell);
             if (text.indexOf(TextInput.UNDECODABLE) >= 0 || (!quoted[cell] && text.indexOf('\0') >= 0)) {
                 return false;

@@ -10,20 +10,26 @@ import java.io.UncheckedIOException;
 import java.util.Iterator;
 import java.util.Objects;
 
-/** Cuts UTF-8 into rows by the rules of RFC 4180. Only one row is in memory. */
+/** Cuts UTF-8 into rows with FastCSV. Only one row is in memory. */
 final class CsvRows {
-    private static final String QUOTING = "a quote inside a cell is written twice, as in \"12\"\" pizza\"";
+    private static final String QUOTING =
+            "a quote inside a cell is written twice, as in \"12\"\" pizza\"; --quoting backslash reads \\\" instead, and --quoting none a table without quoted cells";
+
+    /** No byte becomes this character. */
+    private static final char NO_QUOTE = Character.MAX_VALUE;
 
     private final Characters characters;
     private final CsvRow row;
     private final Iterator<CsvRow> parser;
 
     /** LF, CRLF and CR end a row. Inside quotes they stay as they are. */
-    CsvRows(InputStream text, char delimiter) {
-        this.characters = new Characters(text, delimiter);
+    CsvRows(InputStream text, char delimiter, CsvSettings settings) {
+        Quoting quoting = settings.quoting().orElse(Quoting.DOUBLE);
+        this.characters = new Characters(text, delimiter, quoting);
         this.row = new CsvRow();
         this.parser = CsvReader.builder()
                 .fieldSeparator(delimiter)
+                .quoteCharacter(quoting == Quoting.NONE ? NO_QUOTE : '"')
                 .skipEmptyLines(false)
                 .allowExtraFields(true)
                 .allowMissingFields(true)
@@ -71,14 +77,16 @@ final class CsvRows {
 
         private final InputStream in;
         private final char delimiter;
+        private final Quoting quoting;
         private final byte[] bytes = new byte[8192];
         private boolean hasLastLineFeed;
         private boolean hasEnded;
-        private char last = '\n'; // of the previous read
+        private char last = '\n';
         private boolean isInQuotes;
         private boolean lastQuoteHasClosed;
 
-        Characters(InputStream in, char delimiter) {
+        Characters(InputStream in, char delimiter, Quoting quoting) {
+            this.quoting = quoting;
             this.delimiter = delimiter;
             this.in = in;
         }
@@ -96,27 +104,18 @@ final class CsvRows {
                 return 1;
             }
             for (int i = 0; i < count; i++) {
-                into[offset + i] = (char) (bytes[i] & 0xff);
-            }
-            for (int i = nextQuoteOrCr(0, count); i < count; i = nextQuoteOrCr(i + 1, count)) {
-                if (bytes[i] == '"') {
-                    seeQuoteAfter(i == 0 ? last : into[offset + i - 1]);
-                } else if (isInQuotes) {
-                    into[offset + i] = QUOTED_CR;
+                char next = (char) (bytes[i] & 0xff);
+                if (last == '\\' && isInQuotes && quoting == Quoting.BACKSLASH && (next == '"' || next == '\\')) {
+                    next = (char) (CsvRow.ESCAPED | next); // the library knows no escapes
+                } else if (next == '"' && quoting != Quoting.NONE) {
+                    seeQuoteAfter(last);
+                } else if (next == '\r' && isInQuotes) {
+                    next = QUOTED_CR;
                 }
+                into[offset + i] = next;
+                last = next;
             }
-            last = count == 0 ? last : into[offset + count - 1];
             return count;
-        }
-
-        private int nextQuoteOrCr(int from, int to) {
-            byte[] all = bytes;
-            for (int at = from; at < to; at++) {
-                if (all[at] == '"' || all[at] == '\r') {
-                    return at;
-                }
-            }
-            return to;
         }
 
         /** A quote opens at the start of a cell, or as the second of a pair inside one. */

@@ -20,6 +20,7 @@ import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -45,6 +46,7 @@ public final class CsvTable {
     private CellRules rules; // null until the first pass
     private CsvColumn[] columns; // null until the header is read
     private byte[] header = {}; // its cells without delimiters
+    private boolean hasQuotedHeader;
     private TextInput input;
     private CsvRows rows;
     private CsvRow row;
@@ -164,13 +166,14 @@ public final class CsvTable {
     }
 
     private void begin(InputStream text) throws IOException {
-        rows = new CsvRows(text, layout.delimiter());
+        rows = new CsvRows(text, layout.delimiter(), settings);
         row = rows.row();
         if (settings.hasHeader()) {
             if (!toRow(() -> row.width() > 0)) {
                 warnings.accept("the input has no header from line " + layout.firstLine() + " on");
                 return;
             }
+            hasQuotedHeader = row.isQuoted(0);
             row.takeAsHeader();
             header = Arrays.copyOf(row.bytes(), row.start(row.cells()));
         }
@@ -243,11 +246,24 @@ public final class CsvTable {
     }
 
     private void convert() {
+        if (row.spansLines() && settings.quoting().isEmpty() && !hasQuotedHeader && looksLikeSeveralRows()) {
+            String doubt =
+                    "line " + row.line() + " has a quoted cell of several lines, but each of them looks like a row";
+            String advice = "--quoting none reads them as rows, and --quoting double as one";
+            if (columns.length > 1) {
+                throw CliException.usage(doubt, advice);
+            }
+            warnings.accept("a quoted cell has several lines, and becomes one record; " + advice);
+        }
+        if (settings.hasShortRows()) {
+            row.fillUp(columns.length);
+        }
         if (row.cells() < columns.length || row.width() > columns.length) {
             throw CliException.usage(
                     "line " + row.line() + " has " + Amount.count(row.cells(), "cell") + ", but the table has "
                             + Amount.count(columns.length, "column"),
-                    "a cell with '" + layout.delimiter()
+                    (row.cells() < columns.length ? "--short-rows reads the missing cells as blank; " : "")
+                            + "a cell with '" + layout.delimiter()
                             + "' or a line break needs quotes; --delimiter and --header-line correct the layout");
         }
         json.clear();
@@ -256,5 +272,36 @@ public final class CsvTable {
             columns[i].write(row, i, json);
         }
         json.add('}');
+    }
+
+    /**
+     * Whether two stray quotes may have joined rows: without quoting, each line would be a row. Text of several lines can have as many
+     * delimiters by chance, but then only one line has a number where the row has one.
+     */
+    private boolean looksLikeSeveralRows() {
+        String delimiter = String.valueOf(layout.delimiter());
+        List<String> cells = IntStream.range(0, row.cells()).mapToObj(row::text).toList();
+        List<String[]> lines = String.join(delimiter, cells)
+                .lines()
+                .filter(line -> !line.isBlank())
+                .map(line -> line.split(Pattern.quote(delimiter), -1))
+                .toList();
+        int least = settings.hasShortRows() ? Math.min(2, columns.length) : columns.length;
+        if (lines.size() < 2
+                || lines.stream()
+                        .anyMatch(
+                                line -> line.length < least || line.length > Math.max(cells.size(), columns.length))) {
+            return false;
+        }
+        return IntStream.range(0, cells.size())
+                .filter(cell -> isNumber(cells.get(cell)))
+                .allMatch(cell -> lines.stream()
+                                .filter(line -> cell >= line.length || line[cell].isBlank() || isNumber(line[cell]))
+                                .count()
+                        > 1);
+    }
+
+    private static boolean isNumber(String cell) {
+        return CsvLayout.NUMBER_OR_DATE.matcher(cell.strip()).matches();
     }
 }

@@ -17,7 +17,7 @@ public enum DecimalMark {
     DecimalMark(char sign, char other) {
         this.sign = sign;
         String groups = "[1-9]\\d{0,2}(?<gap>[" + other + " '\u2019\u00a0\u202f])\\d{3}(?:\\k<gap>\\d{3})*";
-        this.number = Pattern.compile("(?<whole>-?(?:0|[1-9]\\d*|" + groups + "))(?<rest>[" + sign
+        this.number = Pattern.compile("(?<whole>-?(?:0|[1-9]\\d*|" + groups + "|(?=[" + sign + "])))(?<rest>[" + sign
                 + "]\\d+(?:[eE][+-]?\\d{1,3})?|[eE][+-]\\d{1,3}|)");
     }
 
@@ -36,8 +36,8 @@ public enum DecimalMark {
             return Optional.empty();
         }
         String gap = parts.group("gap");
-        return Optional.of(
-                (gap == null ? parts.group("whole") : parts.group("whole").replace(gap, ""))
-                        + parts.group("rest").replace(sign, '.'));
+        String whole = gap == null ? parts.group("whole") : parts.group("whole").replace(gap, "");
+        String zero = whole.isEmpty() || whole.equals("-") ? "0" : ""; // JSON has no .5
+        return Optional.of(whole + zero + parts.group("rest").replace(sign, '.'));
     }
 }

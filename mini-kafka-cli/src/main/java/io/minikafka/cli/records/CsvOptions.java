@@ -3,6 +3,7 @@ package io.minikafka.cli.records;
 import io.minikafka.cli.csv.CsvSettings;
 import io.minikafka.cli.csv.DecimalMark;
 import io.minikafka.cli.csv.Quoted;
+import io.minikafka.cli.csv.Quoting;
 import io.minikafka.cli.failure.CliException;
 import io.minikafka.cli.terminal.Choice;
 import java.util.List;
@@ -52,6 +53,16 @@ final class CsvOptions {
     private List<String> placeholders = List.of();
 
     @Option(
+            names = "--quoting",
+            paramLabel = "STYLE",
+            description =
+                    "How a quoted cell has a quote: double (\"\") or backslash (\\\"). With none, quotes are ordinary characters. Default: double.")
+    private String quoting;
+
+    @Option(names = "--short-rows", description = "Reads the cells that a row leaves out at its end as blank.")
+    private boolean hasShortRows;
+
+    @Option(
             names = "--quoted",
             paramLabel = "TYPE",
             description =
@@ -69,12 +80,14 @@ final class CsvOptions {
     /** Empty unless the input is a table. */
     Optional<CsvSettings> settings() {
         if (!isGiven) {
-            if (Stream.of(delimiter, headerLine, quoted, decimal).anyMatch(Objects::nonNull)
+            if (Stream.of(delimiter, headerLine, quoting, quoted, decimal).anyMatch(Objects::nonNull)
+                    || hasShortRows
                     || !columns.isEmpty()
                     || !textColumns.isEmpty()
                     || !placeholders.isEmpty()) {
                 throw CliException.usage(
-                        "--delimiter, --header-line, --columns, --text, --null, --quoted and --decimal need --csv", "");
+                        "--delimiter, --header-line, --columns, --text, --null, --quoting, --short-rows, --quoted and --decimal need --csv",
+                        "");
             }
             return Optional.empty();
         }
@@ -89,6 +102,8 @@ final class CsvOptions {
                 columns.stream().map(String::strip).toList(),
                 textColumns,
                 placeholders.stream().map(String::strip).toList(),
+                Optional.ofNullable(quoting).map(typed -> Choice.of("--quoting", typed, Quoting.class, "")),
+                hasShortRows,
                 Optional.ofNullable(quoted).map(typed -> Choice.of("--quoted", typed, Quoted.class, "")),
                 Optional.ofNullable(decimal).map(DecimalMark::of)));
     }

@@ -57,6 +57,19 @@ final class CsvInputTest {
             a~1~n/a | | {'a':'1'}{'a':'n/a'}
             a~x;y~z | | {'a':'x;y'}{'a':'z'}
             ,a~0,x | | {'column1':0,'a':'x'}
+            a,b~.5,-.25~1.25,.5e3 | | {'a':0.5,'b':-0.25}{'a':1.25,'b':0.5e3}
+            a;b~,5;.~-,25;- | | {'a':0.5,'b':'.'}{'a':-0.25,'b':'-'}
+            `# station 12, hourly~# unit: C, hPa~time,temp~2026-01-01,3.5` | | {'time':'2026-01-01','temp':3.5}
+            `# a, b~name,city~Ann,Rome~#Bob,Oslo` | | {'name':'Ann','city':'Rome'}{'name':'#Bob','city':'Oslo'}
+            `#unit: C, hPa~temp~3.5` | | {'temp':3.5}
+            `#,name~1,Ann~2,Bob` | | {'#':1,'name':'Ann'}{'#':2,'name':'Bob'}
+            `# a note, short~# x,y~1,2` | | {'# x':1,'y':2}
+            a,b~'{\\'a\\':1}','c:\\\\d\\e\\\\'~x\\y,'' | --quoting backslash | {'a':'{\\'a\\':1}','b':'c:\\\\d\\\\e\\\\'}{'a':'x\\\\y','b':null}
+            a;b~'Heroes' (live);3 | --quoting none | {'a':'\\'Heroes\\' (live)','b':3}
+            a;b~1;'x~2;y' | --quoting none | {'a':1,'b':'\\'x'}{'a':2,'b':'y\\''}
+            a;b~1;'x~2;y' | --quoting double | {'a':1,'b':'x\\n2;y'}
+            a,b~1,'12 Main St~Springfield, IL' | | {'a':1,'b':'12 Main St\\nSpringfield, IL'}
+            a,b,c~1,x~2,y,'z'~3 | --short-rows | {'a':1,'b':'x','c':null}{'a':2,'b':'y','c':'z'}{'a':3,'b':null,'c':null}
             1,2~3,4 | --columns a,b | {'a':1,'b':2}{'a':3,'b':4}
             x,y~a,a~1,2 | --header-line 2 --columns a,b | {'a':1,'b':2}
             """)
@@ -74,6 +87,9 @@ final class CsvInputTest {
             a,b~x,y,z | | line 2 has 3 cells
             a,b~1,'x~2,y~ | | line 2 has a quote that is never closed
             a,b~1,'x'y | | line 2 has text after the closing quote
+            id;title;year~1;'Night Train;1989~2;Plain;1990~3;The 12';1991~4;Last;1992 | | line 2 has a quoted cell of several lines
+            a,b~x,y~Ann,'tall~Bob,6' | | line 3 has a quoted cell of several lines
+            a,b,c~1,'x~2,y',z | --short-rows | line 2 has a quoted cell of several lines
             a,a~1,2 | | has the column a twice
             a,b~1,2 | --key-field c | has no column c
             a,b~1,01/02/2026 | --timestamp-field b | may begin with the day or with the month
@@ -121,6 +137,7 @@ final class CsvInputTest {
             "a"~1~"x"             | --quoted export
             \uFEFF"a","b"~"'01067",1 | --spreadsheet
             a~1~NA                | --null NA
+            a~"x~y"               | --quoting none
             """)
     void aCellThatMayNotBeWhatWasExportedIsReported(String table, String advice) throws IOException {
         values(table.replace('~', '\n').getBytes(UTF_8), "");
@@ -173,6 +190,31 @@ final class CsvInputTest {
                         "line 3 has \"-\" in the column a",
                         "line 4 has \"n/a\" in the column b")
                 .hasLineCount(3);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            a,b~1,'say \\'hi\\''  | --quoting backslash
+            a,b~'Heroes' (live),3 | --quoting none
+            a,b~1,'x~2,y'         | --quoting none
+            a,b,c~1,x,y~2,z       | --short-rows
+            """)
+    void aRefusalNamesTheOptionThatReadsTheTable(String table, String option) throws IOException {
+        byte[] bytes = text(table).getBytes(UTF_8);
+
+        assertThatThrownBy(() -> values(bytes, ""))
+                .isInstanceOfSatisfying(
+                        CliException.class, e -> assertThat(e.next()).contains(option));
+        assertThat(values(bytes, option)).startsWith("{'a':");
+    }
+
+    @Test
+    void onlyWhatLooksLikeAPlaceholderIsAdvisedAsOne() throws IOException {
+        values("a\n1\nhPa".getBytes(UTF_8), "");
+
+        assertThat(warnings.toString(UTF_8))
+                .contains("the whole column is text")
+                .doesNotContain("--null");
     }
 
     private static String text(String shorthand) {
