@@ -8,7 +8,7 @@ import { currentUser, toLogin } from './session.js';
  *
  * @typedef {{method: string, params: object, broker?: string}} Call `broker` is the id of the one that has to answer; without it, a
  *   cluster answers as a whole
- * @typedef {{code: number, message: string, data?: {error?: string, retriable?: boolean, skippedBy?: string}}} RpcError
+ * @typedef {{code: number, message: string, data?: {error?: string, retriable?: boolean, skippedBy?: string, column?: string}}} RpcError
  */
 
 const TIMEOUT_MS = 20_000;
@@ -24,6 +24,7 @@ export class BrokerError extends Error {
         this.error = error.data?.error ?? '';
         this.retriable = error.data?.retriable === true;
         this.skippedBy = error.data?.skippedBy ?? '';
+        this.column = error.data?.column;
     }
 }
 

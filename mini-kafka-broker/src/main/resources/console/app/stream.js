@@ -65,7 +65,7 @@ export async function readStream(path, listener, signal, lastId = '') {
                 break; // nothing was left after the last id
             }
             if (!answer.ok) {
-                listener.failed(new Error(await refusal(answer)));
+                listener.failed(await refusal(answer));
                 break;
             }
             listener.began?.();
@@ -86,9 +86,10 @@ export async function readStream(path, listener, signal, lastId = '') {
 /** @param {Response} answer */
 async function refusal(answer) {
     try {
-        return (await answer.json()).error.message;
+        const { message, column } = (await answer.json()).error;
+        return Object.assign(new Error(message), { column });
     } catch {
-        return `HTTP ${answer.status}`;
+        return new Error(`HTTP ${answer.status}`);
     }
 }
 

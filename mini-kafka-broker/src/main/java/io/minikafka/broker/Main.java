@@ -117,7 +117,7 @@ public final class Main {
         } catch (ConfigException e) {
             System.err.println("mini-kafka cannot start with these settings:");
             origins.addTo(e.getMessage()).lines().forEach(line -> System.err.println("  " + line));
-            SettingText.advice(e.getMessage()).ifPresent(advice -> System.err.println("Note: " + advice + "."));
+            e.setting().flatMap(SettingText::advice).ifPresent(advice -> System.err.println("Note: " + advice + "."));
             System.err.println(
                     "Try --help, or docs/reference/settings.md for all settings, and docs/reference/kafka-settings.md for those of Kafka.");
             return ExitStatus.USAGE;

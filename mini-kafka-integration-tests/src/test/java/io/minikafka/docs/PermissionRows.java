@@ -314,6 +314,7 @@ final class PermissionRows {
             json("removeBroker", "", "ALTER cluster", "{brokerId:9}"),
             json("describeCluster", "", "DESCRIBE cluster", "{}"),
             json("checkStop", "", "DESCRIBE cluster", "{brokerId:9}"),
+            json("planMoves", "", "DESCRIBE cluster", "{}"),
             json("checkRemoval", "", "DESCRIBE cluster", "{brokerId:9}"),
             json("describeRetention", "", "DESCRIBE cluster", "{}"),
             json("describeDisks", "", "DESCRIBE cluster", "{}"),

@@ -2,6 +2,7 @@ package io.minikafka.producer;
 
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
+import io.minikafka.common.error.ErrorDetail;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -23,16 +24,18 @@ final class DeliveryRules {
         String attempts = batch.failures == 0 ? "" : " after " + (batch.failures + 1) + " attempts";
         String limits = error.code() == ErrorCode.MESSAGE_TOO_LARGE ? "; limits: " + sizeLimits : "";
         return new BrokerException(
-                error.code(), batch + " failed" + attempts + limits + ": " + error.getMessage(), error);
+                        error.code(), batch + " failed" + attempts + limits + ": " + error.getMessage(), error)
+                .with(ErrorDetail.TOPIC, batch.partition.topic());
     }
 
     BrokerException timedOut(ProducerBatch batch, Supplier<Optional<BrokerException>> lastError) {
         Optional<BrokerException> last = Optional.ofNullable(batch.lastError).or(lastError);
-        return new BrokerException(
+        BrokerException timeout = new BrokerException(
                 ErrorCode.REQUEST_TIMED_OUT,
                 batch + " not acknowledged within " + deliveryTimeoutMs + " ms (delivery.timeout.ms); "
                         + last.map(e -> "last error: " + e.code() + ": " + e.getMessage())
                                 .orElse("no error came before"),
                 last.orElse(null));
+        return last.isPresent() ? timeout : timeout.with(ErrorDetail.SETTING, "delivery.timeout.ms");
     }
 }

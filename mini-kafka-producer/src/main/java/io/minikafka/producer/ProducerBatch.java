@@ -18,7 +18,7 @@ import java.util.concurrent.CompletableFuture;
  * #setProducerState} on.
  */
 final class ProducerBatch {
-    private final TopicPartition partition;
+    final TopicPartition partition;
     private final MemoryPool memory;
     private final byte[] array;
     private final int limit;

@@ -2,6 +2,7 @@ package io.minikafka.producer;
 
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
+import io.minikafka.common.error.ErrorDetail;
 import io.minikafka.common.record.Header;
 import io.minikafka.common.record.RecordBatchBuilder;
 import java.util.List;
@@ -25,15 +26,18 @@ final class RecordSizes {
         int bytes = RecordBatchBuilder.sizeUpperBound(key, value, headers);
         if (bytes > maxRequestSize || bytes > bufferMemory) {
             throw new BrokerException(
-                    ErrorCode.MESSAGE_TOO_LARGE,
-                    "a record for topic " + topic + (partition < 0 ? "" : " partition " + partition) + " takes " + bytes
-                            + " bytes (key "
-                            + sizeOf(key) + ", value " + sizeOf(value) + ", " + headers.size()
-                            + " headers); allowed: "
-                            + (bytes > maxRequestSize
-                                    ? "max.request.size " + maxRequestSize + " (buffer.memory is " + bufferMemory + ")"
-                                    : "buffer.memory " + bufferMemory + " (max.request.size is " + maxRequestSize
-                                            + ")"));
+                            ErrorCode.MESSAGE_TOO_LARGE,
+                            "a record for topic " + topic + (partition < 0 ? "" : " partition " + partition) + " takes "
+                                    + bytes
+                                    + " bytes (key "
+                                    + sizeOf(key) + ", value " + sizeOf(value) + ", " + headers.size()
+                                    + " headers); allowed: "
+                                    + (bytes > maxRequestSize
+                                            ? "max.request.size " + maxRequestSize + " (buffer.memory is "
+                                                    + bufferMemory + ")"
+                                            : "buffer.memory " + bufferMemory + " (max.request.size is "
+                                                    + maxRequestSize + ")"))
+                    .with(ErrorDetail.SETTING, bytes > maxRequestSize ? "max.request.size" : "buffer.memory");
         }
         return bytes;
     }

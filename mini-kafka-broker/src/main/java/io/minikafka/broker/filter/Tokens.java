@@ -2,6 +2,7 @@ package io.minikafka.broker.filter;
 
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
+import io.minikafka.common.error.ErrorDetail;
 import java.util.HexFormat;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -104,8 +105,9 @@ final class Tokens {
     BrokerException wrong(int at, String what, String allowed) {
         String after = at == 0 ? "" : ", after " + quoted(source.substring(0, at));
         return new BrokerException(
-                ErrorCode.INVALID_PARAMS,
-                "where has " + what + " at column " + (at + 1) + after + "; allowed: " + allowed);
+                        ErrorCode.INVALID_PARAMS,
+                        "where has " + what + " at column " + (at + 1) + after + "; allowed: " + allowed)
+                .with(ErrorDetail.COLUMN, Integer.toString(at + 1));
     }
 
     /** The end of the text, on one line. */

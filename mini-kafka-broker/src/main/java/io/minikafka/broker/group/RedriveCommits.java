@@ -7,6 +7,7 @@ import io.minikafka.common.api.OffsetCommit;
 import io.minikafka.common.api.OffsetFetch;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
+import io.minikafka.common.error.ErrorDetail;
 import java.util.Collection;
 import java.util.Optional;
 
@@ -77,10 +78,12 @@ public final class RedriveCommits {
         Optional<String> topic = group.context().config().live().deadLetterTopic(queue);
         if (group.offsets().partitions().stream().anyMatch(one -> topic.equals(Optional.of(one.topic())))) {
             throw new BrokerException(
-                    ErrorCode.NON_EMPTY_GROUP,
-                    "group " + id + " has the position of the redrives of queue " + queue
-                            + ", without which the next one would repeat all dead letters in " + topic.orElseThrow()
-                            + "; it can be deleted after that queue, and its offsets can be reset");
+                            ErrorCode.NON_EMPTY_GROUP,
+                            "group " + id + " has the position of the redrives of queue " + queue
+                                    + ", without which the next one would repeat all dead letters in "
+                                    + topic.orElseThrow()
+                                    + "; it can be deleted after that queue, and its offsets can be reset")
+                    .with(ErrorDetail.QUEUE, queue);
         }
     }
 }

@@ -9,6 +9,7 @@ import io.minikafka.broker.request.HandlerSet;
 import io.minikafka.broker.security.Access;
 import io.minikafka.broker.security.AccessLosses;
 import io.minikafka.broker.security.AclCheck;
+import io.minikafka.broker.security.AclEffects;
 import io.minikafka.broker.security.AffectedUsers;
 import io.minikafka.broker.security.Lockouts;
 import io.minikafka.broker.security.Login;
@@ -23,6 +24,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -54,9 +56,14 @@ public final class AccessChangeHandler implements HandlerSet {
         SecurityImage before = image.get();
         SecurityImage after = changed(before, request);
         return AffectedUsers.result(
-                lockouts.of(caller, isLoggedIn, before, after),
-                new AccessLosses(lockouts.acls(), before, after).of(connections.ofClients(), caller),
-                List.of());
+                        lockouts.of(caller, isLoggedIn, before, after),
+                        new AccessLosses(lockouts.acls(), before, after).of(connections.ofClients(), caller),
+                        List.of())
+                .withLost(Optional.of(request.needs)
+                        .filter(needs -> !needs.isEmpty())
+                        .map(needs -> lockouts.lost(caller, needs, before, after)))
+                .withAcls(request.explainFor.flatMap(users ->
+                        lockouts.acls().map(acls -> new AclEffects(acls, before, after, users).of(request, caller))));
     }
 
     /** A request over HTTP does not keep its login, so it is taken to be that of the stored user with its name. */

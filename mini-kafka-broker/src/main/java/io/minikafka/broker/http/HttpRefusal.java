@@ -1,5 +1,7 @@
 package io.minikafka.broker.http;
 
+import io.minikafka.common.error.BrokerException;
+import io.minikafka.common.error.ErrorDetail;
 import io.minikafka.common.rpc.Json;
 import io.minikafka.common.rpc.JsonObject;
 import io.netty.handler.codec.http.HttpHeaderNames;
@@ -13,6 +15,7 @@ public final class HttpRefusal extends RuntimeException {
     private final transient HttpResponseStatus status;
     private final transient Map<CharSequence, String> headers;
     private final int errorCode;
+    private transient Map<ErrorDetail, String> details = Map.of(); // complete before this is thrown
 
     public HttpRefusal(HttpResponseStatus status, String message) {
         this(status, message, Map.of());
@@ -49,6 +52,9 @@ public final class HttpRefusal extends RuntimeException {
             out.writeObjectFieldStart("error");
             out.writeNumberField("status", status.code());
             out.writeStringField("message", getMessage());
+            for (Map.Entry<ErrorDetail, String> detail : details.entrySet()) {
+                out.writeStringField(detail.getKey().field(), detail.getValue());
+            }
             out.writeEndObject();
             out.writeEndObject();
         });
@@ -58,6 +64,13 @@ public final class HttpRefusal extends RuntimeException {
 
     public static HttpRefusal badRequest(String message) {
         return new HttpRefusal(HttpResponseStatus.BAD_REQUEST, message);
+    }
+
+    /** Keeps the details of the failure. */
+    public static HttpRefusal badRequest(BrokerException failure) {
+        HttpRefusal refusal = badRequest(failure.getMessage());
+        refusal.details = failure.details();
+        return refusal;
     }
 
     static HttpRefusal notFound(String path) {

@@ -13,6 +13,7 @@ import io.minikafka.broker.topic.Partition;
 import io.minikafka.broker.topic.config.TopicConfig;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
+import io.minikafka.common.error.ErrorDetail;
 import io.minikafka.common.record.BatchValidator;
 import io.minikafka.common.record.InflateBudget;
 import io.minikafka.common.record.RecordBatch;
@@ -231,9 +232,10 @@ public final class BatchWriter {
             RecordBatch batch = RecordBatch.at(batches, position);
             if (batch.sizeInBytes() > partition.maxMessageBytes()) {
                 throw new BrokerException(
-                        ErrorCode.MESSAGE_TOO_LARGE,
-                        "a batch of " + batch.sizeInBytes() + " bytes for " + partition.id() + "; allowed: "
-                                + partition.maxMessageBytes() + " bytes (max.message.bytes)");
+                                ErrorCode.MESSAGE_TOO_LARGE,
+                                "a batch of " + batch.sizeInBytes() + " bytes for " + partition.id() + "; allowed: "
+                                        + partition.maxMessageBytes() + " bytes (max.message.bytes)")
+                        .with(ErrorDetail.SETTING, "max.message.bytes");
             }
             BatchValidator.validate(batch, budget, rules);
             transaction.check(partition, batch);

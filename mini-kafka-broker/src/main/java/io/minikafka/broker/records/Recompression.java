@@ -5,6 +5,7 @@ import io.minikafka.broker.topic.Partition;
 import io.minikafka.broker.topic.config.TopicCompression;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
+import io.minikafka.common.error.ErrorDetail;
 import io.minikafka.common.record.Compression;
 import io.minikafka.common.record.Compressor;
 import io.minikafka.common.record.Recompressor;
@@ -100,10 +101,11 @@ final class Recompression {
         ByteBuffer stored = ofThread.get().recompressor(type, level).recompress(batch, maxHeldBytes(partition));
         if (stored.remaining() > maxBytes) {
             throw new BrokerException(
-                    ErrorCode.MESSAGE_TOO_LARGE,
-                    "a batch of " + batch.sizeInBytes() + " bytes for " + partition.id() + ", stored as "
-                            + type.configName() + " (compression.type) in " + stored.remaining() + "; allowed: "
-                            + maxBytes + " bytes (max.message.bytes)");
+                            ErrorCode.MESSAGE_TOO_LARGE,
+                            "a batch of " + batch.sizeInBytes() + " bytes for " + partition.id() + ", stored as "
+                                    + type.configName() + " (compression.type) in " + stored.remaining() + "; allowed: "
+                                    + maxBytes + " bytes (max.message.bytes)")
+                    .with(ErrorDetail.SETTING, "max.message.bytes");
         }
         return stored;
     }

@@ -175,6 +175,7 @@ public record MethodPolicy(
             case DELETE_SHARE_GROUP_OFFSETS -> row(NONE, OTHER, AUDITED, LOGGED_IN, BY_TIME);
             case CREATE_QUEUE, SETTLE_DEAD_LETTERS -> row(NONE, OTHER, AUDITED, LOGGED_IN, BY_TIME);
             // It waits for a thread of its own, and would hold up the listings of other clients meanwhile.
+            case PLAN_MOVES -> row(DESCRIBE, OTHER, READ_ONLY, LOGGED_IN, BY_TIME);
             case COUNT_DEAD_LETTERS, CHECK_LOSS -> row(NONE, OTHER, READ_ONLY, LOGGED_IN, BY_TIME);
             // They wait for other brokers, which may be listing too.
             case DESCRIBE_FLOW, DESCRIBE_THROUGHPUT -> row(NONE, OTHER, READ_ONLY, LOGGED_IN, BY_TIME);

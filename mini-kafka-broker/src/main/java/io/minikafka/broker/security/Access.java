@@ -252,13 +252,17 @@ public final class Access {
     public BrokerException refusal(AclOperation operation, ResourceType type, String name) {
         authorizer.refused(principal, host, operation, type, name);
         String shown = name.length() <= MAX_TOPIC_CHARS ? name : name.substring(0, MAX_TOPIC_CHARS) + "…";
-        // Other words for a group's deny, or the commands would advise an ACL for the user, which cannot override it.
-        String who = authorizer
-                .denyingGroup(principal, host, operation, type, name)
-                .map(group -> "a deny ACL of " + group + " forbids " + principal + " to ")
+        Optional<String> group = authorizer.denyingGroup(principal, host, operation, type, name);
+        String who = group.map(denying -> "a deny ACL of " + denying + " forbids " + principal + " to ")
                 .orElse(principal + " has no permission to ");
-        return BrokerException.ofElement(code(type), who + action(operation, text(type) + " " + shown))
-                .with(ErrorDetail.PRINCIPAL, principal);
+        BrokerException refusal = BrokerException.ofElement(
+                        code(type), who + action(operation, text(type) + " " + shown))
+                .with(ErrorDetail.PRINCIPAL, principal)
+                .with(ErrorDetail.OPERATION, operation.name())
+                .with(ErrorDetail.RESOURCE_TYPE, type.name())
+                .with(ErrorDetail.RESOURCE, shown);
+        group.ifPresent(denying -> refusal.with(ErrorDetail.DENYING_GROUP, denying));
+        return refusal;
     }
 
     private static String action(AclOperation operation, String resource) {

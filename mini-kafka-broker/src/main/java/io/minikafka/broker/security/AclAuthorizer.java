@@ -56,6 +56,10 @@ public final class AclAuthorizer implements Authorizer {
         return other;
     }
 
+    boolean allowsWithoutAcls() {
+        return allowsWithoutAcls;
+    }
+
     Set<String> superUsers() {
         return superUsers;
     }

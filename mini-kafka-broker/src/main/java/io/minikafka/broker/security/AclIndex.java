@@ -22,7 +22,7 @@ import java.util.stream.Stream;
  */
 final class AclIndex {
     /** No resource has it in its name. So only prefixes and {@code *} match a name that ends with it. */
-    private static final String UNUSED = "\0";
+    static final String UNUSED = "\0";
 
     /**
      * The ACLs for one name, one prefix, or {@code *}.
@@ -49,10 +49,11 @@ final class AclIndex {
                 if (!acl.host.equals(Acl.ANY) && !acl.host.equals(host)) {
                     continue;
                 }
-                if (acl.permission == AclPermission.ALLOW) {
-                    found = acl.operation.includes(operation) ? acl : found;
-                } else if (acl.operation == operation || acl.operation == AclOperation.ALL) {
-                    return acl;
+                if (acl.permission.affects(acl.operation, operation)) {
+                    if (forbids(acl)) {
+                        return acl;
+                    }
+                    found = acl;
                 }
             }
             return found;

@@ -4,6 +4,7 @@ import io.minikafka.common.acl.Acl;
 import io.minikafka.common.acl.AclOperation;
 import io.minikafka.common.acl.ResourceType;
 import io.minikafka.common.acl.UserNames;
+import io.minikafka.common.api.CheckAccessChange.Need;
 import io.minikafka.common.api.CheckAccessChange.Risk;
 import java.util.ArrayList;
 import java.util.List;
@@ -63,6 +64,22 @@ public record Lockouts(Optional<AclAuthorizer> acls, boolean hasUnstoredUsers) {
         }
         lastAdministrators(before, after).ifPresent(risks::add);
         return risks;
+    }
+
+    /** Those of these permissions that the caller would lose. */
+    public List<Need> lost(Access caller, List<Need> needs, SecurityImage before, SecurityImage after) {
+        return acls.map(all -> needs.stream()
+                        .filter(isMet(caller, all.with(before)))
+                        .filter(isMet(caller, all.with(after)).negate())
+                        .toList())
+                .orElse(List.of());
+    }
+
+    private static Predicate<Need> isMet(Access caller, Authorizer acls) {
+        Authorizer own = acls.withGroups(caller.identity().groups());
+        return need -> own.allows(caller.principal(), caller.host(), need.operation, need.type, need.name)
+                || (need.operation == AclOperation.CREATE
+                        && allows(own, caller.principal(), caller.host(), AclOperation.CREATE));
     }
 
     /** It is no lockout by itself: a caller who may remove users may also add an administrator. */

@@ -3,6 +3,7 @@ package io.minikafka.broker.security;
 import io.minikafka.common.acl.Acl;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
+import io.minikafka.common.error.ErrorDetail;
 import io.minikafka.common.sasl.ScramMechanism;
 import io.netty.channel.Channel;
 import io.netty.util.concurrent.EventExecutor;
@@ -251,9 +252,10 @@ public final class Logins {
         List<String> allowed = mechanisms(sasl, isPrivate);
         if (!allowed.contains(mechanism)) {
             throw BrokerException.ofElement(
-                    ErrorCode.UNSUPPORTED_SASL_MECHANISM,
-                    "mechanism \"" + mechanism + "\"; allowed: " + String.join(", ", allowed)
-                            + (isPrivate || !sasl.mechanisms().isEmpty() ? "" : ", and with TLS also PLAIN"));
+                            ErrorCode.UNSUPPORTED_SASL_MECHANISM,
+                            "mechanism \"" + mechanism + "\"; allowed: " + String.join(", ", allowed)
+                                    + (isPrivate || !sasl.mechanisms().isEmpty() ? "" : ", and with TLS also PLAIN"))
+                    .with(ErrorDetail.MECHANISMS, String.join(",", allowed));
         }
         return ScramMechanism.of(mechanism)
                 .<SaslLogin>map(scram -> new ScramLogin(

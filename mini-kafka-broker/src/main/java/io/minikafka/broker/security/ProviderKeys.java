@@ -1,6 +1,7 @@
 package io.minikafka.broker.security;
 
 import io.minikafka.common.api.DescribeBroker.SecurityProblem;
+import io.minikafka.common.error.ErrorDetail;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
@@ -109,9 +110,10 @@ final class ProviderKeys {
         return refreshed(id).thenRun(() -> {
             Optional<KeySetReader.Failure> last = failure;
             if (!isKnown(id) && (last.isPresent() || !reading.get().isDone())) {
-                throw LoginAttempts.busy(last.map(cause ->
-                                "the broker cannot read the keys of the identity provider: " + cause.getMessage())
-                        .orElse("the identity provider does not answer; try again"));
+                throw LoginAttempts.busy(last.map(cause -> "the broker cannot read the keys of the identity provider: "
+                                        + cause.getMessage())
+                                .orElse("the identity provider does not answer; try again"))
+                        .with(ErrorDetail.LOGIN, "keys");
             }
         });
     }

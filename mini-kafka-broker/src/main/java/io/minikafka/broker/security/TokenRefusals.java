@@ -3,6 +3,7 @@ package io.minikafka.broker.security;
 import io.minikafka.broker.health.OncePerMinute;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
+import io.minikafka.common.error.ErrorDetail;
 import io.minikafka.common.rpc.Json;
 import java.util.List;
 import java.util.Map;
@@ -101,7 +102,8 @@ final class TokenRefusals {
                         details.isEmpty() ? "" : "; " + details,
                         OncePerMinute.more(unsaid, "more")));
         return BrokerException.ofElement(
-                ErrorCode.SASL_AUTHENTICATION_FAILED, "the token does not count here: " + reason);
+                        ErrorCode.SASL_AUTHENTICATION_FAILED, "the token does not count here: " + reason)
+                .with(ErrorDetail.LOGIN, "token");
     }
 
     /** Anybody can send a token, so its text is cut and quoted. */

@@ -239,9 +239,7 @@ public final class GroupChanges {
             checkSession(command, parsed, GroupConfigKeys.CONSUMER_SESSION_MS, GroupConfigKeys.CONSUMER_HEARTBEAT_MS);
             checkSession(command, parsed, GroupConfigKeys.STREAMS_SESSION_MS, GroupConfigKeys.STREAMS_HEARTBEAT_MS);
         } catch (ConfigException e) {
-            throw BrokerException.ofElement(
-                    ErrorCode.INVALID_CONFIG,
-                    "group " + command.group() + ": " + e.getMessage().replace(System.lineSeparator(), "; "));
+            throw e.refusal("group " + command.group());
         }
     }
 

@@ -31,12 +31,11 @@ export function filterFields(query) {
         /** The same for `fetch`. */
         fetchParams: () => ({ search: search.value || undefined, where: where.value.trim() || undefined, matchCase: matchCase.checked || undefined }),
         pattern: () => patternOf(search.value, matchCase.checked),
-        /** @param {Error} error of a stream; if it names a place in the condition, that is marked and gets the cursor */
+        /** @param {Error & {column?: string}} error of a stream; if it names a place in the condition, that is marked and gets the cursor */
         explain: (error) => {
             const box = errorBox(error);
-            const column = /^where .*?at column (\d+)/.exec(error.message);
-            if (column) {
-                const at = Number(column[1]) - 1;
+            if (error.column) {
+                const at = Number(error.column) - 1;
                 const end = at + String.fromCodePoint(where.value.codePointAt(at) ?? 0).length;
                 box.append(h('pre', {}, where.value.slice(0, at), h('mark', {}, where.value.slice(at, end) || ' '), where.value.slice(end)));
                 where.focus();

@@ -9,7 +9,6 @@ import { fill, h, setText } from '../../dom.js';
 import { bytes, count, counted } from '../../format.js';
 import { offer } from '../../permissions.js';
 import { onSamples, refresh } from '../../samples.js';
-import { planMoves } from './move-plan.js';
 
 /**
  * Where the partitions of a topic are in a cluster, and how to move them.
@@ -112,23 +111,45 @@ function moveDialog(topic, partitions, brokers, minIsr) {
     });
     /** @type {Move[]} */
     let moves = [];
+    let asked = '';
+
+    /** Asks for a plan when the choice has changed. Until it comes, nothing can be submitted. */
     function plan() {
         const chosen = brokers.filter((_, i) => boxes[i].checked);
-        const moved = partitions.filter(({ partition }) => which.value === '' || which.value === String(partition));
-        const replicas = Number(factor.value);
-        const fits = Number.isInteger(replicas) && replicas >= 1 && replicas <= chosen.length;
-        moves = !fits ? [] : planMoves(moved.map(targetOf), chosen, replicas)
-            .map((to, i) => ({ partition: moved[i], to, added: to.filter((id) => !moved[i].isr.includes(id) && !targetOf(moved[i]).includes(id)) }))
-            .filter(({ partition, to }) => to.join() !== targetOf(partition).join());
-        setText(summary, !fits ? `The number of replicas is "${factor.value}"; allowed: 1 to the number of chosen brokers, which is ${chosen.length}.`
-            : moves.length === 0 ? 'Nothing would move. Choose other brokers, or another number of replicas.'
-            : `This changes ${counted(moves.length, 'partition')} and copies ${copied(moves)}. The first broker is the preferred leader.`);
+        const params = { topic, partition: Number(which.value || -1), brokers: chosen.map(({ id }) => id), replicationFactor: Math.max(0, Number(factor.value)) };
+        const question = JSON.stringify(params);
+        if (question !== asked) {
+            asked = question;
+            show([], chosen, chosen.length > 0 ? 'Planning…' : 'Choose at least one broker.');
+            const settle = (/** @type {{partition: number, replicas: number[]}[]} */ planned, failure = '') => {
+                if (question !== asked) return;
+                show(planned, chosen, failure);
+                update();
+            };
+            if (chosen.length > 0) call('planMoves', params).then((result) => settle(result.partitions), (e) => settle([], e.message));
+        }
+        return moves.length > 0;
+    }
+
+    /**
+     * @param {{partition: number, replicas: number[]}[]} planned
+     * @param {Broker[]} chosen
+     * @param {string} note replaces the summary
+     */
+    function show(planned, chosen, note) {
+        const targets = new Map(planned.map(({ partition, replicas }) => [partition, replicas]));
+        moves = partitions.flatMap((partition) => {
+            const to = targets.get(partition.partition);
+            return to ? [{ partition, to, added: to.filter((id) => !partition.isr.includes(id) && !targetOf(partition).includes(id)) }] : [];
+        });
+        setText(summary, note || (moves.length === 0 ? 'Nothing would move. Choose other brokers, or another number of replicas.'
+            : `This changes ${counted(moves.length, 'partition')} and copies ${copied(moves)}. The first broker is the preferred leader.`));
         fill(warnings, risksOf(moves, chosen, minIsr).map((text) => h('p', { class: 'hint' }, text)));
         preview.root.hidden = moves.length === 0;
         preview.update(moves);
-        return moves.length > 0;
     }
-    formDialog({
+
+    const { update } = formDialog({
         title: `Move partitions of ${topic}`,
         fields: [
             h('div', { class: 'side-by-side' }, field('Partition', which), field('Replicas', factor)),

@@ -1,5 +1,5 @@
 // @ts-check
-import { callForOne } from '../../api.js';
+import { call, callForOne } from '../../api.js';
 import { leaderName } from '../../cluster.js';
 import { field, integer } from '../../components/fields.js';
 import { formDialog } from '../../components/form-dialog.js';
@@ -14,7 +14,6 @@ import { offer } from '../../permissions.js';
 import { link } from '../../router.js';
 import { onSamples, refresh } from '../../samples.js';
 import { placementPanel } from './move.js';
-import { objectionToGrowing } from './streams-guard.js';
 
 /** @param {import('./topic.js').Tab} tab */
 export function partitionsTab({ root, topic, signal }) {
@@ -124,10 +123,12 @@ function addPartitionsDialog(topic, now) {
             params: { topics: [{ name: topic, partitions: integer(input, 'Partitions in all') }] },
         }),
         run: async ({ method, params }) => {
-            const objection = force.checked ? null : await objectionToGrowing(topic);
-            if (objection) {
-                consent.hidden = false;
-                throw new Error(objection);
+            if (!force.checked) {
+                const objection = await call('checkLoss', { growTopic: topic }).then(({ growth }) => growth.objection, (e) => e.message);
+                if (objection) {
+                    consent.hidden = false;
+                    throw new Error(`${objection}. Before you add them anyway, read "Growing a topic of a streams group" in docs/reference/limits.md.`);
+                }
             }
             await callForOne(method, params, 'topics');
             notify(`${topic} has ${input.value} partitions.`);

@@ -1,15 +1,16 @@
 package io.minikafka.cli.cluster;
 
-import io.minikafka.cli.cluster.ClusterView.Replicated;
 import io.minikafka.cli.connection.CommonOptions;
 import io.minikafka.cli.connection.Session;
 import io.minikafka.cli.failure.ExitCode;
 import io.minikafka.cli.terminal.Confirmation;
 import io.minikafka.cli.terminal.Streams;
+import io.minikafka.common.api.PlanMoves;
+import io.minikafka.common.api.Racks;
 import io.minikafka.common.api.ReassignPartitions;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
-import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -34,23 +35,13 @@ public final class ClusterBalance implements Callable<Integer> {
     @Override
     public Integer call() {
         try (Session session = new Session(common)) {
-            ClusterView view = ClusterView.of(session);
-            List<ReassignPartitions.Partition> moves = new BalancePlan(
-                            view.cluster().brokers.stream()
-                                    .filter(broker -> broker.state.equals("active")
-                                            && !broker.leaving
-                                            && broker.role.hasPartitions())
-                                    .map(broker -> broker.id)
-                                    .toList(),
-                            Racks.of(view.cluster()),
-                            view.partitions().stream().collect(Collectors.toMap(Replicated::id, Replicated::target)))
-                    .moves();
+            boolean hasRacks = !Racks.of(ClusterView.require(session)).isEmpty();
+            List<ReassignPartitions.Partition> moves =
+                    session.call(new PlanMoves.Request(Optional.empty(), -1, List.of(), -1)).partitions;
             if (moves.isEmpty()) {
                 streams.out()
                         .line("the brokers have equally many partitions already"
-                                + (Racks.of(view.cluster()).byBroker().isEmpty()
-                                        ? ""
-                                        : ", as far as their racks allow"));
+                                + (hasRacks ? ", as far as their racks allow" : ""));
                 return ExitCode.OK;
             }
             if (consent.isDryRun()) {

@@ -11,6 +11,7 @@ import io.minikafka.cli.terminal.Amount;
 import io.minikafka.cli.terminal.Streams;
 import io.minikafka.cli.terminal.TextTable;
 import io.minikafka.common.api.DescribeCluster;
+import io.minikafka.common.api.Racks;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -82,7 +83,7 @@ public final class ClusterDescribe implements Callable<Integer> {
 
     /** The column of racks is only there if a broker has one. */
     private static TextTable brokers(ClusterView view) {
-        boolean hasRacks = !Racks.of(view.cluster()).byBroker().isEmpty();
+        boolean hasRacks = !Racks.of(view.cluster()).isEmpty();
         List<String> heads = new ArrayList<>(List.of(">BROKER", "ADDRESS", "STATE", ">LEADS", ">REPLICAS", ">BEHIND"));
         if (hasRacks) {
             heads.add("RACK");

@@ -8,6 +8,7 @@ import io.minikafka.common.api.Produce;
 import io.minikafka.common.client.Cluster;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
+import io.minikafka.common.error.ErrorDetail;
 import io.minikafka.common.record.RecordBatch;
 import io.minikafka.common.record.RecordBatches;
 import java.nio.ByteBuffer;
@@ -42,9 +43,11 @@ final class TargetLog {
             // The request names no topic, so its refusal does not say which ACL is missing.
             if (e.getCause() instanceof BrokerException cause
                     && cause.code() == ErrorCode.CLUSTER_AUTHORIZATION_FAILED) {
-                throw session.failure(BrokerException.ofElement(
-                        ErrorCode.TOPIC_AUTHORIZATION_FAILED,
-                        cause.getMessage().replace("to any topic", "topic " + job.target())));
+                throw session.failure(new BrokerException(
+                                ErrorCode.TOPIC_AUTHORIZATION_FAILED,
+                                cause.getMessage().replace("to any topic", "topic " + job.target()),
+                                cause)
+                        .with(ErrorDetail.TOPIC, job.target()));
             }
             throw e;
         }

@@ -17,6 +17,7 @@ import io.minikafka.common.api.ApiMethod;
 import io.minikafka.common.api.ApiVersions;
 import io.minikafka.common.api.DescribeBroker;
 import io.minikafka.common.api.DescribeQueues;
+import io.minikafka.common.error.ErrorDetail;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -106,7 +107,7 @@ final class BrokerChecks {
         } catch (CliException e) {
             if (Failures.isAboutLogin(e)
                     || Failures.isAboutTls(e)
-                    || e.getMessage().contains(" cannot log in at ")) {
+                    || ErrorDetail.LOGIN.of(e).isPresent()) {
                 throw e;
             }
             ReadinessPage page = new ReadinessPage(common);

@@ -5,6 +5,7 @@ import io.minikafka.common.config.ConfigException;
 import io.minikafka.common.config.SettingText;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
+import io.minikafka.common.error.ErrorDetail;
 import io.minikafka.common.text.TextException;
 import io.minikafka.common.tls.TlsRefusal;
 import java.io.UncheckedIOException;
@@ -20,6 +21,7 @@ import java.security.cert.CertificateNotYetValidException;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 import java.util.stream.Stream;
@@ -70,8 +72,8 @@ public final class Failures {
         if (failure instanceof TextException) {
             return new CliException(ExitCode.USAGE, line(failure), "", failure);
         }
-        if (failure instanceof ConfigException) {
-            return new CliException(ExitCode.USAGE, line(failure), aboutSettings(line(failure)), failure);
+        if (failure instanceof ConfigException wrong) {
+            return new CliException(ExitCode.USAGE, line(failure), aboutSettings(wrong.setting()), failure);
         }
         Throwable cause = failure instanceof UncheckedIOException ? failure.getCause() : failure;
         String message = cause instanceof FileSystemException file ? withReason(file) : line(failure);
@@ -116,24 +118,32 @@ public final class Failures {
                 as(
                         ExitCode.FAILED,
                         failure,
-                        line(failure).contains("redrives of queue")
+                        ErrorDetail.QUEUE.of(failure).isPresent()
                                 ? "mini-kafka queues delete removes the queue"
                                 : "stop its members; mini-kafka groups describe shows them");
-            case INVALID_CONFIG -> as(ExitCode.FAILED, failure, aboutSettings(line(failure)));
-            case MESSAGE_TOO_LARGE -> as(ExitCode.FAILED, failure, higherLimit(line(failure)));
+            case INVALID_CONFIG -> as(ExitCode.FAILED, failure, aboutSettings(ErrorDetail.SETTING.of(failure)));
+            case MESSAGE_TOO_LARGE ->
+                as(
+                        ExitCode.FAILED,
+                        failure,
+                        higherLimit(ErrorDetail.SETTING.of(failure).orElse("")));
             case KAFKA_STORAGE_ERROR -> as(ExitCode.FAILED, failure, DOCTOR);
             case TOPIC_AUTHORIZATION_FAILED,
                     GROUP_AUTHORIZATION_FAILED,
                     CLUSTER_AUTHORIZATION_FAILED,
-                    TRANSACTIONAL_ID_AUTHORIZATION_FAILED -> {
-                String message = MissingPermission.named(line(failure), purpose);
-                yield as(ExitCode.FAILED, message, MissingPermission.advice(message), failure);
-            }
+                    TRANSACTIONAL_ID_AUTHORIZATION_FAILED ->
+                as(
+                        ExitCode.FAILED,
+                        MissingPermission.named(line(failure), failure, purpose),
+                        MissingPermission.advice(failure, purpose),
+                        failure);
             case SASL_AUTHENTICATION_FAILED, ILLEGAL_SASL_STATE -> as(ExitCode.FAILED, failure, aboutRefusal(failure));
             case UNSUPPORTED_SASL_MECHANISM ->
-                as(ExitCode.FAILED, failure, line(failure).endsWith("allowed: OAUTHBEARER") ? TOKEN : MECHANISM);
-            case KAFKA_INVALID_REQUEST ->
-                as(ExitCode.FAILED, failure, line(failure).contains(" requires TLS") ? LOGIN : "");
+                as(
+                        ExitCode.FAILED,
+                        failure,
+                        ErrorDetail.MECHANISMS.of(failure).equals(Optional.of("OAUTHBEARER")) ? TOKEN : MECHANISM);
+            case KAFKA_INVALID_REQUEST -> as(ExitCode.FAILED, failure, wantsTls(failure) ? LOGIN : "");
             case INVALID_RECORD ->
                 as(ExitCode.FAILED, failure, "mini-kafka configs show TOPIC shows what the topic accepts");
             default -> as(ExitCode.FAILED, failure, "");
@@ -149,23 +159,23 @@ public final class Failures {
 
     /** Whether the broker wants TLS, or the command has rejected its certificate. */
     public static boolean isAboutTls(CliException failure) {
-        return line(failure).contains(" requires TLS") || hasCause(failure, CertificateException.class);
+        return wantsTls(failure) || hasCause(failure, CertificateException.class);
+    }
+
+    private static boolean wantsTls(Throwable failure) {
+        return ErrorDetail.SETTING.of(failure).equals(Optional.of("security.protocol"));
     }
 
     private static String aboutRefusal(BrokerException failure) {
         if (TlsRefusal.isByServer(failure)) {
             return "--command-config FILE gives a command its TLS settings; the broker's log names what it refuses";
         }
-        if (line(failure).contains("the token does not count here")) {
-            return TOKEN;
-        }
-        if (line(failure).contains(": the identity provider at ")) { // the client's own message, which has the remedy
-            return "";
-        }
-        if (line(failure).contains("the keys of the identity provider")) {
-            return "an administrator finds the cause with mini-kafka doctor";
-        }
-        return isAboutValidity(failure) ? RENEW : LOGIN;
+        return switch (ErrorDetail.LOGIN.of(failure).orElse("")) {
+            case "token" -> TOKEN;
+            case "provider" -> ""; // the client's own message has the remedy
+            case "keys" -> "an administrator finds the cause with mini-kafka doctor";
+            default -> isAboutValidity(failure) ? RENEW : LOGIN;
+        };
     }
 
     private static boolean isAboutValidity(Throwable failure) {
@@ -177,20 +187,17 @@ public final class Failures {
         return Stream.iterate(failure, Objects::nonNull, Throwable::getCause).anyMatch(type::isInstance);
     }
 
-    private static String aboutSettings(String message) {
-        return SettingText.advice(message).orElse("docs/reference/settings.md lists all settings");
+    private static String aboutSettings(Optional<String> setting) {
+        return setting.flatMap(SettingText::advice).orElse("docs/reference/settings.md lists all settings");
     }
 
-    /** How to raise the limit that the message names. */
-    private static String higherLimit(String message) {
-        for (String setting : List.of("max.request.size", "buffer.memory")) {
-            if (message.contains("allowed: " + setting)) {
-                return "--set " + setting + "=BYTES raises this limit of the producer";
-            }
-        }
-        return message.contains("max.message.bytes")
-                ? "mini-kafka configs set TOPIC max.message.bytes=BYTES raises this limit of the topic"
-                : "";
+    private static String higherLimit(String setting) {
+        return switch (setting) {
+            case "max.request.size", "buffer.memory" -> "--set " + setting + "=BYTES raises this limit of the producer";
+            case "max.message.bytes" ->
+                "mini-kafka configs set TOPIC max.message.bytes=BYTES raises this limit of the topic";
+            default -> "";
+        };
     }
 
     private static CliException as(int exitCode, BrokerException failure, String next) {

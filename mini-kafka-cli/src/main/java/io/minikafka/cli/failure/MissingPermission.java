@@ -1,51 +1,58 @@
 package io.minikafka.cli.failure;
 
+import io.minikafka.common.acl.Acl;
 import io.minikafka.common.acl.AclOperation;
+import io.minikafka.common.acl.ResourceType;
 import io.minikafka.common.acl.UserNames;
+import io.minikafka.common.error.BrokerException;
+import io.minikafka.common.error.ErrorDetail;
 import java.util.Locale;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.util.Optional;
+import java.util.Set;
 
-/** Finds the command that allows what a broker has refused. The message of the broker says who may not do what. */
+/** Finds the command that allows what a broker has refused. The details of the refusal say who may not do what. */
 final class MissingPermission {
-    private static final Pattern DESCRIBE = Pattern.compile(" to describe( configs of)? (topic|group) ");
-
-    private static final Pattern REFUSAL = Pattern.compile(
-            "User:(.+?) has no permission to (.+?)(?: of)? (topic|group|transactional id|cluster) (.+)");
-
-    /** Who may write to no topic at all gets no producer id, and is refused before the broker knows his topic. */
-    private static final Pattern PRODUCER_ID_REFUSAL =
-            Pattern.compile(" for topic (\\S+) .*User:(.+?) has no permission to write to any topic");
-
     private static final String CLUSTER = "--cluster";
 
     private MissingPermission() {}
 
     /** The message, with the permission that the command needs later in place of the refused one, if it includes that. */
-    static String named(String message, AclOperation purpose) {
-        Matcher refused = DESCRIBE.matcher(message);
-        if (!refused.find()
-                || !purpose.includes(
-                        refused.group(1) == null ? AclOperation.DESCRIBE : AclOperation.DESCRIBE_CONFIGS)) {
-            return message;
-        }
-        String action = purpose.name().toLowerCase(Locale.ROOT).replace('_', ' ');
-        return refused.replaceFirst(" to " + action + (action.endsWith("configs") ? " of" : "") + " $2 ");
+    static String named(String message, BrokerException refusal, AclOperation purpose) {
+        String action = word(purpose).replace('-', ' ');
+        return isIncluded(refusal, purpose)
+                ? message.replaceFirst(
+                        " to describe( configs of)? ", " to " + action + (action.endsWith("configs") ? " of " : " "))
+                : message;
     }
 
-    /** What to do next; empty for another message. */
-    static String advice(String message) {
-        Matcher producerId = PRODUCER_ID_REFUSAL.matcher(message);
-        if (producerId.find()) {
-            return advice(producerId.group(2), "write", producerId.group(1));
+    /** What to do next; empty if no ACL for the user is known to help. */
+    static String advice(BrokerException refusal, AclOperation purpose) {
+        Optional<AclOperation> refused = ErrorDetail.OPERATION.of(refusal).map(AclOperation::valueOf);
+        if (refused.isEmpty() || ErrorDetail.DENYING_GROUP.of(refusal).isPresent()) {
+            return "";
         }
-        Matcher refusal = REFUSAL.matcher(message);
-        return refusal.find()
-                ? advice(
-                        refusal.group(1),
-                        refusal.group(2).replace(' ', '-'),
-                        resource(refusal.group(3), refusal.group(4)))
-                : "";
+        String user = ErrorDetail.PRINCIPAL.of(refusal).orElseThrow().substring(Acl.USER.length());
+        if (refused.get() == AclOperation.IDEMPOTENT_WRITE) { // who may write to no topic at all gets no producer id
+            return ErrorDetail.TOPIC
+                    .of(refusal)
+                    .map(topic -> advice(user, "write", topic))
+                    .orElse("");
+        }
+        return advice(user, word(isIncluded(refusal, purpose) ? purpose : refused.get()), resource(refusal));
+    }
+
+    private static boolean isIncluded(BrokerException refusal, AclOperation purpose) {
+        return ErrorDetail.RESOURCE_TYPE
+                .of(refusal)
+                .filter(Set.of("TOPIC", "GROUP")::contains)
+                .flatMap(type -> ErrorDetail.OPERATION.of(refusal))
+                .map(AclOperation::valueOf)
+                .filter(purpose::includes)
+                .isPresent();
+    }
+
+    private static String word(AclOperation operation) {
+        return operation.name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
     private static String advice(String user, String operation, String resource) {
@@ -56,12 +63,14 @@ final class MissingPermission {
                 + " allows it";
     }
 
-    private static String resource(String type, String name) {
-        return switch (type) {
-            case "group" -> "--group " + ShellWord.of(name);
-            case "transactional id" -> "--transactional-id " + ShellWord.of(name);
-            case "cluster" -> CLUSTER;
-            default -> ShellWord.of(name); // it may be that of a subject
+    private static String resource(BrokerException refusal) {
+        String name = ErrorDetail.RESOURCE.of(refusal).orElseThrow();
+        return switch (ResourceType.valueOf(
+                ErrorDetail.RESOURCE_TYPE.of(refusal).orElseThrow())) {
+            case GROUP -> "--group " + ShellWord.of(name);
+            case TRANSACTIONAL_ID -> "--transactional-id " + ShellWord.of(name);
+            case CLUSTER -> CLUSTER;
+            case TOPIC -> ShellWord.of(name); // it may be that of a subject
         };
     }
 }

@@ -5,6 +5,7 @@ import io.minikafka.cli.failure.Failures;
 import io.minikafka.cli.records.RecordSource.Place;
 import io.minikafka.cli.terminal.Amount;
 import io.minikafka.common.acl.AclOperation;
+import io.minikafka.common.error.ErrorDetail;
 import io.minikafka.producer.MiniKafkaProducer;
 import io.minikafka.producer.ProducerRecord;
 import java.time.Duration;
@@ -115,17 +116,16 @@ final class SentRecords {
         }
     }
 
-    /** Time in the buffer counts toward the timeout. The broker's reason names the config of the topic that validates. */
+    /** Time in the buffer counts toward the timeout. */
     static String next(CliException told, long written) {
-        if (written > 0 && told.getMessage().contains("(delivery.timeout.ms); no error came before")) {
-            return "under a quota or on a slow network, a longer --timeout prevents this; " + told.next();
-        }
-        if (told.getMessage().contains("confluent.key.schema.validation")) {
-            return "--key-schema encodes keys in JSON with the schema of the topic";
-        }
-        return told.getMessage().contains("schema.validation")
-                ? "--schema encodes values in JSON with the schema of the topic"
-                : told.next();
+        return switch (ErrorDetail.SETTING.of(told).orElse("")) {
+            case "delivery.timeout.ms" ->
+                (written > 0 ? "under a quota or on a slow network, a longer --timeout prevents this; " : "")
+                        + told.next();
+            case "confluent.key.schema.validation" -> "--key-schema encodes keys in JSON with the schema of the topic";
+            case "confluent.value.schema.validation" -> "--schema encodes values in JSON with the schema of the topic";
+            default -> told.next();
+        };
     }
 
     private synchronized UnwrittenLines unwritten() {

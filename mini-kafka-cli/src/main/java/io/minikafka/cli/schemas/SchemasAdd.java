@@ -118,15 +118,20 @@ public final class SchemasAdd implements Callable<Integer> {
             return status;
         } catch (CliException e) {
             if (e.getCause() instanceof BrokerException refusal && refusal.code() == ErrorCode.INVALID_SCHEMA) {
-                throw new CliException(e.exitCode(), e.getMessage(), advice(schema, e.getMessage()), e);
+                throw new CliException(e.exitCode(), e.getMessage(), advice(schema), e);
             }
             throw e;
         }
     }
 
-    private String advice(Schema schema, String reason) {
-        if (reason.contains("needs a reference") || reason.contains("add a reference")) {
-            return "--reference NAME=SUBJECT:VERSION names a schema that was added before";
+    private String advice(Schema schema) {
+        boolean mayLackReference = switch (schema.type) {
+            case PROTOBUF -> schema.text.contains("import");
+            case JSON -> schema.text.contains("\"$ref\"");
+            case AVRO -> !schema.text.contains("\"properties\""); // which is a keyword of JSON Schema
+        };
+        if (mayLackReference) {
+            return "if it uses another schema, --reference NAME=SUBJECT:VERSION names one that was added before";
         }
         return type != null || schema.type == SchemaType.PROTOBUF // only the two formats in JSON get mixed up
                 ? ""

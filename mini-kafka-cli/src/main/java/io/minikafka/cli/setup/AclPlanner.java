@@ -5,10 +5,13 @@ import io.minikafka.cli.connection.Session;
 import io.minikafka.cli.failure.CliException;
 import io.minikafka.common.acl.Acl;
 import io.minikafka.common.acl.AclFilter;
+import io.minikafka.common.acl.AclPermission;
 import io.minikafka.common.acl.UserNames;
+import io.minikafka.common.api.CheckAccessChange;
+import io.minikafka.common.api.CheckAccessChange.AclEffect;
 import io.minikafka.common.error.ErrorCode;
 import java.util.ArrayList;
-import java.util.HashSet;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -53,33 +56,36 @@ final class AclPlanner {
         }
         if (!missing.isEmpty() || !surplus.isEmpty()) {
             plan.validate(line, this::requireAllowed);
-            change(existing.get(), missing, surplus);
+            change(missing, surplus);
         }
     }
 
-    private void change(List<Acl> existing, Map<Acl, Integer> missing, List<Acl> surplus) {
-        Set<Acl> remaining = new HashSet<>(existing);
-        remaining.addAll(missing.keySet());
-        surplus.forEach(remaining::remove);
+    private void change(Map<Acl, Integer> missing, List<Acl> surplus) {
         Set<String> users = UserPlanner.remaining(plan);
-        Lockout lockout = new Lockout(plan, existing, remaining);
-        AccessEffects effects =
-                new AccessEffects(existing, remaining, plan.cluster.allowsWithoutAcls(), users, this::isExempt);
-        missing.forEach((acl, line) -> {
-            check(acl, line, users);
-            plan.add(lockout.stageToCreate(acl), create(acl, effects.of(acl, Change.Action.CREATE)));
-        });
-        surplus.forEach(acl ->
-                plan.add(lockout.stageToDelete(acl), delete(acl, effects.of(acl, Change.Action.DELETE))));
-        lockout.check(missing.keySet(), surplus);
-        if (plan.problems.isEmpty()) { // the broker would refuse a wrong ACL without its line
-            plan.warnOfAffected(List.copyOf(missing.keySet()), surplus, List.of());
+        missing.forEach((acl, line) -> check(acl, line, users));
+        if (!plan.problems.isEmpty()) { // the broker would refuse a wrong ACL without its line
+            return;
         }
-    }
-
-    private boolean isExempt(String principal) {
-        Setup.User listed = principal.startsWith(Acl.USER) ? plan.setup.users().get(UserNames.read(principal)) : null;
-        return (listed != null && listed.admin().orElse(false)) || plan.cluster.isExempt(principal);
+        List<String> administrators = users.stream()
+                .filter(name -> plan.setup.users().containsKey(name)
+                        && plan.setup.users().get(name).admin().orElse(false))
+                .toList();
+        CheckAccessChange.Result answer = session.call(new CheckAccessChange.Request(
+                List.copyOf(missing.keySet()),
+                surplus,
+                List.of(),
+                List.of(),
+                List.of(),
+                Optional.of(new CheckAccessChange.Users(List.copyOf(users), administrators))));
+        Iterator<AclEffect> effects =
+                Session.served(answer.acls, "who gains and loses access").iterator();
+        Map<Acl, Plan.Stage> created = new LinkedHashMap<>();
+        missing.keySet().forEach(acl -> created.put(acl, create(acl, effects.next())));
+        surplus.forEach(acl -> delete(acl, effects.next()));
+        new Lockout(plan).check(created, surplus);
+        if (plan.problems.isEmpty()) {
+            answer.effects.forEach(plan::warn);
+        }
     }
 
     private void requireAllowed() {
@@ -109,23 +115,30 @@ final class AclPlanner {
         }
     }
 
-    private Change create(Acl acl, AccessEffects.Effects effects) {
+    private Plan.Stage create(Acl acl, AclEffect effect) {
         Change change = Change.create(
                 KIND,
                 AclEntries.describe(acl),
                 List.of(),
                 () -> session.get(session.admin().createAcls(List.of(acl))));
-        return effects.isLoss()
-                ? change.withRisk(Change.Risk.ACCESS, effects.lines())
-                : change.withEffects(effects.lines());
+        Plan.Stage usual = acl.permission == AclPermission.DENY ? Plan.Stage.ADD_DENY_ACLS : Plan.Stage.ADD_ALLOW_ACLS;
+        Plan.Stage stage = effect.keepsCaller ? Plan.Stage.ADD_OWN_ACLS : usual;
+        plan.add(
+                stage,
+                effect.takesAccess
+                        ? change.withRisk(Change.Risk.ACCESS, effect.effects)
+                        : change.withEffects(effect.effects));
+        return stage;
     }
 
-    private Change delete(Acl acl, AccessEffects.Effects effects) {
-        return Change.delete(
-                        KIND,
-                        AclEntries.describe(acl),
-                        Change.Risk.ACCESS,
-                        () -> session.get(session.admin().deleteAcls(List.of(AclFilter.of(acl)))))
-                .withEffects(effects.lines());
+    private void delete(Acl acl, AclEffect effect) {
+        Change change = Change.delete(
+                KIND,
+                AclEntries.describe(acl),
+                Change.Risk.ACCESS,
+                () -> session.get(session.admin().deleteAcls(List.of(AclFilter.of(acl)))));
+        Plan.Stage usual =
+                acl.permission == AclPermission.DENY ? Plan.Stage.DELETE_DENY_ACLS : Plan.Stage.DELETE_ALLOW_ACLS;
+        plan.add(effect.keepsCaller ? Plan.Stage.DELETE_OWN_ACLS : usual, change.withEffects(effect.effects));
     }
 }

@@ -9,6 +9,7 @@ import io.minikafka.cli.queues.QueueQuery;
 import io.minikafka.common.acl.Acl;
 import io.minikafka.common.acl.AclFilter;
 import io.minikafka.common.acl.AclOperation;
+import io.minikafka.common.acl.PatternType;
 import io.minikafka.common.acl.ResourceType;
 import io.minikafka.common.api.DescribeQueues;
 import io.minikafka.common.api.DescribeUsers;
@@ -35,10 +36,10 @@ final class ClusterState {
 
     private final Session session;
     private final Map<String, List<ConfigEntry>> topicConfigs = new HashMap<>();
-    private final Map<String, Boolean> exempt = new HashMap<>();
+
     private final Supplier<Caller> caller;
     private final Supplier<DescribeUsers.Result> users;
-    private final Supplier<Boolean> allowsWithoutAcls = once(this::findAllowsWithoutAcls);
+
     private final Supplier<Optional<String>> restrictedUser = once(this::findRestrictedUser);
     private final Supplier<Map<String, String>> retentionDefaults = once(this::findRetentionDefaults);
     private final Supplier<Map<String, TopicListing>> topics = once(this::findTopics);
@@ -156,37 +157,6 @@ final class ClusterState {
         return caller.get();
     }
 
-    /** Whether the principal is an administrator or a super user, to whom no ACL applies. */
-    boolean isExempt(String principal) {
-        return exempt.computeIfAbsent(principal, key -> isExempt(principal, List.of()));
-    }
-
-    /** The same for the caller, whose groups are known. */
-    boolean isCallerExempt() {
-        return isExempt(caller().principal(), caller().groups());
-    }
-
-    private boolean isExempt(String principal, List<String> groups) {
-        return explain(principal, groups, ResourceType.CLUSTER).decidedBy.equals(ExplainAccess.BY_ROLE);
-    }
-
-    /** The setting {@code allow.everyone.if.no.acl.found}, or false while every resource has an ACL. */
-    boolean allowsWithoutAcls() {
-        return allowsWithoutAcls.get();
-    }
-
-    private boolean findAllowsWithoutAcls() {
-        return Stream.of(ResourceType.values())
-                .map(type -> explain(Acl.EVERYBODY, List.of(), type))
-                .anyMatch(answer -> answer.allowed && answer.acl.isEmpty());
-    }
-
-    private ExplainAccess.Result explain(String principal, List<String> groups, ResourceType type) {
-        String name = type == ResourceType.CLUSTER ? ResourceType.CLUSTER_NAME : Acl.ANY;
-        return session.call(
-                new ExplainAccess.Request(principal, Acl.ANY, AclOperation.DESCRIBE, type, name, Optional.of(groups)));
-    }
-
     /** The name of the caller, unless the caller is known to see every possible topic. */
     Optional<String> restrictedUser() {
         return restrictedUser.get();
@@ -203,15 +173,27 @@ final class ClusterState {
             }
             throw e;
         }
-        if (acls.isEmpty() || isCallerExempt()) {
-            return Optional.empty();
-        }
-        AccessRules rules = new AccessRules(acls.get(), allowsWithoutAcls());
-        boolean seesAll = Stream.concat(
-                        Stream.of(Resource.ALL_TOPICS), acls.get().stream().map(Resource::of))
-                .filter(Resource.ALL_TOPICS::covers)
-                .allMatch(topics -> rules.allows(caller(), AclOperation.DESCRIBE, topics));
-        return seesAll ? Optional.empty() : Optional.of(caller().name());
+        // No topic has * in its name, so only a prefix or * matches such a name.
+        Stream<String> examples = acls.orElse(List.of()).stream()
+                .filter(acl -> acl.type == ResourceType.TOPIC)
+                .map(acl -> acl.name + (acl.pattern == PatternType.PREFIXED ? Acl.ANY : ""));
+        return acls.isEmpty()
+                        || Stream.concat(Stream.of(Acl.ANY), examples)
+                                .distinct()
+                                .allMatch(this::mayDescribe)
+                ? Optional.empty()
+                : Optional.of(caller().name());
+    }
+
+    private boolean mayDescribe(String topic) {
+        return session.call(new ExplainAccess.Request(
+                        caller().principal(),
+                        caller().host(),
+                        AclOperation.DESCRIBE,
+                        ResourceType.TOPIC,
+                        topic,
+                        Optional.of(caller().groups())))
+                .allowed;
     }
 
     Map<QuotaOwner, Map<String, Double>> quotas() {

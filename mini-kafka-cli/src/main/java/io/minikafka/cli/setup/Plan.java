@@ -8,7 +8,6 @@ import io.minikafka.cli.failure.CliException;
 import io.minikafka.cli.failure.ExitCode;
 import io.minikafka.cli.terminal.SafeText;
 import io.minikafka.cli.terminal.Streams;
-import io.minikafka.common.acl.Acl;
 import io.minikafka.common.acl.AclOperation;
 import io.minikafka.common.api.AlterConfigs;
 import io.minikafka.common.api.ApiRequest;
@@ -16,6 +15,7 @@ import io.minikafka.common.api.CheckAccessChange;
 import io.minikafka.common.api.CheckLoss;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
+import io.minikafka.common.error.ErrorDetail;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
@@ -50,9 +50,6 @@ final class Plan {
 
     record Options(boolean prune, boolean dryRun, boolean force) {}
 
-    /** A permission that the changes of a stage use. */
-    record Need(Stage stage, AclOperation operation, Resource resource) {}
-
     final Session session;
 
     final ClusterState cluster;
@@ -62,7 +59,7 @@ final class Plan {
     final Streams streams;
     final Options options;
     private final Map<Stage, List<Change>> changes = new TreeMap<>();
-    private final List<Need> needs = new ArrayList<>();
+    private final Map<Stage, List<CheckAccessChange.Need>> needs = new TreeMap<>();
     private final Set<String> warnings = new HashSet<>();
 
     Plan(Session session, CommonOptions common, Setup setup, Problems problems, Streams streams, Options options) {
@@ -85,10 +82,13 @@ final class Plan {
     }
 
     void need(Stage stage, Resource resource, AclOperation... operations) {
-        Arrays.stream(operations).forEach(operation -> needs.add(new Need(stage, operation, resource)));
+        Arrays.stream(operations)
+                .forEach(operation ->
+                        needs.computeIfAbsent(stage, key -> new ArrayList<>()).add(resource.need(operation)));
     }
 
-    List<Need> needs() {
+    /** The permissions that the changes of each stage use. */
+    Map<Stage, List<CheckAccessChange.Need>> needs() {
         return needs;
     }
 
@@ -139,12 +139,6 @@ final class Plan {
         return mistake.isEmpty();
     }
 
-    /** Names the connected users who lose access, as the other commands and the console do. */
-    void warnOfAffected(List<Acl> created, List<Acl> deleted, List<String> deletedUsers) {
-        session.getIfServed(new CheckAccessChange.Request(created, deleted, deletedUsers, List.of()))
-                .ifPresent(result -> result.effects.forEach(this::warn));
-    }
-
     /** What these changes of topic configs and group configs would delete. */
     List<String> lossByConfigs(List<AlterConfigs.Topic> topics, List<AlterConfigs.Topic> groups) {
         return losses(new CheckLoss.Request(topics, groups, List.of(), List.of(), List.of(), List.of())).stream()
@@ -181,7 +175,7 @@ final class Plan {
      * Sends a request that changes nothing, and returns whether the broker accepts it. A refusal becomes a problem. In a dry run, a missing
      * permission is only a warning, so that a user who may only describe can look for drift.
      *
-     * @param lines those of the settings; the problem gets the line of the first one that the refusal names
+     * @param lines those of the settings; the problem gets the line of the one that the refusal names
      */
     boolean validate(int line, Map<String, Integer> lines, Runnable request) {
         try {
@@ -200,13 +194,7 @@ final class Plan {
                             ErrorCode.CLUSTER_AUTHORIZATION_FAILED)) {
                 warn(text);
             } else {
-                problems.add(
-                        Arrays.stream(e.getMessage().split("[^\\w.-]+", -1))
-                                .filter(lines::containsKey)
-                                .findFirst()
-                                .map(lines::get)
-                                .orElse(line),
-                        text);
+                problems.add(ErrorDetail.SETTING.of(e).map(lines::get).orElse(line), text);
             }
             return false;
         }

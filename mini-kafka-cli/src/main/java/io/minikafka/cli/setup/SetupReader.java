@@ -4,6 +4,7 @@ import io.minikafka.cli.setup.YamlDocument.Fields;
 import io.minikafka.cli.setup.YamlDocument.Value;
 import io.minikafka.common.TopicName;
 import io.minikafka.common.acl.Acl;
+import io.minikafka.common.acl.PatternType;
 import io.minikafka.common.acl.UserNames;
 import io.minikafka.common.acl.UserRules;
 import io.minikafka.common.config.ConfigException;
@@ -69,7 +70,11 @@ final class SetupReader {
         topics.forEach((name, topic) -> requireInScope(scope.hasTopic(name), topic.line(), "topic " + name));
         queues.forEach((name, queue) -> requireInScope(scope.has(name), queue.line(), "queue " + name));
         users.forEach((name, user) -> requireInScope(scope.has(name), user.line(), "user " + name));
-        acls.forEach((acl, line) -> requireInScope(scope.has(acl), line, "an ACL for " + Resource.of(acl)));
+        acls.forEach((acl, line) -> requireInScope(
+                scope.has(acl),
+                line,
+                "an ACL for "
+                        + new Resource(acl.type, acl.name + (acl.pattern == PatternType.PREFIXED ? Acl.ANY : ""))));
         quotas.forEach((owner, quota) -> requireInScope(scope.has(owner), quota.line(), "the quota of " + owner));
         return new Setup(sections, scope, visibleTo, topics, queues, users, acls, quotas);
     }

@@ -10,7 +10,6 @@ import io.minikafka.cli.failure.CliException;
 import io.minikafka.cli.failure.ExitCode;
 import io.minikafka.cli.terminal.Amount;
 import io.minikafka.cli.topics.RestoreHint;
-import io.minikafka.cli.topics.StreamsGuard;
 import io.minikafka.cli.topics.TopicsDelete;
 import io.minikafka.cli.topics.TopicsGrow;
 import io.minikafka.common.acl.AclOperation;
@@ -163,8 +162,7 @@ final class TopicPlanner {
             session.get(admin.createPartitions(Map.of(name, total), Execution.DRY_RUN)
                     .all());
             if (!plan.options.force()) {
-                new StreamsGuard(session, name)
-                        .check()
+                TopicsGrow.checkStreams(session, name)
                         .ifPresent(
                                 why -> plan.warn("could not check whether a streams group uses " + name + ": " + why));
             }

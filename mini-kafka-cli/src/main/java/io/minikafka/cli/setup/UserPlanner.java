@@ -5,6 +5,7 @@ import io.minikafka.cli.connection.Session;
 import io.minikafka.cli.terminal.Amount;
 import io.minikafka.common.acl.Acl;
 import io.minikafka.common.api.AlterScramCredentials;
+import io.minikafka.common.api.CheckAccessChange;
 import io.minikafka.common.api.ConfiguredUser;
 import io.minikafka.common.api.DescribeUsers;
 import io.minikafka.common.config.Secret;
@@ -69,7 +70,9 @@ final class UserPlanner {
                 .map(user -> user.name)
                 .toList();
         if (!pruned.isEmpty()) {
-            plan.warnOfAffected(List.of(), List.of(), pruned);
+            session.call(new CheckAccessChange.Request(List.of(), List.of(), pruned, List.of()))
+                    .effects
+                    .forEach(plan::warn);
         }
         missing.forEach(this::create);
         if (missing.values().stream().noneMatch(user -> user.admin().orElse(false))) {

@@ -10,6 +10,9 @@ import io.minikafka.cli.terminal.Confirmation;
 import io.minikafka.cli.terminal.SafeText;
 import io.minikafka.cli.terminal.Streams;
 import io.minikafka.common.acl.AclOperation;
+import io.minikafka.common.api.CheckLoss;
+import io.minikafka.common.api.Metadata;
+import io.minikafka.common.error.ErrorCode;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -68,7 +71,7 @@ public final class TopicsGrow implements Callable<Integer> {
                     .partitions()
                     .size();
             Optional<String> unchecked =
-                    force || partitions <= before ? Optional.empty() : new StreamsGuard(session, topic).check();
+                    force || partitions <= before ? Optional.empty() : checkStreams(session, topic);
             if (partitions > before && isCompacted(session) && mayHaveRecords(session)) {
                 streams.err().println("warning: topic " + topic + " is compacted; " + KEYS_MOVE);
                 if (!consent.isDryRun() && !force) {
@@ -86,6 +89,37 @@ public final class TopicsGrow implements Callable<Integer> {
                     .println("could not check whether a streams group uses " + topic + ": " + SafeText.of(why)));
         }
         return ExitCode.OK;
+    }
+
+    /** Fails unless the broker says that no visible streams group depends on the topic. Returns why some groups were not checked. */
+    public static Optional<String> checkStreams(Session session, String topic) {
+        if (!session.call(new Metadata.Request(Optional.of(List.of()), false)).mayHaveStreamsGroups) {
+            return Optional.empty(); // so the previous release, which lacks the check, is served too
+        }
+        CheckLoss.Request change = new CheckLoss.Request(
+                List.of(), List.of(), List.of(), List.of(), List.of(), List.of(), Optional.of(topic));
+        CheckLoss.Growth growth;
+        try {
+            growth = Session.served(
+                    session.retrying(
+                                    () -> session.call(change),
+                                    code -> code.retriable() && code != ErrorCode.COORDINATOR_NOT_AVAILABLE)
+                            .growth,
+                    "whether a streams group uses topic " + topic);
+        } catch (CliException e) {
+            throw new CliException(
+                    e.exitCode(),
+                    e.getMessage(),
+                    (e.next().isEmpty() ? "try again" : e.next()) + "; --force skips this check",
+                    e);
+        }
+        if (growth.objection.isPresent()) {
+            throw new CliException(
+                    ExitCode.FAILED,
+                    growth.objection.get() + "; nothing was changed",
+                    "--force adds them anyway; first read \"Growing a topic of a streams group\" in docs/reference/limits.md");
+        }
+        return growth.unchecked;
     }
 
     /** A failure to find that out only costs the warning. */

@@ -1,14 +1,21 @@
 package io.minikafka.cli.failure;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.minikafka.common.acl.AclOperation;
 import io.minikafka.common.config.ConfigException;
+import io.minikafka.common.config.Key;
+import io.minikafka.common.config.Parser;
+import io.minikafka.common.config.Settings;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
+import io.minikafka.common.error.ErrorDetail;
 import java.io.UncheckedIOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
+import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletionException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -55,12 +62,13 @@ final class FailuresTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "allowed: max.request.size 1000 (buffer.memory is 2000) | --set max.request.size=BYTES",
-                "allowed: buffer.memory 1000 (max.request.size is 2000) | --set buffer.memory=BYTES",
-                "allowed: 1000 bytes (max.message.bytes)                | configs set TOPIC max.message.bytes=BYTES"
+                "max.request.size | --set max.request.size=BYTES",
+                "buffer.memory | --set buffer.memory=BYTES",
+                "max.message.bytes | configs set TOPIC max.message.bytes=BYTES"
             })
-    void theAdviceForALargeRecordNamesTheLimitThatItExceeds(String message, String advice) {
-        assertThat(Failures.of(new BrokerException(ErrorCode.MESSAGE_TOO_LARGE, message))
+    void theAdviceForALargeRecordNamesTheLimitThatItExceeds(String setting, String advice) {
+        assertThat(Failures.of(new BrokerException(ErrorCode.MESSAGE_TOO_LARGE, "too large")
+                                .with(ErrorDetail.SETTING, setting))
                         .next())
                 .contains(advice);
     }
@@ -70,43 +78,63 @@ final class FailuresTest {
             delimiter = '|',
             quoteCharacter = '"',
             value = {
-                "User:ann has no permission to read topic orders        | DESCRIBE      | read topic orders        | ann read orders",
-                "User:ann has no permission to describe topic orders    | WRITE         | write topic orders       | ann write orders",
-                "User:ann has no permission to describe configs of topic orders | ALTER_CONFIGS | alter configs of topic orders | ann alter-configs orders",
-                "User:ann has no permission to describe configs of topic orders | DESCRIBE | describe configs of topic orders | ann describe-configs orders",
-                "User:ann has no permission to describe configs of topic orders | READ | describe configs of topic orders | ann describe-configs orders",
-                "User:ann has no permission to describe topic orders    | ALTER_CONFIGS | describe topic orders    | ann describe orders",
-                "User:O'Neil has no permission to read topic orders     | DESCRIBE      | read topic orders        | 'O'\\''Neil' read orders",
-                "User:ann has no permission to describe group my group  | READ          | read group my group      | ann read --group 'my group'",
-                "User:CN=ann, O=a has no permission to describe cluster kafka-cluster | READ | describe cluster kafka-cluster | 'CN=ann, O=a' describe --cluster",
-                "1 record for topic orders partition 0 failed: User:ann has no permission to write to any topic | READ | write to any topic | ann write orders"
+                "ann | READ | TOPIC | orders | DESCRIBE | ann read orders",
+                "ann | DESCRIBE | TOPIC | orders | WRITE | ann write orders",
+                "ann | DESCRIBE_CONFIGS | TOPIC | orders | ALTER_CONFIGS | ann alter-configs orders",
+                "ann | DESCRIBE_CONFIGS | TOPIC | orders | DESCRIBE | ann describe-configs orders",
+                "ann | DESCRIBE_CONFIGS | TOPIC | orders | READ | ann describe-configs orders",
+                "ann | DESCRIBE | TOPIC | orders | ALTER_CONFIGS | ann describe orders",
+                "O'Neil | READ | TOPIC | orders | DESCRIBE | 'O'\\''Neil' read orders",
+                "ann | DESCRIBE | GROUP | my group | READ | ann read --group 'my group'",
+                "CN=ann, O=a | DESCRIBE | CLUSTER | kafka-cluster | READ | 'CN=ann, O=a' describe --cluster",
+                "ann | IDEMPOTENT_WRITE | CLUSTER | kafka-cluster | READ | ann write orders"
             })
     void theAdviceForAMissingPermissionIsTheCommandThatGivesIt(
-            String message, AclOperation purpose, String named, String arguments) {
-        CliException told = Failures.of(new BrokerException(ErrorCode.TOPIC_AUTHORIZATION_FAILED, message), purpose);
+            String user, String operation, String type, String name, AclOperation purpose, String arguments) {
+        BrokerException cause = refusal("other words", user, operation, type, name);
 
-        assertThat(told.getMessage()).endsWith(" has no permission to " + named + " (TOPIC_AUTHORIZATION_FAILED)");
+        CliException told = Failures.of(
+                new BrokerException(cause.code(), "failed", cause).with(ErrorDetail.TOPIC, "orders"), purpose);
+
         assertThat(told.next()).isEqualTo("mini-kafka acls add " + arguments + " allows it");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "describe, DESCRIBE, WRITE, write",
+        "describe, DESCRIBE, ALTER_CONFIGS, describe",
+        "describe configs of, DESCRIBE_CONFIGS, ALTER_CONFIGS, alter configs of",
+        "describe configs of, DESCRIBE_CONFIGS, READ, describe configs of"
+    })
+    void aRefusalNamesThePermissionThatTheCommandNeedsLater(
+            String words, String operation, AclOperation purpose, String named) {
+        BrokerException refusal =
+                refusal("no permission to " + words + " topic orders", "ann", operation, "TOPIC", "orders");
+
+        assertThat(Failures.of(refusal, purpose)).hasMessageStartingWith("no permission to " + named + " topic orders");
+    }
+
+    private static BrokerException refusal(String message, String user, String operation, String type, String name) {
+        return new BrokerException(ErrorCode.TOPIC_AUTHORIZATION_FAILED, message)
+                .with(ErrorDetail.PRINCIPAL, "User:" + user)
+                .with(ErrorDetail.OPERATION, operation)
+                .with(ErrorDetail.RESOURCE_TYPE, type)
+                .with(ErrorDetail.RESOURCE, name);
     }
 
     /** Who has that permission can give himself all others, so it is nothing to add on the way. */
     @Test
     void whatOnlyAdministratorsMayDoNeedsAnotherLogin() {
-        String message = "User:ann has no permission to alter cluster kafka-cluster";
 
-        assertThat(Failures.of(new BrokerException(ErrorCode.CLUSTER_AUTHORIZATION_FAILED, message))
+        assertThat(Failures.of(refusal("other words", "ann", "ALTER", "CLUSTER", "kafka-cluster"))
                         .next())
                 .isEqualTo("mini-kafka login --user admin logs in as an administrator");
     }
 
     @ParameterizedTest
-    @CsvSource({
-        "KAFKA_INVALID_REQUEST, this broker requires TLS: set security.protocol=SSL",
-        "ILLEGAL_SASL_STATE, log in first",
-        "SASL_AUTHENTICATION_FAILED, the password is wrong"
-    })
-    void whoIsNotLoggedInIsToldHow(ErrorCode code, String message) {
-        CliException told = Failures.of(new BrokerException(code, message));
+    @CsvSource({"KAFKA_INVALID_REQUEST, security.protocol", "ILLEGAL_SASL_STATE, ''", "SASL_AUTHENTICATION_FAILED, ''"})
+    void whoIsNotLoggedInIsToldHow(ErrorCode code, String setting) {
+        CliException told = Failures.of(new BrokerException(code, "refused").with(ErrorDetail.SETTING, setting));
 
         assertThat(told.next()).startsWith("mini-kafka login ");
         assertThat(Failures.isAboutLogin(told)).isTrue();
@@ -129,12 +157,14 @@ final class FailuresTest {
 
     @Test
     void theAdviceForAWrongTimeIsHowToWriteOne() {
-        ConfigException wrong = new ConfigException("retention.ms is \"7days\"; allowed: integer from -1");
+        ConfigException wrong = catchThrowableOfType(
+                ConfigException.class,
+                () -> Settings.parse(
+                        List.of(new Key<>("retention.ms", "1", Parser.int32(0, 9), "A time")),
+                        Map.of("retention.ms", "7days")));
 
         assertThat(Failures.of(wrong).next()).contains("7d");
-        assertThat(Failures.of(new BrokerException(ErrorCode.INVALID_CONFIG, wrong.getMessage()))
-                        .next())
-                .contains("7d");
+        assertThat(Failures.of(wrong.refusal("topic orders")).next()).contains("7d");
     }
 
     @Test

@@ -10,4 +10,9 @@ public enum AclPermission {
     AclPermission(int code) {
         this.code = (byte) code;
     }
+
+    /** Whether an ACL with this permission for {@code named} decides about {@code asked}. Only allowing includes other operations. */
+    public boolean affects(AclOperation named, AclOperation asked) {
+        return this == ALLOW ? named.includes(asked) : (named == asked || named == AclOperation.ALL);
+    }
 }

@@ -1,5 +1,8 @@
 package io.minikafka.common.acl;
 
+import java.util.EnumSet;
+import java.util.Set;
+
 /** The kinds of things that ACLs protect. The numbers are those of Apache Kafka's protocol. */
 public enum ResourceType {
     TOPIC(2),
@@ -14,5 +17,27 @@ public enum ResourceType {
 
     ResourceType(int code) {
         this.code = (byte) code;
+    }
+
+    /** The operations that some request needs on this type. The broker stores an ACL with any operation, as Kafka does. */
+    public Set<AclOperation> operations() {
+        Set<AclOperation> operations = EnumSet.of(AclOperation.DESCRIBE);
+        if (this == TRANSACTIONAL_ID) {
+            operations.add(AclOperation.WRITE);
+            return operations;
+        }
+        operations.addAll(EnumSet.of(AclOperation.DESCRIBE_CONFIGS, AclOperation.ALTER_CONFIGS));
+        if (this == TOPIC) {
+            operations.addAll(EnumSet.range(AclOperation.READ, AclOperation.ALTER));
+        } else if (this == GROUP) {
+            operations.addAll(EnumSet.of(AclOperation.READ, AclOperation.DELETE));
+        } else {
+            operations.addAll(EnumSet.of(
+                    AclOperation.CREATE,
+                    AclOperation.ALTER,
+                    AclOperation.CLUSTER_ACTION,
+                    AclOperation.IDEMPOTENT_WRITE));
+        }
+        return operations;
     }
 }

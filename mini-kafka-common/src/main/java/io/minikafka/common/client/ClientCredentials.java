@@ -8,6 +8,7 @@ import io.minikafka.common.config.Parser;
 import io.minikafka.common.config.Secret;
 import io.minikafka.common.config.Settings;
 import io.minikafka.common.error.BrokerException;
+import io.minikafka.common.error.ErrorDetail;
 import io.minikafka.common.rpc.JsonObject;
 import io.minikafka.common.tls.ProviderTls;
 import java.net.URLEncoder;
@@ -132,7 +133,7 @@ final class ClientCredentials implements Supplier<Secret> {
             } catch (BrokerException e) {
                 long nowMs = clock.getAsLong();
                 if (token == null || !e.retriable() || nowMs >= expiresAtMs) {
-                    throw e;
+                    throw e.with(ErrorDetail.LOGIN, "provider");
                 }
                 renewAtMs = Math.min(nowMs + RETRY_MS, expiresAtMs);
                 LOG.warn("the token expires soon, and cannot be renewed now: {}", e.getMessage());

@@ -5,6 +5,7 @@ import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import io.minikafka.common.api.Authenticate;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
+import io.minikafka.common.error.ErrorDetail;
 import io.minikafka.common.rpc.Connection;
 import io.minikafka.common.sasl.ScramClient;
 import io.minikafka.common.sasl.ScramMechanism;
@@ -60,10 +61,12 @@ final class ClientLogin {
                 credentials.refused();
             }
             result.completeExceptionally(new BrokerException(
-                    cause.code(),
-                    (credentials.user.isEmpty() ? "the client" : "user " + credentials.user) + " cannot log in at "
-                            + broker.getHostString() + ":" + broker.getPort() + ": " + cause.getMessage(),
-                    cause));
+                            cause.code(),
+                            (credentials.user.isEmpty() ? "the client" : "user " + credentials.user)
+                                    + " cannot log in at " + broker.getHostString() + ":" + broker.getPort() + ": "
+                                    + cause.getMessage(),
+                            cause)
+                    .with(ErrorDetail.LOGIN, ErrorDetail.LOGIN.of(cause).orElse("other")));
         });
         return result;
     }

@@ -51,9 +51,8 @@ public final class SettingText {
         return BYTES.matcher(setting).matches() ? SizeText.of(Long.parseLong(value)) : Optional.empty();
     }
 
-    /** What to say about an error; empty if the message is not about milliseconds or bytes. */
-    public static Optional<String> advice(String message) {
-        String setting = message.replaceFirst("(?s)^.*?(\\S+) is .*", "$1");
+    /** How to write the value of this setting, if it is a time or a size. */
+    public static Optional<String> advice(String setting) {
         if (setting.endsWith(".ms")) {
             return Optional.of("times are milliseconds or durations such as " + DurationText.EXAMPLES);
         }

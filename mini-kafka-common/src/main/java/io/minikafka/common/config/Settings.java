@@ -1,6 +1,5 @@
 package io.minikafka.common.config;
 
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -25,22 +24,24 @@ public final class Settings {
      * @throws ConfigException with one line for each unknown name, wrong value and missing key
      */
     public static Settings parse(List<Key<?>> keys, Map<String, String> properties) {
-        List<String> problems = new ArrayList<>(unknown(keys, properties).values());
+        Map<String, String> problems = unknown(keys, properties);
         Map<Key<?>, Object> values = new HashMap<>();
         for (Key<?> key : keys) {
             String text = properties.getOrDefault(key.name(), key.required() ? null : key.defaultText());
             if (text == null) {
-                problems.add(key.name() + " is missing; allowed: " + key.allowed() + " (" + key.meaning() + ")");
+                problems.put(
+                        key.name(), key.name() + " is missing; allowed: " + key.allowed() + " (" + key.meaning() + ")");
                 continue;
             }
             try {
                 values.put(key, key.parse(text));
             } catch (ConfigException e) {
-                problems.add(e.getMessage());
+                problems.put(key.name(), e.getMessage());
             }
         }
         if (!problems.isEmpty()) {
-            throw new ConfigException(String.join(System.lineSeparator(), problems));
+            throw new ConfigException(String.join(System.lineSeparator(), problems.values()))
+                    .about(problems.keySet().iterator().next());
         }
         return new Settings(values, Set.copyOf(properties.keySet()));
     }

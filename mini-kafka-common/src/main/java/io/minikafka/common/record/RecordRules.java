@@ -1,10 +1,12 @@
 package io.minikafka.common.record;
 
 import io.minikafka.common.error.ErrorCode;
+import io.minikafka.common.error.ErrorDetail;
 import io.minikafka.common.record.RecordErrorsException.RecordError;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** What the configs of a topic require of each record. Immutable. */
 public final class RecordRules {
@@ -25,6 +27,11 @@ public final class RecordRules {
     public interface Check {
         /** What is wrong with the current record, as the rest of "the record …"; null if nothing is. */
         String problem(RecordCursor record);
+
+        /** The config that the current record breaks, if it has a problem. */
+        default Optional<String> setting(RecordCursor record) {
+            return Optional.empty();
+        }
     }
 
     /**
@@ -100,6 +107,8 @@ public final class RecordRules {
                         : allowTimestamp(records.timestamp())
                                 ? " " + problem(records)
                                 : " has timestamp " + shown(records.timestamp()) + timestamps);
+        Optional<String> setting =
+                allowWithoutContent(records.timestamp(), records.hasKey()) ? check.setting(records) : Optional.empty();
         // All records share these two, so that a batch of bad records costs little more than a good one.
         String noKey = "the record for " + log + NO_KEY;
         String wrongTimestamp = "the record for " + log + " has a timestamp out of range" + timestamps;
@@ -120,7 +129,9 @@ public final class RecordRules {
             }
             index++;
         } while (errors.size() < RecordErrorsException.MAX_ERRORS && records.next());
-        return new RecordErrorsException(code, message, errors);
+        RecordErrorsException refusal = new RecordErrorsException(code, message, errors);
+        setting.ifPresent(name -> refusal.with(ErrorDetail.SETTING, name));
+        return refusal;
     }
 
     private String allowedTimestamps() {

@@ -44,12 +44,8 @@ final class SettingTextTest {
 
     @Test
     void theAdviceFitsTheSetting() {
-        assertThat(SettingText.advice("retention.ms is \"7days\"; allowed: integer")
-                        .orElseThrow())
-                .contains("7d");
-        assertThat(SettingText.advice("segment.bytes is \"1 gig\"; allowed: integer")
-                        .orElseThrow())
-                .contains("1GiB");
-        assertThat(SettingText.advice("acks is \"7\"; allowed: integer")).isEmpty();
+        assertThat(SettingText.advice("retention.ms").orElseThrow()).contains("7d");
+        assertThat(SettingText.advice("segment.bytes").orElseThrow()).contains("1GiB");
+        assertThat(SettingText.advice("acks")).isEmpty();
     }
 }

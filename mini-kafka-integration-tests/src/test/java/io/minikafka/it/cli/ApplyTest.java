@@ -130,6 +130,7 @@ final class ApplyTest extends CliTestBase {
         ok(apply("topics: {kept: {configs: {retention.ms: -1}}}"));
         String before = export();
 
+        ok(run("record\n", Terminals.NONE, "produce", "kept"));
         for (String config : new String[] {
             "retention.ms: 900d",
             "retention.bytes: 1GB",

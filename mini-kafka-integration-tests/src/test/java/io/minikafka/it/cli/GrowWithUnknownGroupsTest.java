@@ -4,14 +4,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.minikafka.broker.Broker;
 import io.minikafka.broker.TestCluster;
+import io.minikafka.broker.clock.BrokerClock;
+import io.minikafka.broker.config.BrokerConfig;
 import io.minikafka.broker.metadata.BrokerImage;
+import io.minikafka.broker.request.Exchange;
+import io.minikafka.broker.request.RequestHook;
 import io.minikafka.broker.security.Access;
+import io.minikafka.broker.storage.FileSystem;
 import io.minikafka.broker.topic.Topics;
 import io.minikafka.common.api.ApiMethod;
+import io.minikafka.common.api.ApiRequest;
+import io.minikafka.common.api.CheckLoss;
 import io.minikafka.common.api.CreatePartitions;
-import io.minikafka.common.api.FindCoordinator;
-import io.minikafka.common.api.ListGroups;
 import io.minikafka.common.api.Metadata;
+import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import io.minikafka.doubles.ScriptedServer;
 import io.minikafka.it.TestBroker;
@@ -22,6 +28,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -91,11 +98,14 @@ final class GrowWithUnknownGroupsTest {
     }
 
     @Test
-    void itAsksNoCoordinatorIfThereCannotBeStreamsGroups() {
-        Ran ran = growWithFailure(false, "listGroups", ErrorCode.UNKNOWN_SERVER_ERROR);
+    void thePreviousReleaseGrowsATopicOnlyIfThereCannotBeStreamsGroups() {
+        assertThat(growWithoutCheck(false).status()).isZero();
 
-        assertThat(ran.err()).isEmpty();
-        assertThat(ran.status()).isZero();
+        Ran refused = growWithoutCheck(true);
+        assertThat(refused.err())
+                .contains("too old for this command: it cannot check whether a streams group uses topic orders");
+        assertThat(refused.out()).isEmpty();
+        assertThat(refused.status()).isEqualTo(1);
     }
 
     @ParameterizedTest
@@ -107,8 +117,37 @@ final class GrowWithUnknownGroupsTest {
         "describeGroups,GROUP_ID_NOT_FOUND,0,''",
         "describeGroups,UNKNOWN_SERVER_ERROR,1,cannot tell whether streams group shop"
     })
-    void itGoesOnOnlyIfTheGroupsAreHiddenOrGone(String method, ErrorCode error, int status, String message) {
-        Ran ran = growWithFailure(true, method, error);
+    void itGoesOnOnlyIfTheGroupsAreHiddenOrGone(
+            String method, ErrorCode error, int status, String message, @TempDir Path data) throws IOException {
+        RequestHook failing = new RequestHook() {
+            @Override
+            public <R> void serve(
+                    String clientId, Object request, Exchange<R> exchange, Consumer<Exchange<R>> handler) {
+                if (request instanceof ApiRequest<?> call && call.methodName().equals(method)) {
+                    exchange.fail(new BrokerException(error, "refused"));
+                } else {
+                    handler.accept(exchange);
+                }
+            }
+        };
+        BrokerConfig config = BrokerConfig.of(Map.of(
+                "broker.id",
+                "1",
+                "port",
+                "0",
+                "data.dir",
+                data.toString(),
+                "offsets.topic.num.partitions",
+                "1",
+                "create.topics",
+                "orders"));
+        Ran ran;
+        try (Broker broker = Broker.start(config, FileSystem.local(), BrokerClock.system(), Optional.of(failing));
+                IdleStreamsApplication application = new IdleStreamsApplication(
+                        broker.address().getPort(), "shop", IdleStreamsApplication.counting("orders"))) {
+            application.join("first", "one");
+            ran = grow(TestBroker.addressOf(broker), "2");
+        }
 
         assertThat(ran.err()).contains(message);
         assertThat(ran.status()).as(ran.err()).isEqualTo(status);
@@ -120,7 +159,8 @@ final class GrowWithUnknownGroupsTest {
                 "topics", "grow", "orders", "-p", partitions, "--bootstrap-server", address, "--timeout", "60");
     }
 
-    private static Ran growWithFailure(boolean mayHaveStreamsGroups, String method, ErrorCode error) {
+    /** The previous release ignores {@code growTopic}. */
+    private static Ran growWithoutCheck(boolean mayHaveStreamsGroups) {
         Metadata.Partition partition = new Metadata.Partition(0, 1, 0, List.of(1), List.of(1), List.of());
         Metadata.Topic orders =
                 new Metadata.Topic("orders", Optional.of("id"), false, 1, List.of(partition), Optional.empty());
@@ -136,19 +176,15 @@ final class GrowWithUnknownGroupsTest {
                             false,
                             mayHaveStreamsGroups));
             server.answer(
-                    ApiMethod.LIST_GROUPS,
-                    ListGroups.Request.class,
-                    request -> new ListGroups.Result(List.of(new ListGroups.Group("shop", "stable", "streams"))));
-            server.answer(
-                    ApiMethod.FIND_COORDINATOR,
-                    FindCoordinator.Request.class,
-                    request -> new FindCoordinator.Result(1, "127.0.0.1", server.port()));
+                    ApiMethod.CHECK_LOSS,
+                    CheckLoss.Request.class,
+                    request -> new CheckLoss.Result(List.of(), Optional.empty()));
             server.serve(
                     ApiMethod.CREATE_PARTITIONS,
                     CreatePartitions.Request.class,
                     (request, call) -> call.result(
                             json -> json.writeRawValue("{\"topics\":[{\"name\":\"orders\",\"partitions\":2}]}")));
-            server.fail(call -> call.method().equals(method) ? Optional.of(error) : Optional.empty());
+
             server.listen();
 
             return grow(server.address(), "2");

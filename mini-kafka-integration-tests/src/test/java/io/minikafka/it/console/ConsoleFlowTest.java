@@ -5,14 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.minikafka.broker.TestCluster;
 import io.minikafka.doubles.RawClient;
-import io.minikafka.testing.Seeds;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.Random;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -170,42 +168,5 @@ final class ConsoleFlowTest {
                     .replace(",", ", "));
         }
         return replicas;
-    }
-
-    @Test
-    @SuppressWarnings("unchecked") // the script returns lists of lists of numbers
-    void eachPlanIsEvenAndStaysAsItIsWhenItIsPlannedAgain() {
-        Random random = new Random(Seeds.one());
-        open("flow");
-        String plan =
-                "return import('./app/pages/topic/move-plan.js').then((module) => module.planMoves(...arguments))";
-
-        for (int round = 0; round < 50; round++) {
-            List<Long> ids = new ArrayList<>(List.of(1L, 2L, 3L, 4L, 5L, 6L));
-            List<List<Long>> current = new ArrayList<>();
-            for (int left = 1 + random.nextInt(20); left > 0; left--) {
-                Collections.shuffle(ids, random);
-                current.add(List.copyOf(ids.subList(0, 1 + random.nextInt(3))));
-            }
-            List<Long> chosen = ids.subList(0, 1 + random.nextInt(6));
-            List<?> brokers = chosen.stream().map(id -> Map.of("id", id)).toList();
-            int factor = 1 + random.nextInt(chosen.size());
-
-            List<List<Long>> planned = (List<List<Long>>) browser.script(plan, current, brokers, factor);
-
-            assertThat(planned)
-                    .hasSameSizeAs(current)
-                    .allSatisfy(replicas -> assertThat(replicas)
-                            .hasSize(factor)
-                            .doesNotHaveDuplicates()
-                            .isSubsetOf(chosen));
-            List<Long> loads = chosen.stream()
-                    .map(id -> planned.stream()
-                            .filter(replicas -> replicas.contains(id))
-                            .count())
-                    .toList();
-            assertThat(Collections.max(loads) - Collections.min(loads)).isLessThan(2);
-            assertThat(browser.script(plan, planned, brokers, factor)).isEqualTo(planned);
-        }
     }
 }

@@ -135,26 +135,23 @@ final class ConsoleStreamsTest extends ConsoleTestBase {
     }
 
     @Test
-    void aCoordinatorThatDoesNotAnswerStopsNewPartitionsOnlyIfThereMayBeStreamsGroups() throws IOException {
+    void aCheckThatFailsStopsNewPartitions() throws IOException {
         rpc.createTopic("lots", 1);
         open("topics/lots/partitions");
         browser.find("tr[data-key='0']");
         browser.script("""
                 const send = fetch;
                 const error = {message: 'loading', data: {error: 'COORDINATOR_LOAD_IN_PROGRESS'}};
-                window.result = {mayHaveStreamsGroups: true, topics: []};
-                window.fetch = async (path, init) => {
-                    if (init?.body?.includes('"requireAll":true')) return Response.json({error});
-                    const asksForFormat = init?.body?.includes('"metadata","params":{"topics":[]}');
-                    return asksForFormat ? Response.json({result}) : send(path, init);
-                };""");
+                window.isLoading = true;
+                window.fetch = async (path, init) =>
+                    isLoading && init?.body?.includes('growTopic') ? Response.json({error}) : send(path, init);""");
 
         browser.click("#add-partitions");
         browser.click("dialog [type=submit]");
 
-        browser.awaitText("dialog", "Cannot tell whether a streams group uses lots: loading");
+        browser.awaitText("dialog", "loading. Before you add them anyway");
 
-        browser.script("delete result.mayHaveStreamsGroups");
+        browser.script("isLoading = false");
         browser.click("dialog [type=submit]");
         browser.find("tr[data-key='1']");
     }

@@ -195,6 +195,7 @@ public final class Forwarder implements Forwarding {
                     EXPLAIN_ACCESS,
                     CHECK_ACCESS_CHANGE,
                     CHECK_LOSS,
+                    PLAN_MOVES,
                     DESCRIBE_FLOW,
                     DESCRIBE_THROUGHPUT,
                     DESCRIBE_REFUSALS,

@@ -24,8 +24,17 @@ record AccessChangeOfCluster(Brokers brokers, JsonObject params, boolean allowsW
                 (CheckAccessChange.Request) ApiMethod.CHECK_ACCESS_CHANGE.readRequest(params);
         return brokers.ask(client, brokers.self(), request.method(), params)
                 .thenApply(request::readResult)
-                .thenCompose(
-                        own -> withOthers(own, mayTakeAccess(request) ? brokers.askOthers(client, request) : Map.of()));
+                .thenCompose(own -> withOthers(
+                        own,
+                        mayTakeAccess(request)
+                                ? brokers.askOthers(
+                                        client,
+                                        new CheckAccessChange.Request(
+                                                request.createAcls,
+                                                request.deleteAcls,
+                                                request.deleteUsers,
+                                                request.deleteTokens))
+                                : Map.of()));
     }
 
     /** With {@code allow.everyone.if.no.acl.found}, the first ACL of a resource takes it from all others. */
@@ -50,7 +59,9 @@ record AccessChangeOfCluster(Brokers brokers, JsonObject params, boolean allowsW
                                     all::addAll,
                                     () -> missing.add(
                                             "broker " + id + " does not say which of its clients lose access")));
-                    return AffectedUsers.result(own.risks, all, missing);
+                    return AffectedUsers.result(own.risks, all, missing)
+                            .withLost(own.lost)
+                            .withAcls(own.acls);
                 });
     }
 }

@@ -55,7 +55,7 @@ final class LossCheck {
             }
         }
         request.deleteQueues.forEach(groupId -> ofDeletedQueue(groupId).ifPresent(found::add));
-        return new CheckLoss.Result(found);
+        return new CheckLoss.Result(found, request.growTopic.map(topic -> new StreamsGuard(calls, topic).check()));
     }
 
     private Optional<Loss> ofTopic(AlterConfigs.Topic change) {

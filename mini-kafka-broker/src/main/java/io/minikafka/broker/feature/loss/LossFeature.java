@@ -4,15 +4,17 @@ import io.minikafka.broker.cluster.forward.Forwarder;
 import io.minikafka.broker.feature.CallsOfClient;
 import io.minikafka.broker.feature.Feature;
 import io.minikafka.broker.feature.FeatureContext;
+import io.minikafka.broker.request.Client;
 import io.minikafka.broker.request.Handler;
 import io.minikafka.broker.request.HandlerSet;
 import io.minikafka.common.api.ApiMethod;
 import io.minikafka.common.api.CheckLoss;
+import io.minikafka.common.api.PlanMoves;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 
 /**
- * Adds {@code checkLoss}. Any broker serves it, and {@code checkAccessChange}, for its whole cluster.
+ * Adds {@code checkLoss} and {@code planMoves}. Any broker serves them, and {@code checkAccessChange}, for its whole cluster.
  *
  * <p>Threads: the rules wait for other requests, so they have a thread of their own, which serves one request at a time.
  */
@@ -33,17 +35,24 @@ public final class LossFeature implements Feature {
     public void start(FeatureContext broker) {
         allowsWithoutAcls = broker.config().security().allowsWithoutAcls();
         Executor thread = broker.thread("mini-kafka-loss-checks");
-        broker.dispatcher().withOnDemand(() -> handlers(broker, thread), ApiMethod.CHECK_LOSS);
+        broker.dispatcher().withOnDemand(() -> handlers(broker, thread), ApiMethod.CHECK_LOSS, ApiMethod.PLAN_MOVES);
     }
 
     private HandlerSet handlers(FeatureContext broker, Executor thread) {
         Handler<CheckLoss.Request, CheckLoss.Result> handler = (request, exchange) -> {
-            CallsOfClient calls =
-                    new CallsOfClient(exchange.client(), broker.dispatcher(), Optional.ofNullable(cluster));
+            CallsOfClient calls = callsOf(exchange.client(), broker);
             LossCheck rules =
                     new LossCheck(calls, new Losses(calls, broker.clock().millis()));
             exchange.replyWith(calls.runOn(thread, () -> rules.check(request)));
         };
-        return dispatcher -> dispatcher.with(ApiMethod.CHECK_LOSS, handler);
+        Handler<PlanMoves.Request, PlanMoves.Result> planMoves = (request, exchange) -> {
+            CallsOfClient calls = callsOf(exchange.client(), broker);
+            exchange.replyWith(calls.runOn(thread, () -> BalancePlan.serve(calls, request)));
+        };
+        return dispatcher -> dispatcher.with(ApiMethod.CHECK_LOSS, handler).with(ApiMethod.PLAN_MOVES, planMoves);
+    }
+
+    private CallsOfClient callsOf(Client client, FeatureContext broker) {
+        return new CallsOfClient(client, broker.dispatcher(), Optional.ofNullable(cluster));
     }
 }

@@ -77,6 +77,12 @@ final class SchemaCheck implements RecordCheck {
     }
 
     @Override
+    public Optional<String> setting(RecordCursor record) {
+        boolean isKey = keys != null && record.hasKey() && keys.problem(record) != null;
+        return Optional.of("confluent." + (isKey ? "key" : "value") + ".schema.validation");
+    }
+
+    @Override
     public Optional<CompletableFuture<?>> endPass() {
         if (!undecided) {
             return Optional.empty();

@@ -89,7 +89,7 @@ record StreamRequest(
                     ? Optional.empty()
                     : Optional.of(new RecordFilter(new Search(text, condition, matchCase)));
         } catch (BrokerException e) {
-            throw HttpRefusal.badRequest(e.getMessage());
+            throw HttpRefusal.badRequest(e);
         }
     }
 

@@ -116,8 +116,7 @@ public record TopicConfig(
             requireDeadLettersKept(settings);
             return of(settings, false);
         } catch (ConfigException e) {
-            String problems = e.getMessage().replace(System.lineSeparator(), "; ");
-            throw new BrokerException(ErrorCode.INVALID_CONFIG, "topic " + topic + ": " + problems, e);
+            throw e.refusal("topic " + topic);
         }
     }
 

@@ -8,7 +8,6 @@ import java.util.concurrent.ExecutionException;
 
 /** The kinds of failure of backup and restore. Each has its own error code, so that the kind survives the way to another broker. */
 public final class Failures {
-    private static final String IS_FULL = " has no room left (";
 
     private Failures() {}
 
@@ -24,17 +23,15 @@ public final class Failures {
 
     /** A lasting failure, which a detail tells from the others. */
     static BrokerException full(String url, String cause) {
-        return lasting(url + IS_FULL + cause + "). Give it more room, or delete topics or records and lower"
+        return lasting(url + " has no room left (" + cause
+                        + "). Give it more room, or delete topics or records and lower"
                         + " bucket.history.ms. What has been deleted for that long is freed while all brokers run,"
                         + " unless deletion.paused is set or a topic is being restored")
                 .with(ErrorDetail.FULL, "bucket");
     }
 
-    /** An older broker of the cluster says that only in its message. */
     public static boolean isFull(BrokerException failure) {
-        return isLasting(failure)
-                && (failure.details().containsKey(ErrorDetail.FULL)
-                        || failure.getMessage().contains(IS_FULL));
+        return isLasting(failure) && failure.details().containsKey(ErrorDetail.FULL);
     }
 
     /** An object of the bucket is missing, or does not have the expected content. */

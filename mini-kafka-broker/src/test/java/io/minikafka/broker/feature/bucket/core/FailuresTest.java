@@ -8,15 +8,14 @@ import org.junit.jupiter.api.Test;
 
 final class FailuresTest {
     @Test
-    void aFullStoreIsKnownByItsDetailOrByTheSentenceOfAnOlderBroker() {
+    void aFullStoreIsKnownByItsDetail() {
         BrokerException full =
                 RpcError.of(Failures.full("file:///backup", "quota")).exception();
         BrokerException reworded = Failures.lasting("other words");
         full.details().forEach(reworded::with);
 
         assertThat(Failures.isFull(reworded)).isTrue();
-        assertThat(Failures.isFull(Failures.lasting("file:///backup has no room left (quota)")))
-                .isTrue();
+
         assertThat(Failures.isFull(Failures.lasting("other words"))).isFalse();
     }
 }

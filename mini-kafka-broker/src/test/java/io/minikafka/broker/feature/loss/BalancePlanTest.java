@@ -1,8 +1,9 @@
-package io.minikafka.cli.cluster;
+package io.minikafka.broker.feature.loss;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.minikafka.common.TopicPartition;
+import io.minikafka.common.api.Racks;
 import io.minikafka.common.api.ReassignPartitions;
 import io.minikafka.testing.Seeds;
 import java.util.ArrayList;
@@ -104,6 +105,37 @@ final class BalancePlanTest {
             assertThat(new BalancePlan(brokers, new Racks(racks), after).moves())
                     .as("seed " + seed)
                     .isEmpty();
+        }
+    }
+
+    @Test
+    void aPlanWithAFactorIsEvenAndStaysAsItIsWhenItIsPlannedAgain() {
+        Random random = new Random(Seeds.one());
+        for (int round = 0; round < 200; round++) {
+            List<Integer> ids = new ArrayList<>(List.of(1, 2, 3, 4, 5, 6));
+            Map<TopicPartition, List<Integer>> before = new HashMap<>();
+            for (int left = 1 + random.nextInt(20); left > 0; left--) {
+                Collections.shuffle(ids, random);
+                before.put(new TopicPartition("t", left), List.copyOf(ids.subList(0, 1 + random.nextInt(3))));
+            }
+            List<Integer> chosen = ids.subList(0, 1 + random.nextInt(6));
+            int factor = 1 + random.nextInt(chosen.size());
+
+            Map<TopicPartition, List<Integer>> after =
+                    after(before, new BalancePlan(chosen, NO_RACKS, before).moves(factor));
+
+            assertThat(after.values())
+                    .allSatisfy(on -> assertThat(on)
+                            .hasSize(factor)
+                            .doesNotHaveDuplicates()
+                            .isSubsetOf(chosen));
+            List<Long> loads = chosen.stream()
+                    .map(id -> after.values().stream()
+                            .filter(on -> on.contains(id))
+                            .count())
+                    .toList();
+            assertThat(Collections.max(loads) - Collections.min(loads)).isLessThan(2);
+            assertThat(new BalancePlan(chosen, NO_RACKS, after).moves(factor)).isEmpty();
         }
     }
 
