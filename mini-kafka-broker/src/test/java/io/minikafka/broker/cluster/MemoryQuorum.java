@@ -46,6 +46,7 @@ public final class MemoryQuorum implements QuorumLog.Opener, AutoCloseable {
     private volatile OptionalInt controller = OptionalInt.empty(); // written by the thread
     private volatile CompletableFuture<Void> votersMayChange = CompletableFuture.completedFuture(null);
 
+    private volatile Duration appendDelay = Duration.ZERO;
     private volatile Predicate<MetadataEntry> failing = entry -> false;
 
     /** The connections that one voter opens to another. */
@@ -237,6 +238,11 @@ public final class MemoryQuorum implements QuorumLog.Opener, AutoCloseable {
         failing = which;
     }
 
+    /** From now on, it takes so long to decide an entry. */
+    public void delayAppends(Duration delay) {
+        appendDelay = delay;
+    }
+
     private void later(Runnable task) {
         thread.schedule(task, electionTimeout.toMillis(), TimeUnit.MILLISECONDS);
     }
@@ -310,6 +316,15 @@ public final class MemoryQuorum implements QuorumLog.Opener, AutoCloseable {
                 return CompletableFuture.failedFuture(
                         new BrokerException(ErrorCode.COORDINATOR_NOT_AVAILABLE, "no majority"));
             }
+            if (appendDelay.isZero()) {
+                return decide(entry);
+            }
+            CompletableFuture<MetadataEntry> due = new CompletableFuture<>();
+            thread.schedule(() -> due.complete(entry), appendDelay.toMillis(), TimeUnit.MILLISECONDS);
+            return due.thenCompose(this::decide);
+        }
+
+        private CompletableFuture<Boolean> decide(MetadataEntry entry) {
             return asController(() -> {
                 boolean applies = entry.base() == decided.version();
                 MetadataImage before = decided;

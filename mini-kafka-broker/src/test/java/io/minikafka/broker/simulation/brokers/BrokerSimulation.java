@@ -32,13 +32,13 @@ final class BrokerSimulation {
     private final Setup setup;
     private final SyncSites syncSites;
 
-    private BrokerSimulation(long seed, Set<Fault> faults, Level logLevel, String omittedSync) {
+    private BrokerSimulation(long seed, Set<Fault> faults, Level logLevel, SyncSites.Aim aim) {
         this.scheduler = new Scheduler(seed);
         this.outside = new SimulatedProcess(scheduler);
-        this.journal = new Journal(scheduler, logLevel);
-        this.faults = faults;
         this.setup = Setup.of(seed);
-        this.syncSites = new SyncSites(scheduler, omittedSync);
+        this.journal = new Journal(scheduler, setup, logLevel);
+        this.faults = faults;
+        this.syncSites = new SyncSites(scheduler, aim);
     }
 
     /**
@@ -50,18 +50,26 @@ final class BrokerSimulation {
         Level logLevel = Level.valueOf(args[1]);
         for (int i = 3; i < args.length; i++) {
             long seed = Long.parseLong(args[i]);
-            BrokerSimulation simulation = new BrokerSimulation(seed, faults, logLevel, "");
-            if (simulation.run().isPresent()) {
-                System.exit(1);
-            }
+            BrokerSimulation simulation = new BrokerSimulation(seed, faults, logLevel, SyncSites.Aim.NONE);
+            simulation.runOrExit();
             for (String site : simulation.syncSites.reached()) {
                 if (site.matches(args[2])) {
-                    Optional<Throwable> failure = new BrokerSimulation(seed, faults, logLevel, site).run();
+                    Optional<Throwable> failure =
+                            new BrokerSimulation(seed, faults, logLevel, new SyncSites.Aim(site, true)).run();
+                    if (failure.isPresent()) { // the aim alone must not be its cause
+                        new BrokerSimulation(seed, faults, logLevel, new SyncSites.Aim(site, false)).runOrExit();
+                    }
                     System.out.println(SimulationJvm.WITHOUT + site + " "
-                            + failure.map(Throwable::getMessage).orElse(""));
+                            + failure.map(Throwable::toString).orElse(""));
                 }
             }
             System.out.println(SimulationJvm.PASSED + Long.toHexString(simulation.scheduler.trace()));
+        }
+    }
+
+    private void runOrExit() {
+        if (run().isPresent()) {
+            System.exit(1);
         }
     }
 

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 final class BrokerSimulationTest {
     @Test
-    void theClusterKeepsItsPromisesDuringFaults(@TempDir Path folder) throws IOException, InterruptedException {
-        new SimulationJvm(folder).run(Seeds.rangeFrom(3, 1).stream());
+    void theBrokersKeepTheirPromisesDuringFaults(@TempDir Path folder) throws IOException, InterruptedException {
+        new SimulationJvm(folder).run(Seeds.rangeFrom(0, Setup.values().length).stream());
     }
 }

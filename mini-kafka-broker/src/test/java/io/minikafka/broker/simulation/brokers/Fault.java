@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 enum Fault {
     KILL(Scope.ANY_BROKER, Outages::kill),
     ABSENCE(Scope.ALONE, Outages::stayAway),
+    CHURN(Scope.ALONE, Churn::run),
     STOP(Scope.ANY_BROKER, Outages::stop),
     FREEZE(Scope.ANY_BROKER, Outages::freeze),
     ISOLATION(Scope.ANY_BROKER, Outages::isolate),

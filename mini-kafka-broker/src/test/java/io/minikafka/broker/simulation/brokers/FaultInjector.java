@@ -32,7 +32,9 @@ final class FaultInjector {
     /** In some runs, a broker ends while the cluster is founded or the clients begin. Returns at once. */
     void disturbFirstSeconds() {
         Fault fault = scheduler.oneOf(List.of(Fault.KILL, Fault.POWER_CUT));
-        if (faults.contains(fault) && scheduler.random().nextInt(3) == 0) {
+        if (cluster.syncSites().isAimed()) {
+            begin(Fault.POWER_CUT, 0); // some sites are reached only by the first start
+        } else if (faults.contains(fault) && scheduler.random().nextInt(3) == 0) {
             begin(fault, scheduler.random().nextInt(FIRST_SECONDS_MS));
         }
     }

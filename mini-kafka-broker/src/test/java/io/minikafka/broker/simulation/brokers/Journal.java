@@ -14,9 +14,10 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.NoSuchElementException;
 import java.util.Set;
+import java.util.regex.Pattern;
 import org.slf4j.LoggerFactory;
 
-/** Prints the faults and the brokers' log with the simulated time. It fails the run if a broker logs an exception that shows a bug. */
+/** Prints the faults and the brokers' log with the simulated time. It fails the run if a broker logs an exception that shows a bug, or finds damage on an intact disk. */
 final class Journal extends AppenderBase<ILoggingEvent> {
     private static final List<Class<? extends Throwable>> BUGS = List.of(
             Error.class,
@@ -27,11 +28,19 @@ final class Journal extends AppenderBase<ILoggingEvent> {
             NoSuchElementException.class,
             NullPointerException.class);
 
+    private static final Pattern DAMAGE = Pattern.compile("cannot be read|is damaged|may have lost records");
+
+    /** The broker uses these files before they are synced, because it can write them again. */
+    private static final Pattern TORN_BY_DESIGN =
+            Pattern.compile("\\.snapshot is damaged|partition\\.metadata cannot be read");
+
     private final Scheduler scheduler;
+    private final Setup setup;
     private final Level printed;
     private final Set<SimulatedProcess> askingForRestart = new HashSet<>();
 
-    Journal(Scheduler scheduler, Level printed) {
+    Journal(Scheduler scheduler, Setup setup, Level printed) {
+        this.setup = setup;
         this.scheduler = scheduler;
         this.printed = printed;
     }
@@ -68,9 +77,16 @@ final class Journal extends AppenderBase<ILoggingEvent> {
         if (event.getLevel() == Level.ERROR && line.contains("restart")) {
             askingForRestart.add(scheduler.currentProcess());
         }
-        if (event.getLevel().isGreaterOrEqual(Level.WARN) && isBug(thrown)) {
+        if (event.getLevel().isGreaterOrEqual(Level.WARN) && (isBug(thrown) || isFalseAlarm(line))) {
             scheduler.fail(new AssertionError(line, thrown));
         }
+    }
+
+    /** No power cut may leave a file that looks damaged. */
+    private boolean isFalseAlarm(String line) {
+        return !setup.hasBadBroker()
+                && DAMAGE.matcher(line).find()
+                && !TORN_BY_DESIGN.matcher(line).find();
     }
 
     private static boolean isBug(Throwable thrown) {

@@ -55,6 +55,6 @@ enum Setup {
         if (this == SINGLE) {
             return OF_ONE_BROKER.contains(fault) ? 1 : 0;
         }
-        return fault.scope == Fault.Scope.ANY_BROKER || fault == Fault.ABSENCE ? 1 : 0;
+        return fault.scope == Fault.Scope.ANY_BROKER || fault == Fault.ABSENCE || fault == Fault.CHURN ? 1 : 0;
     }
 }

@@ -22,14 +22,18 @@ final class SyncSites {
     private static final Pattern LAMBDA = Pattern.compile("^lambda\\$|\\$\\d+$");
 
     private final Scheduler scheduler;
-    private final String omitted;
+    private final Aim aim;
     private final int maxSyncMs;
     private final Map<String, Integer> counts = new TreeMap<>();
 
-    /** @param omitted the site whose fsyncs have no effect, or an empty string */
-    SyncSites(Scheduler scheduler, String omitted) {
+    /** The site after which most crashes happen, and whether its fsyncs have no effect. */
+    record Aim(String site, boolean omits) {
+        static final Aim NONE = new Aim("", false);
+    }
+
+    SyncSites(Scheduler scheduler, Aim aim) {
         this.scheduler = scheduler;
-        this.omitted = omitted;
+        this.aim = aim;
         this.maxSyncMs = scheduler.oneOf(List.of(0, 3, 20));
     }
 
@@ -40,12 +44,17 @@ final class SyncSites {
         if (maxSyncMs > 0) {
             scheduler.sleep(scheduler.random().nextInt(maxSyncMs) + 1L);
         }
-        return !site.equals(omitted);
+        return !aim.omits || !site.equals(aim.site);
     }
 
     /** Draws whether a fault follows the fsync that is being called. A rare site is drawn about as often as a busy one. */
     boolean draws(MachineDisk disk, Path path) {
-        return scheduler.random().nextInt(4 + counts.getOrDefault(site(disk, path), 0)) == 0;
+        String site = site(disk, path);
+        return isAimed() ? site.equals(aim.site) : scheduler.random().nextInt(4 + counts.getOrDefault(site, 0)) == 0;
+    }
+
+    boolean isAimed() {
+        return !aim.equals(Aim.NONE);
     }
 
     Set<String> reached() {

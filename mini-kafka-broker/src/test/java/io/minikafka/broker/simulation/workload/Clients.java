@@ -43,11 +43,20 @@ public record Clients(
     /** Blocks, and fails the simulation unless the leader acknowledges one more record with {@code acks=all}. */
     public void requireWrite(TopicPartition partition, int leader) {
         try (RpcClient producer = newClientOf(leader)) {
-            producer.require(
-                    "produce",
-                    "{'acks':-1,'partitions':[{%s,'records':[{'key':'probe-%d','value':'v','timestamp':%d}]}]}"
-                            .formatted(fields(partition), scheduler.nowMs(), clock.millis()));
+            producer.require("produce", probe(partition, -1));
         }
+    }
+
+    /** Blocks while it writes one more record with {@code acks=1}, which may fail. */
+    public void tryWrite(TopicPartition partition, int leader) {
+        try (RpcClient producer = newClientOf(leader)) {
+            producer.ask("produce", probe(partition, 1));
+        }
+    }
+
+    private String probe(TopicPartition partition, int acks) {
+        return "{'acks':%d,'partitions':[{%s,'records':[{'key':'probe-%d','value':'v','timestamp':%d}]}]}"
+                .formatted(acks, fields(partition), scheduler.random().nextLong(), clock.millis());
     }
 
     /** Mostly small, so that there are many segments. In a large one, all records stay in the active segment. */
