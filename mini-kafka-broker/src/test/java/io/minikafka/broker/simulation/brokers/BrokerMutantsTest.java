@@ -23,7 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Mistakes outside the pure rules, which the simulation of whole brokers must find. */
+/** Mistakes that the simulation of whole brokers must find. */
 @Tag("mutant")
 final class BrokerMutantsTest {
     private static final String CLASS_PATH = System.getProperty("java.class.path");
@@ -106,6 +106,24 @@ final class BrokerMutantsTest {
     @MethodSource("mutants")
     void theSimulationFinds(Mutant mutant) throws IOException {
         assertFound(mutant, FAULTS);
+    }
+
+    @ParameterizedTest
+    @MethodSource("io.minikafka.broker.simulation.brokers.ReplicationMutants#inOutages")
+    void outagesAndMovesReveal(Mutant mutant) throws IOException {
+        assertFound(mutant, "kill,isolation,power-cut,freeze,move,stop,blackout");
+    }
+
+    @ParameterizedTest
+    @MethodSource("io.minikafka.broker.simulation.brokers.ReplicationMutants#inChurn")
+    void churnReveals(Mutant mutant) throws IOException {
+        assertFound(mutant, "churn");
+    }
+
+    @ParameterizedTest
+    @MethodSource("io.minikafka.broker.simulation.brokers.ReplicationMutants#inWorstReturns")
+    void theWorstOrderOfReturnsReveals(Mutant mutant) throws IOException {
+        assertFound(mutant, "worst-return");
     }
 
     @Test

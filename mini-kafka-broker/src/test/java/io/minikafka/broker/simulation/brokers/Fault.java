@@ -24,6 +24,7 @@ enum Fault {
     FULL_DISK(Scope.ANY_BROKER, Outages::fillDisk),
     BLACKOUT(Scope.ALONE, PowerCuts::blackOut),
     POWER_CUT(Scope.BAD_BROKER, PowerCuts::cutOne),
+    WORST_RETURN(Scope.BAD_BROKER_ALONE, PowerCuts::returnInWorstOrder),
     LOST_DISK(Scope.BAD_BROKER, Damage::loseDisk),
     CHANGED_FILES(Scope.BAD_BROKER, FileDamage::change),
     CUT_FILES(Scope.BAD_BROKER, FileDamage::cut),

@@ -41,6 +41,21 @@ final class PowerCuts {
         }
     }
 
+    /** One broker falls behind, one loses power, and the others are killed. Those that surely have all records return last. */
+    static void returnInWorstOrder(Incident incident) {
+        Machine behind = incident.anotherBroker();
+        List<Machine> complete = new ArrayList<>(incident.cluster().members());
+        complete.removeAll(List.of(behind, incident.victim()));
+        behind.kill();
+        incident.pause();
+        incident.victim().cutPower();
+        complete.forEach(Machine::kill);
+        behind.start();
+        incident.victim().start();
+        incident.staysUnnoticed();
+        complete.forEach(Machine::start);
+    }
+
     /** The peers get no reset while the power is off. It may fail while the brokers stop, or right after that. */
     private static void cut(Incident incident, List<Machine> victims, Runnable whileOff) {
         if (incident.random().nextInt(6) == 0) {

@@ -21,6 +21,7 @@ enum Setup {
     private static final Set<Fault> OF_ONE_BROKER = EnumSet.of(
             Fault.KILL, Fault.STOP, Fault.FREEZE, Fault.RESET_CONNECTIONS, Fault.FULL_DISK, Fault.SLOW_FILES);
     private static final Set<Fault> OF_POWER = EnumSet.of(Fault.POWER_CUT, Fault.BLACKOUT);
+    private static final Set<Fault> OF_ANY_CLUSTER = EnumSet.of(Fault.ABSENCE, Fault.CHURN, Fault.WORST_RETURN);
 
     static Setup of(long seed) {
         return values()[Math.floorMod(seed, values().length)];
@@ -55,6 +56,6 @@ enum Setup {
         if (this == SINGLE) {
             return OF_ONE_BROKER.contains(fault) ? 1 : 0;
         }
-        return fault.scope == Fault.Scope.ANY_BROKER || fault == Fault.ABSENCE || fault == Fault.CHURN ? 1 : 0;
+        return fault.scope == Fault.Scope.ANY_BROKER || OF_ANY_CLUSTER.contains(fault) ? 1 : 0;
     }
 }
