@@ -56,13 +56,11 @@ public final class AcknowledgedRecords {
     }
 
     /** Fails unless Kafka's consumer receives no record twice, and each acknowledged one at its offset. */
-    public void assertAllAreRead(KafkaClients clients) {
+    public void assertAllAreRead(KafkaClients clients, String... settings) {
         Map<String, Place> expected = Map.copyOf(places);
         Map<String, Place> read = new HashMap<>();
-        try (KafkaConsumer<String, String> consumer = clients.consumer()) {
-            consumer.assign(IntStream.range(0, partitions)
-                    .mapToObj(partition -> new TopicPartition(topic, partition))
-                    .toList());
+        try (KafkaConsumer<String, String> consumer = clients.consumer(settings)) {
+            consumer.assign(allPartitions());
             await().atMost(LIMIT).pollInSameThread().untilAsserted(() -> {
                 consumer.poll(Duration.ofMillis(100))
                         .forEach(record -> read.merge(
@@ -77,6 +75,24 @@ public final class AcknowledgedRecords {
                         .isZero();
             });
         }
+    }
+
+    /** Fails if a reader that stops at the ends that it is told now would miss an acknowledged record. */
+    public void assertAllAreBeforeTheFirstEnd(KafkaClients clients) {
+        try (KafkaConsumer<String, String> consumer = clients.consumer()) {
+            Map<TopicPartition, Long> ends = consumer.endOffsets(allPartitions(), LIMIT);
+            assertThat(places.values().stream()
+                            .filter(place -> place.offset >= ends.get(new TopicPartition(topic, place.partition)))
+                            .count())
+                    .as("those of %d acknowledged records that are not before the ends %s", count(), ends)
+                    .isZero();
+        }
+    }
+
+    private List<TopicPartition> allPartitions() {
+        return IntStream.range(0, partitions)
+                .mapToObj(partition -> new TopicPartition(topic, partition))
+                .toList();
     }
 
     private Future<RecordMetadata> send(KafkaProducer<String, String> producer, String key, int partition) {

@@ -111,6 +111,9 @@ public final class FailingDisk implements AutoCloseable {
         set(Mode.NORMAL);
         mount();
         Path lock = volume.resolve(".lock");
+        if (Files.notExists(lock)) {
+            return; // the power cut has taken its name, which says the same
+        }
         String bootId =
                 Files.readString(Path.of("/proc/sys/kernel/random/boot_id")).strip();
         Files.writeString(

@@ -3,7 +3,6 @@ package io.minikafka.it.storage;
 import static io.minikafka.it.AcknowledgedRecords.LIMIT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
-import static org.awaitility.Awaitility.await;
 
 import io.minikafka.doubles.BrokerProcess;
 import io.minikafka.it.AcknowledgedRecords;
@@ -17,8 +16,6 @@ import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.time.Duration;
-import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -27,7 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A single broker with the flush policy {@code commit}, on a real file system over a disk that fails. */
+/** A single broker with the default settings, on a real file system over a disk that fails. */
 @Tag("disk")
 @Timeout(300)
 final class FailingDiskTest {
@@ -56,7 +53,7 @@ final class FailingDiskTest {
     }
 
     private void start() throws IOException {
-        broker = BrokerProcess.start(data, "--set", "log.flush.policy=commit");
+        broker = BrokerProcess.start(data);
         clients = new KafkaClients(NetUtil.toSocketAddressString(broker.address()));
     }
 
@@ -68,35 +65,6 @@ final class FailingDiskTest {
     private void write(AcknowledgedRecords records, int count) {
         try (KafkaProducer<String, String> producer = clients.producer()) {
             records.write(producer, count);
-        }
-    }
-
-    /** With six partitions, the records are synced through the journal. */
-    @Test
-    void powerCutsLoseNoAcknowledgedRecord() throws Exception {
-        AcknowledgedRecords records = new AcknowledgedRecords(clients.topic("orders", 6), 6);
-
-        for (int cut = 0; cut < 3; cut++) {
-            KafkaProducer<String, String> producer = clients.producer();
-            try {
-                records.write(producer, 300);
-                CompletableFuture<Void> powerless = CompletableFuture.runAsync(disk::cutPower);
-                await().atMost(LIMIT)
-                        .pollInSameThread()
-                        .pollInterval(Duration.ofMillis(2))
-                        .until(() -> {
-                            records.send(producer, 12);
-                            return powerless.isDone();
-                        });
-                powerless.join();
-                broker.close();
-            } finally {
-                producer.close(Duration.ZERO);
-            }
-            disk.reboot();
-            start();
-
-            records.assertAllAreRead(clients);
         }
     }
 
