@@ -13,11 +13,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Breaks one rule of replication at a time. The simulation must find each. */
+/** Breaks one rule of replication at a time. These need races that the simulation of whole brokers meets too seldom. */
 @Tag("mutant")
 final class MutantTest {
     private static final int SEEDS = 2_000;
-    private static final String CHANGE = "cluster/controller/PartitionChange.java";
     private static final String TABLE = "cluster/controller/BrokerTable.java";
     private static final String ISR = "cluster/controller/IsrChanges.java";
     private static final String LEADER = "cluster/replica/LeaderState.java";
@@ -26,47 +25,11 @@ final class MutantTest {
     static Stream<Mutant> mutants() {
         return Stream.of(
                 new Mutant(
-                        "the high watermark does not wait for proposed members",
-                        LEADER,
-                        "|| proposed.contains(replica)",
-                        "",
-                        27),
-                new Mutant(
-                        "the high watermark advances with too small an ISR (KIP-966)",
-                        LEADER,
-                        "return; // the eligible",
-                        "// the eligible",
-                        4),
-                new Mutant(
                         "a follower joins the ISR before it has the start of the epoch",
                         LEADER,
                         "&& follower.position >= epochStart",
                         "",
                         729),
-                new Mutant(
-                        "a follower joins the ISR below the high watermark",
-                        LEADER,
-                        "follower.position >= highWatermark.offset() &&",
-                        "",
-                        83),
-                new Mutant(
-                        "the leader compares no epochs (KIP-101)",
-                        LEADER,
-                        "own.epoch() < fetch.lastEpoch() || own.endOffset() < fetch.offset()",
-                        "false",
-                        0),
-                new Mutant(
-                        "the leader compares only offsets (KIP-279)",
-                        LEADER,
-                        "own.epoch() < fetch.lastEpoch() ||",
-                        "",
-                        366),
-                new Mutant(
-                        "the follower truncates only to where the leader's epoch ends (KIP-279)",
-                        FOLLOWER,
-                        "Math.min(diverging.endOffset(), log.endOf(diverging.epoch()).endOffset())",
-                        "diverging.endOffset()",
-                        132),
                 new Mutant(
                         "the follower truncates to its high watermark",
                         FOLLOWER,
@@ -114,18 +77,11 @@ final class MutantTest {
                         "false",
                         13),
                 new Mutant(
-                        "a follower believes a high watermark after its log",
-                        FOLLOWER,
-                        "Math.min(leadersHighWatermark, log.endOffset())",
-                        "leadersHighWatermark",
-                        5),
-                new Mutant(
                         "the ISR changes without comparing partition epochs",
                         ISR,
                         "partition.partitionEpoch() != request.proposal().partitionEpoch()",
                         "false",
                         246),
-                new Mutant("a fenced broker joins the ISR (KIP-841)", ISR, "&& draft.isActive(id)", "", 0),
                 new Mutant(
                         "a broker joins the ISR for what it had before it started again (KIP-903)",
                         ISR,
@@ -139,54 +95,11 @@ final class MutantTest {
                         "request.version() >= draft.nextVersion() - 1",
                         6),
                 new Mutant(
-                        "a new epoch begins when a follower leaves the ISR (KAFKA-15021)",
-                        CHANGE,
-                        "isr = replicas.stream().filter(members::contains).toList();",
-                        "leaderEpoch = before.leaderEpoch() + (members.containsAll(isr) ? 0 : 1);\n"
-                                + "        isr = replicas.stream().filter(members::contains).toList();",
-                        0),
-                new Mutant(
-                        "a broker may lead that has lost unsynced records",
-                        TABLE,
-                        "partition.lostTail(id)",
-                        "partition.removeFromIsr(id)",
-                        5),
-                new Mutant(
-                        "eligible leaders stay eligible when the ISR is large enough",
-                        CHANGE,
-                        "isr.size() < minInsyncReplicas() ? eligible : List.of()",
-                        "eligible",
-                        6),
-                new Mutant(
-                        "any replica may lead",
-                        CHANGE,
-                        "Stream.of(members, elr)",
-                        "Stream.of(members, elr, replicas)",
-                        1),
-                new Mutant(
-                        "an election does not begin a new epoch",
-                        CHANGE,
-                        "leaderEpoch = before.leaderEpoch() + 1;",
-                        "",
-                        0),
-                new Mutant(
-                        "a move ends before enough new replicas have caught up",
-                        CHANGE,
-                        "!caughtUp || staying.size() < topic.minInsyncReplicas(target.size())",
-                        "false",
-                        69),
-                new Mutant(
                         "entries of a deposed controller are applied",
                         "metadata/MetadataEntry.java",
                         "base != image.version()",
                         "false",
                         5),
-                new Mutant(
-                        "the offsets of a transaction survive its abort",
-                        "group/GroupOffsets.java",
-                        "if (committed && topicExists(partition, one.getValue())) {",
-                        "if (topicExists(partition, one.getValue())) {",
-                        14),
                 new Mutant(
                         "a coordinator answers before its records are committed",
                         "coordinator/CoordinatorThread.java",

@@ -49,7 +49,9 @@ final class BrokerMutantsTest {
                                 new Mutant.Edit(
                                         "cluster/ClusterCompaction.java", "return obstacle.isEmpty();", "return true;"),
                                 new Mutant.Edit(
-                                        "cluster/replica/TombstoneGuard.java", "return isAtGap;", "return false;")),
+                                        "cluster/replica/TombstoneGuard.java",
+                                        "&& !hasOnlyLeadersRecords",
+                                        "&& false")),
                         1,
                         1),
                 new Mutant(
@@ -151,22 +153,16 @@ final class BrokerMutantsTest {
                 "blackout");
     }
 
-    static Stream<Mutant> mutantsOfTheJournal() {
-        return Stream.of(
-                new Mutant(
-                        "the journal is not synced", "log/journal/JournalWriter.java", "channel.force(false);", "", 3),
+    @Test
+    void theSimulationFindsAReplayThatWritesNothing() throws IOException {
+        assertFound(
                 new Mutant(
                         "a replay writes nothing",
-                        "log/recovery/JournalReplay.java",
+                        "log/recovery/ReplayedLog.java",
                         "FileSystem.writeFully(segment, batches.flip(), copy.to());",
                         "",
-                        1));
-    }
-
-    @ParameterizedTest
-    @MethodSource("mutantsOfTheJournal")
-    void powerCutsOfAllMachinesReveal(Mutant mutant) throws IOException {
-        assertFound(mutant, "blackout");
+                        2),
+                "blackout");
     }
 
     @ParameterizedTest

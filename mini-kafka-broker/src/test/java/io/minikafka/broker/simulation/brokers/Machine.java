@@ -280,7 +280,9 @@ final class Machine {
             settings.put("cluster.brokers", cluster.addresses());
         }
         settings.put("log.journal.file.bytes", id == 1 ? "4096" : "32768");
-        settings.put("log.flush.policy", cluster.setup().syncsCommits() ? "commit" : "os");
+        if (!cluster.setup().syncsCommits()) {
+            settings.put("log.flush.policy", "os");
+        }
         if (cluster.checksOften()) {
             settings.put("log.check.interval.ms", "10000");
         }

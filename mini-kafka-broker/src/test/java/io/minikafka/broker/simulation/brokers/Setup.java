@@ -27,6 +27,11 @@ enum Setup {
         return values()[Math.floorMod(seed, values().length)];
     }
 
+    /** One of the seeds that have this setup. */
+    long seed(int number) {
+        return (long) number * values().length + List.of(values()).indexOf(this);
+    }
+
     int replicas() {
         return this == SINGLE ? 1 : Clients.REPLICAS;
     }
