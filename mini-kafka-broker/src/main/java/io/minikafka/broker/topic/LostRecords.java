@@ -7,13 +7,14 @@ import io.minikafka.broker.metadata.MetadataStore;
 import io.minikafka.broker.metadata.TopicImage;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.error.BrokerException;
+import io.minikafka.common.error.ErrorCode;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.CompletionException;
 
 /**
  * A log that has lost its end gives the same offsets to other records. A single broker writes those in a new leader epoch, as a cluster
- * does after an election. So a queue can tell that they are not the ones that it has finished.
+ * does after an election. So a consumer or a queue can tell that they are not the ones that it has read.
  */
 public final class LostRecords {
     private LostRecords() {}
@@ -21,12 +22,14 @@ public final class LostRecords {
     /**
      * Begins a new epoch in each topic that may have lost records. Called at the start, when the logs are open and before anybody writes.
      * The epochs are on the disk when it returns: another power cut could take all records that have them, and none may be used twice.
+     *
+     * @param afterCrash whether the last stop was unclean. A failed fsync loses records even if the machine goes on
      */
-    public static void beginEpochs(int broker, MetadataStore metadata, LogManager logs, boolean afterPowerCut) {
+    public static void beginEpochs(int broker, MetadataStore metadata, LogManager logs, boolean afterCrash) {
         Map<String, Integer> epochs = new HashMap<>();
         for (TopicImage topic : metadata.image().topics().values()) {
             if (!topic.isInternal()
-                    && (afterPowerCut
+                    && (afterCrash
                             || topic.partitions().stream()
                                     .anyMatch(id -> logs.log(id)
                                             .filter(LostRecords::hasNewLoss)
@@ -39,7 +42,11 @@ public final class LostRecords {
                 metadata.submit(new BeginLeaderEpochs(broker, epochs)).join();
             }
         } catch (CompletionException e) {
-            throw BrokerException.of(e);
+            throw new BrokerException(
+                    ErrorCode.KAFKA_STORAGE_ERROR,
+                    "records may have been lost, and the new leader epochs cannot be stored: "
+                            + BrokerException.of(e).getMessage() + "; remove the cause, and start the broker again",
+                    e);
         }
     }
 

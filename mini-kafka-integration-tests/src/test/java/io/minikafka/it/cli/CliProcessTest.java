@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.minikafka.broker.Broker;
+import io.minikafka.broker.clock.BrokerClock;
+import io.minikafka.broker.disk.PowerLossDisk;
 import io.minikafka.cli.Main;
 import io.minikafka.cli.terminal.Terminals;
 import io.minikafka.doubles.Executable;
@@ -145,6 +147,42 @@ final class CliProcessTest extends CliTestBase {
         await().atMost(Duration.ofSeconds(30))
                 .untilAsserted(() ->
                         assertThat(errors(consume)).contains("no connection to 127.0.0.1:", "the client tries again"));
+    }
+
+    @Test
+    void followingSkipsNothingAfterAPowerCut() throws Exception {
+        PowerLossDisk disk = new PowerLossDisk(1, folder.resolve("before"));
+        PowerLossDisk after;
+        BufferedReader out;
+        int port;
+        try (Broker broker = TestBroker.start(
+                disk,
+                BrokerClock.system(),
+                disk.root().resolve("data"),
+                "log.flush.policy=os",
+                "log.flush.offset.checkpoint.interval.ms=3600000")) {
+            port = broker.address().getPort();
+            ok(run("topics", "create", "tail", "--bootstrap-server", TestBroker.addressOf(broker)));
+            ok(run("lost\n", Terminals.NONE, "produce", "tail", "--bootstrap-server", TestBroker.addressOf(broker)));
+            Process consume = start("consume", "tail", "--follow", "--bootstrap-server", TestBroker.addressOf(broker));
+            out = new BufferedReader(new InputStreamReader(consume.getInputStream(), UTF_8));
+            assertThat(out.readLine()).isEqualTo("lost");
+            after = disk.cutToSynced(folder.resolve("after"));
+        }
+        Path data = after.root().resolve("data");
+        try (Broker elsewhere = TestBroker.start(after, BrokerClock.system(), data)) {
+            ok(run(
+                    "first\nsecond\n",
+                    Terminals.NONE,
+                    "produce",
+                    "tail",
+                    "--bootstrap-server",
+                    TestBroker.addressOf(elsewhere)));
+        }
+
+        try (Broker again = TestBroker.start(after, BrokerClock.system(), data, "port=" + port)) {
+            assertThat(out.readLine()).as("from %s", again.address()).isEqualTo("first");
+        }
     }
 
     @Test

@@ -51,8 +51,6 @@ final class QueuePowerCutTest extends BrokerTestBase {
 
     @Test
     void noEpochIsUsedTwiceEvenWithoutRecords() throws IOException {
-        useQueues();
-
         cutPower();
         assertThat(epoch()).isEqualTo(1);
         cutPower();
@@ -218,7 +216,6 @@ final class QueuePowerCutTest extends BrokerTestBase {
 
     @Test
     void kafkasConsumerGoesOnWithTheFirstNewRecord() throws Exception {
-        useQueues();
         write("old");
         try (KafkaConsumer<String, String> consumer = consumer()) {
             consumer.commitSync(Map.of(JOBS, new OffsetAndMetadata(RECORDS, Optional.of(0), "")));
@@ -239,7 +236,6 @@ final class QueuePowerCutTest extends BrokerTestBase {
 
     @Test
     void recordsThatAreLostInAnotherWayAlsoEndTheEpoch() throws IOException {
-        useQueues();
         write("old");
         stop();
         Files.write(segment(disk), new byte[0]);
@@ -248,14 +244,6 @@ final class QueuePowerCutTest extends BrokerTestBase {
         startAgain();
 
         assertThat(epoch()).isEqualTo(1);
-    }
-
-    @Test
-    void aFolderThatOlderVersionsReadStaysAsItIs() throws IOException {
-        cutPower();
-
-        assertThat(epoch()).isZero();
-        assertThat(data().resolve("meta.json")).content().contains("\"formatVersion\" : 1,");
     }
 
     private void reset(String group, String to) throws IOException {
