@@ -42,6 +42,14 @@ record BudgetStart(BudgetWatch budgets) implements Feature {
                 "delete unused groups with mini-kafka groups delete, lower offsets.retention.minutes"
                         + (isOfHeap ? "" : ", or raise group.memory.max.bytes")));
         budgets.add(new Watched(
+                "largest_group",
+                "bytes for one group",
+                groups::largestGroupBytes,
+                groups.groupLimitBytes(),
+                isOfHeap ? Size.OF_HEAP : Size.FIXED,
+                "split the group with the most members, offsets or delayed jobs"
+                        + (isOfHeap ? "" : ", or raise group.memory.max.bytes")));
+        budgets.add(new Watched(
                 "group_configs",
                 "groups with configs",
                 () -> broker.metadata().image().groupConfigs().byGroup().size(),

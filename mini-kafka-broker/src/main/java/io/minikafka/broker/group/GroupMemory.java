@@ -9,8 +9,10 @@ import io.minikafka.broker.overload.ClientKey;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -19,7 +21,7 @@ import org.slf4j.LoggerFactory;
  * would exceed a limit first evicts the history of rebalances, and then idle groups without offsets. If that is not enough, it is refused.
  * {@code HeapChargesTest} compares the estimates with the heap.
  *
- * <p>Threads: the coordinator's owner. Any thread may call {@link #keptBytes} and read the limits.
+ * <p>Threads: the coordinator's owner. Any thread may call {@link #keptBytes} and {@link #largestGroupBytes}, and read the limits.
  */
 public final class GroupMemory {
     private static final Logger LOG = LoggerFactory.getLogger(GroupMemory.class);
@@ -53,6 +55,8 @@ public final class GroupMemory {
     final EvictionQueue historyOfIdleGroups = new EvictionQueue();
     final EvictionQueue historyOfLiveGroups = new EvictionQueue();
     final EvictionQueue groupsWithoutOffsets = new EvictionQueue();
+    private final Set<Account> large = new HashSet<>(); // those with a tenth of a group's part, so there are few
+    private volatile long largestGroupBytes; // written by the owner
     private long usedBytes; // of all accounts, which do not include the history
     private long movedLimitBytes; // 0 unless the stored groups exceed the limit
     private long memberBytes; // the part of usedBytes that members take
@@ -123,8 +127,7 @@ public final class GroupMemory {
 
         /** Whether {@link #check} would refuse any growth. */
         public boolean isFull() {
-            return bytes >= limitBytes / GROUP_PART
-                    || usedBytes - groupsWithoutOffsets.bytes() >= allowedForLiveGroups();
+            return bytes >= groupLimitBytes() || usedBytes - groupsWithoutOffsets.bytes() >= allowedForLiveGroups();
         }
 
         /** The part of the reserve that this client has to leave to others. */
@@ -151,11 +154,11 @@ public final class GroupMemory {
             if (newBytes <= bytes) {
                 return;
             }
-            if (newBytes > limitBytes / GROUP_PART) {
+            if (newBytes > groupLimitBytes()) {
                 throw refusal(
                         code,
                         "group " + groupId + " would take " + newBytes + " bytes of memory; allowed for one group: "
-                                + limitBytes / GROUP_PART + " (a quarter of group.memory.max.bytes)");
+                                + groupLimitBytes() + " (a quarter of group.memory.max.bytes)");
             }
             makeRoom(Math.min(allowedBytes, limitBytes) - (newBytes - bytes));
             if (usedBytes - bytes + newBytes > allowedBytes) {
@@ -182,6 +185,14 @@ public final class GroupMemory {
                 clients.remove(client);
             }
             bytes = newBytes;
+            boolean isLarge = newBytes > groupLimitBytes() / 10;
+            if (isLarge) {
+                large.add(this);
+            }
+            if (isLarge || large.remove(this)) {
+                largestGroupBytes =
+                        large.stream().mapToLong(Account::bytes).max().orElse(0);
+            }
         }
 
         public long bytes() {
@@ -236,6 +247,16 @@ public final class GroupMemory {
     /** The part of the charge that cannot be evicted. */
     public long keptBytes() {
         return keptBytes;
+    }
+
+    /** The most that counts against {@link #groupLimitBytes}; 0 while no group has a tenth of that. */
+    public long largestGroupBytes() {
+        return largestGroupBytes;
+    }
+
+    /** The limit for the members of one group, and for what it stores. */
+    public long groupLimitBytes() {
+        return limitBytes / GROUP_PART;
     }
 
     public long limitBytes() {

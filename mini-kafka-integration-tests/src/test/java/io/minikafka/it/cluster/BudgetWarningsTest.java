@@ -20,7 +20,9 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
+import org.apache.kafka.clients.consumer.KafkaShareConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -65,6 +67,37 @@ final class BudgetWarningsTest {
     }
 
     @Test
+    void doctorNamesTheSharesOfOneGroupAndOfOneAddress() throws IOException {
+        try (Broker broker = TestBroker.start(
+                        folder,
+                        "offsets.topic.num.partitions=1",
+                        "group.memory.max.bytes=40000",
+                        "group.share.max.share.sessions=2");
+                MiniKafkaAdmin admin = admin(broker);
+                KafkaShareConsumer<String, String> worker = new KafkaShareConsumer<>(
+                        Map.of("bootstrap.servers", TestBroker.addressOf(broker), "group.id", "workers"),
+                        new StringDeserializer(),
+                        new StringDeserializer())) {
+            DamagedTopic.command(TestBroker.addressOf(broker), "topics", "create", "orders", "--partitions", "2");
+            worker.subscribe(List.of("orders"));
+            await().atMost(Duration.ofMinutes(1))
+                    .pollInSameThread()
+                    .until(() -> worker.poll(Duration.ofMillis(100)).isEmpty()
+                            && scrape(broker).contains("share_sessions\"} 0.5"));
+
+            for (int partition = 0; partition < 2; partition++) {
+                admin.rpc("offsetCommit", """
+                    {"groupId": "large", "partitions": [{"topic": "orders", "partition": %d, "offset": 0, "metadata": "%s"}]}""".formatted(partition, "x".repeat(4_000)))
+                        .join();
+            }
+
+            assertThat(doctor(broker))
+                    .containsPattern("WARN +budgets +largest_group of broker 1 is 8. % used")
+                    .containsPattern("WARN +budgets +share_sessions_of_address of broker 1 is 100 % used");
+        }
+    }
+
+    @Test
     void theBudgetsOfAFeatureAreWatchedFromItsFirstUse() throws IOException {
         try (Broker broker = TestBroker.start(
                         folder, "offsets.topic.num.partitions=1", "transaction.state.log.num.partitions=1");
@@ -73,6 +106,7 @@ final class BudgetWarningsTest {
             assertThat(budgets(broker))
                     .containsExactlyInAnyOrder(
                             "groups",
+                            "largest_group",
                             "group_configs",
                             "segments",
                             "partitions",
@@ -96,6 +130,7 @@ final class BudgetWarningsTest {
                             "schemas",
                             "schema_memory",
                             "queues",
+                            "largest_queue",
                             "transaction_partitions",
                             "transaction_memory",
                             "fetch_sessions");

@@ -229,8 +229,31 @@ final class QueueFailuresTest {
     }
 
     @Test
-    void aPartitionThatIsNotLoadedForLackOfMemoryIsNamedAndSkipsNothing() throws IOException {
+    void waitingJobsLeaveRoomForADueOneInAnotherPartition() throws IOException {
         start(BrokerClock.system(), "queue.memory.max.bytes=200000");
+        queue.create("partitions:2", "", "'share.delay.enable':'true'");
+        queue.produce("held");
+        assertThat(queue.receive(1)).hasSize(1); // so the partition is not unloaded
+        queue.produceRecords(IntStream.range(0, 1000)
+                .mapToObj(i -> "{value:'later',headers:[{key:'x-delay',value:'" + (3_600_000 + i) + "'}]}")
+                .collect(Collectors.joining(",")));
+        queue.awaitDescribed("setting:queue.memory.max.bytes");
+        queue.call("createTopics", "{topics:[{name:'more',partitions:1}]}");
+
+        queue.call(
+                "produce",
+                "{partitions:[{topic:'more',partition:0,records:[{value:'later',headers:[{key:'x-delay',value:'3600000'}]},{value:'due'}]}]}");
+
+        assertThat(jobs(queue.call("receive", "{group:'jobs',topics:['more'],maxWaitMs:20000}")))
+                .hasToString("[due#1]");
+        assertThat(broker.metrics().scrape().join())
+                .containsPattern("budget=\"largest_queue\"} [1-9]")
+                .contains("budget=\"queues\"} 0.");
+    }
+
+    @Test
+    void aPartitionThatIsNotLoadedForLackOfMemoryIsNamedAndSkipsNothing() throws IOException {
+        start(BrokerClock.system(), "queue.memory.max.bytes=80000");
         queue.create("partitions:1", "", "'share.delay.enable':'true'");
         queue.produce("held");
         List<Job> held = queue.receive(1); // so the partition is not unloaded

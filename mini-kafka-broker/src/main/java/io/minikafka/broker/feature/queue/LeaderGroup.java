@@ -27,6 +27,7 @@ final class LeaderGroup {
     int fetches; // the number of waiting fetches
     int turn; // the partition at which the next fetch begins
     long bytes;
+    long backlogBytes; // a part of bytes
 
     private final Map<Partition, LeaderQueue> queues = new HashMap<>();
     private final Map<Partition, UnsettledCopies> unsettled = new HashMap<>(); // of queues that are not loaded

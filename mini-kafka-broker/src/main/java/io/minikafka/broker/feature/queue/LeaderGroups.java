@@ -15,7 +15,7 @@ import org.slf4j.LoggerFactory;
 /**
  * The share groups that read from this broker, and what they share: memory, and the worker thread.
  *
- * <p>Threads: that of the queues; any thread may call {@link #bytes}.
+ * <p>Threads: that of the queues; any thread may call {@link #bytes} and {@link #largestGroupBytes}.
  */
 final class LeaderGroups {
     private static final Logger LOG = LoggerFactory.getLogger(Queues.class);
@@ -48,6 +48,8 @@ final class LeaderGroups {
     private final OncePerMinute failureLog = new OncePerMinute();
     private final OncePerMinute memoryLog = new OncePerMinute();
     private volatile long bytes; // written by the thread of the queues
+    private volatile long largestGroupBytes; // likewise; it falls only with a tick
+    private long backlogBytes; // a part of bytes
     private boolean ticks;
 
     LeaderGroups(QueueContext context, QueueThread thread) {
@@ -79,6 +81,10 @@ final class LeaderGroups {
             excerpts.clear();
             long nowMs = thread.steadyMs();
             groups.values().removeIf(group -> !group.tick(nowMs));
+            largestGroupBytes = groups.values().stream()
+                    .mapToLong(group -> group.bytes)
+                    .max()
+                    .orElse(0);
         } finally {
             ticks = !groups.isEmpty();
             if (ticks) {
@@ -106,21 +112,39 @@ final class LeaderGroups {
         return bytes;
     }
 
-    @SuppressWarnings("NonAtomicVolatileUpdate") // one writer
-    void count(LeaderGroup group, long difference) {
-        group.bytes += difference;
-        bytes += difference;
+    long largestGroupBytes() {
+        return largestGroupBytes;
     }
 
-    /** Whether the queues of a group must take no new records. */
+    @SuppressWarnings("NonAtomicVolatileUpdate") // one writer
+    void count(LeaderGroup group, long difference, long backlogDifference) {
+        group.bytes += difference;
+        bytes += difference;
+        group.backlogBytes += backlogDifference;
+        backlogBytes += backlogDifference;
+        largestGroupBytes = Math.max(largestGroupBytes, group.bytes);
+    }
+
+    /** Whether the queues of a group must take no new records if they have a backlog. */
     boolean isFull(LeaderGroup group) {
         return isAbove(context.maxBytes(), group);
     }
 
+    /** Whether none may take any. Backlogs can fill the memory, so the other uses always have a quarter more for themselves. */
+    boolean isExhausted(LeaderGroup group) {
+        return isFull(group) && isAboveWithoutBacklogs(context.maxBytes() / 4, group);
+    }
+
     /**
-     * Whether the group must load no further partitions. This limit is below that of {@link #isFull}. Otherwise loaded partitions
-     * alone could fill the memory, and none of them would deliver a record.
+     * Whether the group must load no further partitions. These limits are below those of {@link #isExhausted}. Otherwise loaded partitions
+     * alone could fill the memory, and none of them would deliver a record. A load can bring a stored backlog, hence the last limit.
      */
+    boolean refusesLoads(LeaderGroup group) {
+        return (isScarce(group) && isAboveWithoutBacklogs(context.maxBytes() / 8, group))
+                || isAbove(2 * context.maxBytes(), group);
+    }
+
+    /** Whether the group has to unload idle partitions. */
     boolean isScarce(LeaderGroup group) {
         return isAbove(context.maxBytes() / 4 * 3, group);
     }
@@ -129,8 +153,12 @@ final class LeaderGroups {
         return bytes >= limit || group.bytes >= limit / 4;
     }
 
+    private boolean isAboveWithoutBacklogs(long limit, LeaderGroup group) {
+        return bytes - backlogBytes >= limit || group.bytes - group.backlogBytes >= limit / 4;
+    }
+
     boolean admitsLoad(LeaderGroup group) {
-        if (!isScarce(group)) {
+        if (!refusesLoads(group)) {
             return true;
         }
         memoryLog.say(unsaid -> LOG.warn(

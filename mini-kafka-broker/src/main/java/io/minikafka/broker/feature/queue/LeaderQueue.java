@@ -60,6 +60,7 @@ final class LeaderQueue {
     private long checkedStamp; // of the last load or write that has succeeded
     private long checkedMs;
     private long bytes;
+    private long backlogBytes;
 
     /**
      * An element of a request that waits for the coordinator.
@@ -80,7 +81,7 @@ final class LeaderQueue {
     }
 
     void load(FirstOffset first, String host) {
-        count(OWN_BYTES);
+        count(OWN_BYTES, 0);
         copies.whenNoneInFlight().thenRun(new QueueLoader(group, this, first, host)::load);
     }
 
@@ -122,9 +123,9 @@ final class LeaderQueue {
     /** Applies an event, unless the queue is not loaded. */
     void update(Consumer<QueuePartition> event) {
         if (state != null) {
-            state.outOfMemory(isOutOfMemory());
+            limitMemory();
             event.accept(state);
-            count(OWN_BYTES + state.heapBytes());
+            count();
             changed();
         }
     }
@@ -168,7 +169,7 @@ final class LeaderQueue {
         RecordAcquirer acquirer = new RecordAcquirer(state, log, group.all.excerpts, claim, maxBytes, batchSize);
         Acquired acquired = acquirer.run(now, part -> delivery.add(this, part));
         if (acquirer.hasChanged()) {
-            count(OWN_BYTES + state.heapBytes());
+            count();
             changed();
         }
         return acquired;
@@ -329,18 +330,24 @@ final class LeaderQueue {
 
     private void advance(QueueTime now) {
         state.advance(now);
-        count(OWN_BYTES + state.heapBytes());
-        state.outOfMemory(isOutOfMemory());
+        count();
+        limitMemory();
     }
 
-    private boolean isOutOfMemory() {
-        return group.all.isFull(group) || group.writer.isFull();
+    private void limitMemory() {
+        state.refuseBacklog(group.all.isFull(group));
+        state.outOfMemory(group.all.isExhausted(group) || group.writer.isFull());
     }
 
-    private void count(long nowBytes) {
-        if (nowBytes != bytes) {
-            group.all.count(group, nowBytes - bytes);
+    private void count() {
+        count(OWN_BYTES + state.heapBytes(), state.backlogBytes());
+    }
+
+    private void count(long nowBytes, long nowBacklogBytes) {
+        if (nowBytes != bytes || nowBacklogBytes != backlogBytes) {
+            group.all.count(group, nowBytes - bytes, nowBacklogBytes - backlogBytes);
             bytes = nowBytes;
+            backlogBytes = nowBacklogBytes;
         }
     }
 
@@ -431,7 +438,7 @@ final class LeaderQueue {
         isDropped = true;
         state = null;
         group.remove(this);
-        count(0);
+        count(0, 0);
         timers.cancel();
         partition.removeWaiter(onAppend);
         awaited.forEach(one -> one.request.set(one.index, Optional.of(failure)));

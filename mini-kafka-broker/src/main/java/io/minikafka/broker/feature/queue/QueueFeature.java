@@ -210,15 +210,19 @@ public final class QueueFeature implements Feature, Supplier<Queues> {
                     broker.workerThread(),
                     configured > 0 ? configured : HeapBudgets.QUEUES.bytes()));
             broker.metrics().with(new QueueMemoryMetrics(queues::usedBytes, queues.maxBytes()));
+            Size size = configured > 0 ? Size.FIXED : Size.OF_HEAP;
+            String action =
+                    "add workers, delay fewer records" + (configured > 0 ? ", or raise queue.memory.max.bytes" : "");
+            long scarceBytes = queues.maxBytes() / 4 * 3; // from here on, loads may be refused
+            broker.budgets().add(new Watched("queues", "bytes", queues::usedBytes, scarceBytes, size, action));
             broker.budgets()
                     .add(new Watched(
-                            "queues",
-                            "bytes",
-                            queues::usedBytes,
-                            queues.maxBytes() / 4 * 3, // from here on, no further partition is loaded
-                            configured > 0 ? Size.FIXED : Size.OF_HEAP,
-                            "add workers, delay fewer records"
-                                    + (configured > 0 ? ", or raise queue.memory.max.bytes" : "")));
+                            "largest_queue",
+                            "bytes for one queue",
+                            queues::largestGroupBytes,
+                            scarceBytes / 4,
+                            size,
+                            action));
         }
     }
 

@@ -200,6 +200,11 @@ public final class Queues {
         return groups.bytes();
     }
 
+    /** The largest part of it that one group uses. */
+    public long largestGroupBytes() {
+        return groups.largestGroupBytes();
+    }
+
     public long maxBytes() {
         return context.maxBytes();
     }

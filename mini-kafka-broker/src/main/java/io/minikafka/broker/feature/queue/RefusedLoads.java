@@ -99,7 +99,7 @@ final class RefusedLoads {
             return;
         }
         long nowMs = group.thread.steadyMs();
-        boolean isScarce = group.all.isScarce(group);
+        boolean isScarce = group.all.refusesLoads(group);
         List<Refused> due = refused.values().stream()
                 .filter(one -> one.dueMs <= nowMs || !isScarce)
                 .limit(QueueWriter.MAX_PARTITIONS)

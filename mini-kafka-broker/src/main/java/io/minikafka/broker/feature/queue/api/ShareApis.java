@@ -18,6 +18,7 @@ public final class ShareApis {
         new ShareOffsetsApi(topics).addTo(handlers);
         ShareSessions sessions = new ShareSessions(
                 queues, handlers.sessionBudget(), broker.config().queues().maxShareSessions());
+        sessions.watch(broker.budgets());
         new ShareFetchApi(topics, queues, sessions, broker.dispatcher().requests()::nanos).addTo(handlers);
         new ShareAcknowledgeApi(topics, queues, sessions).addTo(handlers);
     }

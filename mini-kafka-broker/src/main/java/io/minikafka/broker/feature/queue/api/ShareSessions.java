@@ -4,6 +4,9 @@ import io.minikafka.broker.feature.queue.Queues;
 import io.minikafka.broker.feature.queue.Worker;
 import io.minikafka.broker.kafka.PartitionKey;
 import io.minikafka.broker.kafka.SessionBudget;
+import io.minikafka.broker.overload.BudgetWatch;
+import io.minikafka.broker.overload.BudgetWatch.Size;
+import io.minikafka.broker.overload.BudgetWatch.Watched;
 import io.minikafka.broker.overload.ClientKey;
 import io.minikafka.broker.request.Client;
 import io.minikafka.common.acl.AclOperation;
@@ -14,6 +17,7 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelFutureListener;
 import java.util.HashMap;
+import java.util.IntSummaryStatistics;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -158,14 +162,37 @@ final class ShareSessions {
         return session;
     }
 
-    private void add(Session session) {
-        int maxOfAddress = Math.max(1, maxSessions / 2);
+    /** Has the broker warn before it refuses sessions. */
+    void watch(BudgetWatch budgets) {
+        String action = "stop unused share consumers, or raise group.share.max.share.sessions";
+        budgets.add(
+                new Watched("share_sessions", "sessions", () -> counts().getSum(), maxSessions, Size.FIXED, action));
+        budgets.add(new Watched(
+                "share_sessions_of_address",
+                "sessions for one address",
+                () -> Math.max(0, counts().getMax()),
+                maxOfAddress(),
+                Size.FIXED,
+                action));
+    }
+
+    private IntSummaryStatistics counts() {
         synchronized (sessions) {
-            if (sessions.size() >= maxSessions || countsByAddress.getOrDefault(session.address, 0) >= maxOfAddress) {
+            return countsByAddress.values().stream().mapToInt(Integer::intValue).summaryStatistics();
+        }
+    }
+
+    private int maxOfAddress() {
+        return Math.max(1, maxSessions / 2);
+    }
+
+    private void add(Session session) {
+        synchronized (sessions) {
+            if (sessions.size() >= maxSessions || countsByAddress.getOrDefault(session.address, 0) >= maxOfAddress()) {
                 throw BrokerException.ofElement(
                         ErrorCode.SHARE_SESSION_LIMIT_REACHED,
                         "too many share sessions; group.share.max.share.sessions allows " + maxSessions + ", and "
-                                + maxOfAddress + " of them for " + session.address);
+                                + maxOfAddress() + " of them for " + session.address);
             }
             if (sessions.putIfAbsent(session.member, session) != null) {
                 throw BrokerException.ofElement(

@@ -27,6 +27,9 @@ public final class QueuePartition {
     private static final long COPY_RETRY_MS = 1_000;
     private static final int EMPTY_BYTES = 1_500;
 
+    /** A partition with fewer records that no worker holds has no backlog. It may read past that many to find a due one. */
+    private static final int BACKLOG_RECORDS = 32;
+
     private final QueueLog log;
     private final Unfinished runs;
     private final Settlement settlement;
@@ -38,6 +41,7 @@ public final class QueuePartition {
     private long startRound; // nothing is acquired before this round is settled
     private long unreadFrom; // no run before it is UNREAD
     private boolean isOutOfMemory;
+    private boolean isBacklogRefused;
 
     private QueuePartition(Head head, QueueSettings settings, QueueLog log) {
         this.log = log;
@@ -79,6 +83,11 @@ public final class QueuePartition {
     /** While a budget of memory is used up, no new record is taken. Those before {@code next} go on. */
     public void outOfMemory(boolean isOut) {
         isOutOfMemory = isOut;
+    }
+
+    /** While only the memory for delivery is left, a partition with a backlog takes no new record. */
+    public void refuseBacklog(boolean isRefused) {
+        isBacklogRefused = isRefused;
     }
 
     /** Forgets what is before the start of the log, fails the records whose lock has ended, and ends the waits that are over. */
@@ -351,6 +360,19 @@ public final class QueuePartition {
         return EMPTY_BYTES + runs.bytes();
     }
 
+    /** The part of {@link #heapBytes} that a backlog takes. */
+    public long backlogBytes() {
+        return hasBacklog() ? runs.bytes() : 0;
+    }
+
+    private boolean hasBacklog() {
+        return runs.records() - runs.locked() >= BACKLOG_RECORDS;
+    }
+
+    private boolean lacksMemory() {
+        return isOutOfMemory || (isBacklogRefused && hasBacklog());
+    }
+
     public QueueCounts counts(long highWatermark) {
         long oldest = runs.oldestOr(next);
         return new QueueCounts(
@@ -371,7 +393,7 @@ public final class QueuePartition {
         } else if (runs.pages.hasTooManyChanges()) {
             return Optional.of(Limit.UNSETTLED);
         }
-        return takesNew() ? Optional.empty() : Optional.of(isOutOfMemory ? Limit.MEMORY : Limit.WAITING);
+        return takesNew() ? Optional.empty() : Optional.of(lacksMemory() ? Limit.MEMORY : Limit.WAITING);
     }
 
     private boolean isStalled() {
@@ -379,7 +401,7 @@ public final class QueuePartition {
     }
 
     private boolean takesNew() {
-        return !isOutOfMemory && runs.records() - Math.min(runs.locked(), settings.maxLocks()) < settings.maxWaiting();
+        return !lacksMemory() && runs.records() - Math.min(runs.locked(), settings.maxLocks()) < settings.maxWaiting();
     }
 
     /** Returns {@link Long#MAX_VALUE} for none. */
