@@ -26,7 +26,6 @@ import io.minikafka.broker.metadata.BrokerIdentity;
 import io.minikafka.broker.metadata.MetadataCommand.CreateTopic;
 import io.minikafka.broker.metadata.MetadataStore;
 import io.minikafka.broker.metadata.PartitionLeaders;
-import io.minikafka.broker.metadata.ProducerIds;
 import io.minikafka.broker.metadata.QuorumLog;
 import io.minikafka.broker.metrics.IdentityMetrics;
 import io.minikafka.broker.metrics.TopicMetrics;
@@ -286,8 +285,7 @@ final class BrokerStart {
         TransactionStart transactions = new TransactionStart(
                 context,
                 topics,
-                new TransactionStart.Leaders(
-                        registry, leaders(metadata), groups, new ProducerIds(metadata), routing, folder));
+                new TransactionStart.Leaders(registry, leaders(metadata), groups, metadata, routing, folder));
         TransactionCoordinator coordinator = transactions.run();
         writer = new BatchWriter(
                 config.network().maxRequestBytes(),

@@ -9,6 +9,8 @@ import io.minikafka.broker.handler.ProducerHandlers;
 import io.minikafka.broker.handler.TransactionHandlers;
 import io.minikafka.broker.handler.TransactionPeerHandlers;
 import io.minikafka.broker.log.PartitionLog;
+import io.minikafka.broker.metadata.MetadataFormat;
+import io.minikafka.broker.metadata.MetadataStore;
 import io.minikafka.broker.metadata.PartitionLeaders;
 import io.minikafka.broker.metadata.ProducerIds;
 import io.minikafka.broker.metadata.TopicNames;
@@ -21,6 +23,7 @@ import io.minikafka.broker.request.HandlerSet;
 import io.minikafka.broker.security.Access;
 import io.minikafka.broker.stats.TransactionStats;
 import io.minikafka.broker.storage.DataFolder;
+import io.minikafka.broker.storage.FolderFeature;
 import io.minikafka.broker.topic.Partition;
 import io.minikafka.broker.topic.TopicRegistry;
 import io.minikafka.broker.topic.Topics;
@@ -34,6 +37,7 @@ import io.minikafka.broker.transaction.TransactionPartition;
 import io.minikafka.broker.transaction.TransactionRouting;
 import io.minikafka.broker.transaction.TransactionalOffsets;
 import io.minikafka.common.acl.AclOperation;
+import io.minikafka.common.error.BrokerException;
 import io.netty.util.concurrent.EventExecutor;
 import java.io.IOException;
 import java.time.Duration;
@@ -55,12 +59,15 @@ final class TransactionStart {
     private final boolean isCluster;
     private final StartContext context;
     private final DataFolder folder;
+    private final MetadataStore metadata;
     private final TopicRegistry registry;
     private final EventExecutor owner;
     private final InternalTopicLogs state;
     private final LocalPartitions partitions;
     private final OpenTransactionCheck check;
     private final TransactionCoordinator coordinator;
+    private CompletableFuture<Void>
+            formatRaised; // on the owner only; null until a transaction could reserve partitions
     private boolean isWatched; // written by the start, or else when the first producer needs the topic
 
     TransactionStart(StartContext context, Topics topics, Leaders leaders) {
@@ -69,6 +76,8 @@ final class TransactionStart {
         this.isCluster = leaders.leaders().isCluster();
         this.context = context;
         this.folder = leaders.folder();
+        this.metadata = leaders.metadata();
+        ProducerIds producerIds = new ProducerIds(metadata);
         this.owner = context.threads.start("mini-kafka-transactions");
         this.state = new InternalTopicLogs(
                 registry,
@@ -83,8 +92,9 @@ final class TransactionStart {
                         new CoordinatorClock(context.clock, context.ageClock, owner),
                         owner,
                         leaders.routing().markers(partitions),
-                        leaders.producerIds()::next,
-                        leaders.folder().lostLastWrites() && !isCluster),
+                        producerIds::next,
+                        leaders.folder().lostLastWrites() && !isCluster,
+                        this::allowsReservations),
                 state,
                 () -> topics.createInternal(settings.stateTopic()).thenRun(this::watch),
                 groupId -> offsetsOf(groupId, registry));
@@ -92,11 +102,7 @@ final class TransactionStart {
         this.check = new OpenTransactionCheck(entry, coordinator.stats(), partitions);
         HandlerSet ofPeers = new TransactionPeerHandlers(coordinator, partitions);
         HandlerSet ofClients = new TransactionHandlers(
-                coordinator,
-                new TransactionalOffsets(entry, leaders.groups()),
-                check,
-                leaders.producerIds(),
-                partitions);
+                coordinator, new TransactionalOffsets(entry, leaders.groups()), check, producerIds, partitions);
         context.dispatcher.with(ofClients).with(ofPeers).with(new ProducerHandlers(registry, leaders.groups()));
         context.teardown.onClose("transactions", () -> coordinator.close().join());
         context.metrics.with(new TransactionMetrics(coordinator, partitions, context.clock));
@@ -107,7 +113,7 @@ final class TransactionStart {
             TopicRegistry registry,
             PartitionLeaders leaders,
             GroupCoordinator groups,
-            ProducerIds producerIds,
+            MetadataStore metadata,
             TransactionRouting routing,
             DataFolder folder) {}
 
@@ -117,6 +123,21 @@ final class TransactionStart {
                 topic,
                 registry.topicId(topic).orElseThrow(),
                 CoordinatorRuntime.partitionOf(groupId, registry.partitionCount(topic)));
+    }
+
+    /** Raises the formats, because the previous release would overlook a reservation. A cluster waits for its last upgrade. */
+    private boolean allowsReservations() {
+        if (formatRaised == null || formatRaised.isCompletedExceptionally()) {
+            try {
+                if (!isCluster) {
+                    folder.require(FolderFeature.RESERVED_PARTITIONS);
+                }
+                formatRaised = metadata.useFormat(MetadataFormat.RESERVED_PARTITIONS);
+            } catch (BrokerException e) {
+                return false;
+            }
+        }
+        return formatRaised.isDone() && !formatRaised.isCompletedExceptionally();
     }
 
     /** Loads what transactional producers have left, if there were any. In a cluster, others may make the first one begin. */

@@ -307,7 +307,13 @@ public final class CoordinatorRuntime<S extends CoordinatorShard> {
     public <T> CompletableFuture<T> call(
             Access client, String key, Function<S, CompletableFuture<T>> request, Runnable after) {
         Executor inTurn = fairOwner.of(ClientKey.of(client.host()), key);
-        return thread.call(inTurn, () -> answer(running(key), request), after);
+        return thread.call(inTurn, () -> answer(key, request), after);
+    }
+
+    /** The same for a frequent write. The future may complete on the thread that syncs the log, so what follows it must be short. */
+    public <T> CompletableFuture<T> callAndRelease(
+            Access client, String key, Function<S, CompletableFuture<T>> request) {
+        return thread.callAndRelease(fairOwner.of(ClientKey.of(client.host()), key), () -> answer(key, request));
     }
 
     /** The same on the shard of a partition. */
@@ -315,13 +321,17 @@ public final class CoordinatorRuntime<S extends CoordinatorShard> {
         return thread.call(
                 () -> {
                     requireOpen();
-                    return answer(running(partition), request);
+                    Running found = running(partition);
+                    return new Answer<>(request.apply(found.shard), found.log::settled);
                 },
                 () -> {});
     }
 
-    private <T> Answer<T> answer(Running shard, Function<S, CompletableFuture<T>> request) {
-        return new Answer<>(request.apply(shard.shard), shard.log::settled);
+    private <T> Answer<T> answer(String key, Function<S, CompletableFuture<T>> request) {
+        Running found = running(key);
+        return new Answer<>(
+                request.apply(found.shard),
+                () -> found.shard.isSettled(key) ? CoordinatorThread.SETTLED : found.log.settled());
     }
 
     /** Runs a task that may use several shards. The answer does not wait for what it writes. */

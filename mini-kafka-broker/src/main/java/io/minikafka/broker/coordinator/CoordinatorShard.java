@@ -14,6 +14,11 @@ public interface CoordinatorShard {
     /** There are no more records. From now on the shard gets requests, and may write and set timers. */
     void loaded();
 
+    /** Whether all records of {@code key} are settled, so that an answer about it need not wait for those of other keys. */
+    default boolean isSettled(String key) {
+        return false;
+    }
+
     /**
      * The shard gets no more requests, and must neither write nor leave a timer. May also come before {@link #loaded}.
      *

@@ -19,7 +19,7 @@ import org.slf4j.LoggerFactory;
  */
 final class CoordinatorThread {
     private static final Logger LOG = LoggerFactory.getLogger(CoordinatorThread.class);
-    private static final CompletableFuture<Void> SETTLED = CompletableFuture.completedFuture(null);
+    static final CompletableFuture<Void> SETTLED = CompletableFuture.completedFuture(null);
 
     private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
 
@@ -84,28 +84,42 @@ final class CoordinatorThread {
     /** @param turns run the task on the owner */
     <T> CompletableFuture<T> call(Executor turns, Supplier<Answer<T>> task, Runnable after) {
         CompletableFuture<T> future = new CompletableFuture<>();
-        attempt(turns, task, after, future, true);
+        attempt(new Call<>(turns, task, owner, after, future), true);
         return future;
     }
 
-    private <T> void attempt(
-            Executor turns, Supplier<Answer<T>> task, Runnable after, CompletableFuture<T> future, boolean isFirst) {
-        run(turns, future, () -> {
-            Answer<T> answer = answer(task);
+    /** The same, but the future completes on the thread that settles the log, which saves a hand-off to the owner. */
+    <T> CompletableFuture<T> callAndRelease(Executor turns, Supplier<Answer<T>> task) {
+        CompletableFuture<T> future = new CompletableFuture<>();
+        attempt(new Call<>(turns, task, Runnable::run, () -> {}, future), true);
+        return future;
+    }
+
+    /** @param completer completes the future if it had to wait for the log */
+    private record Call<T>(
+            Executor turns,
+            Supplier<Answer<T>> task,
+            Executor completer,
+            Runnable after,
+            CompletableFuture<T> future) {}
+
+    private <T> void attempt(Call<T> call, boolean isFirst) {
+        run(call.turns, call.future, () -> {
+            Answer<T> answer = answer(call.task);
             answer.result().whenComplete((result, failure) -> {
                 if (isFirst && failure instanceof NotYetException notYet) {
-                    notYet.awaited().whenComplete((done, failed) -> attempt(turns, task, after, future, false));
+                    notYet.awaited().whenComplete((done, failed) -> attempt(call, false));
                     return;
                 }
                 CompletableFuture<Void> settled = failure == null ? settled(answer) : SETTLED;
+                Runnable finish = () -> {
+                    complete(call.future, result, failure, settled);
+                    call.after.run();
+                };
                 if (settled.isDone()) {
-                    complete(future, result, failure, settled);
-                    after.run();
+                    finish.run();
                 } else {
-                    settled.whenComplete((nothing, notSettled) -> run(owner, future, () -> {
-                        complete(future, result, failure, settled);
-                        after.run();
-                    }));
+                    settled.whenComplete((nothing, notSettled) -> run(call.completer, call.future, finish));
                 }
             });
         });

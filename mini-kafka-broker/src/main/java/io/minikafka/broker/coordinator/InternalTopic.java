@@ -31,4 +31,9 @@ public interface InternalTopic {
      * @throws BrokerException if this broker does not serve the partition
      */
     ShardLog log(int partition, int leaderEpoch);
+
+    /** Whether this broker has the first partition, and syncs each append to it. */
+    default boolean isSynced() {
+        return false;
+    }
 }

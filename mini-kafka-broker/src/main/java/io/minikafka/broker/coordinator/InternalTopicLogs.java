@@ -6,6 +6,7 @@ import io.minikafka.broker.security.Access;
 import io.minikafka.broker.topic.Partition;
 import io.minikafka.broker.topic.PartitionRole;
 import io.minikafka.broker.topic.TopicRegistry;
+import io.minikafka.common.TopicPartition;
 import io.minikafka.common.acl.AclOperation;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
@@ -75,6 +76,13 @@ public final class InternalTopicLogs implements InternalTopic {
     public boolean isNew(int partition) {
         return topics.find(Access.BROKER, AclOperation.READ, topic, partition)
                 .filter(led -> led.log().logEndOffset() == 0)
+                .isPresent();
+    }
+
+    @Override
+    public boolean isSynced() {
+        return topics.replica(new TopicPartition(topic, 0))
+                .filter(first -> first.log().config().flush().syncsEachCommit())
                 .isPresent();
     }
 
@@ -210,6 +218,11 @@ public final class InternalTopicLogs implements InternalTopic {
             } catch (BrokerException e) {
                 throw ofCoordinator(e);
             }
+        }
+
+        @Override
+        public boolean syncsEachAppend() {
+            return partition.log().config().flush().syncsEachCommit();
         }
 
         @Override

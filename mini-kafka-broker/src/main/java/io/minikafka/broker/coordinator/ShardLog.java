@@ -36,6 +36,11 @@ public interface ShardLog {
     /** Makes {@link #settled} also wait until the records appended so far are on this broker's disk, whatever the flush policy. */
     default void sync() {}
 
+    /** Whether {@link #settled} waits for an fsync of every append. */
+    default boolean syncsEachAppend() {
+        return false;
+    }
+
     /** Whether another broker can take the partition over. */
     default boolean isReplicated() {
         return false;

@@ -259,16 +259,11 @@ public final class GroupCoordinator {
         return PermittedCommits.commit(
                 access,
                 request,
-                permitted -> requests.change(
-                        access,
-                        request.groupId,
-                        permitted.partitions.size(),
-                        group -> {
-                            group.requireExistsForMember(request, withoutGroup);
-                            group.offsets().usedBy(access.host());
-                            return CompletableFuture.completedFuture(group.commit(permitted));
-                        },
-                        () -> {}));
+                permitted -> requests.store(access, request.groupId, permitted.partitions.size(), group -> {
+                    group.requireExistsForMember(request, withoutGroup);
+                    group.offsets().usedBy(access.host());
+                    return group.commit(permitted);
+                }));
     }
 
     /** To be taken before the transaction's coordinator is asked, for {@link #commitInTransaction}. */

@@ -52,6 +52,19 @@ final class GroupRequests {
         return elements > MANY ? large.run(serving) : serving.apply(() -> {});
     }
 
+    /** The same for offset commits and acknowledgements: see {@link CoordinatorRuntime#callAndRelease}. */
+    <T> CompletableFuture<T> store(Access access, String groupId, int elements, Function<Group, T> request) {
+        Function<Group, CompletableFuture<T>> storing =
+                group -> CompletableFuture.completedFuture(request.apply(group));
+        if (elements > MANY) {
+            return change(access, groupId, elements, storing, () -> {});
+        }
+        return runtime.callAndRelease(access, groupId, shard -> {
+            RequestChecks.groupId(groupId);
+            return shard.change(groupId, storing);
+        });
+    }
+
     DeleteGroups.Deleted delete(String groupId) {
         try {
             RequestChecks.groupId(groupId);

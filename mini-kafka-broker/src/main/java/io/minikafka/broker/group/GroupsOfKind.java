@@ -38,6 +38,11 @@ public final class GroupsOfKind {
                 access, groupId, elements, group -> CompletableFuture.completedFuture(request.apply(group)), () -> {});
     }
 
+    /** The same for a frequent write of the broker itself. The future may complete on the thread that syncs the log. */
+    public <T> CompletableFuture<T> store(String groupId, Function<Group, T> request) {
+        return groups.requests.store(Access.BROKER, groupId, 0, request);
+    }
+
     /** As {@link GroupCoordinator#alterOffsets}, but the group has to be new or of this kind, which has start offsets. */
     public CompletableFuture<List<AlterOffsets.Moved>> alterOffsets(Access access, String groupId, OffsetReset reset) {
         RequestChecks.membership(access, groupId);

@@ -167,7 +167,8 @@ public final class PartitionWrites {
     /** @param role of the partition before the write */
     private void addIfPending(int index, Partition partition, PartitionRole role, AppendResult appended) {
         boolean waitsForReplicas = acksAll && partition.isReplicated();
-        if (!waitsForReplicas && !partition.syncsCommits()) {
+        boolean needsSync = transaction.needsSync(partition);
+        if (!waitsForReplicas && !partition.syncsCommits() && !needsSync) {
             return;
         }
         if (pending.isEmpty()) {
@@ -175,8 +176,12 @@ public final class PartitionWrites {
         }
         long endOffset = appended.lastOffset() + 1;
         replicated |= waitsForReplicas;
-        pending.add(new Write(
-                index, waitsForReplicas ? role.whenAcknowledged(endOffset) : partition.whenStored(endOffset)));
+        if (needsSync) {
+            pending.add(new Write(index, partition.log().durability().syncNow()));
+        } else {
+            pending.add(new Write(
+                    index, waitsForReplicas ? role.whenAcknowledged(endOffset) : partition.whenStored(endOffset)));
+        }
     }
 
     /** To be called after the last {@link #append}. */

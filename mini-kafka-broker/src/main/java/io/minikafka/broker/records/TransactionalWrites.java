@@ -99,10 +99,35 @@ public final class TransactionalWrites {
         TransactionSender sender = new TransactionSender(transactionalId, producers.get(0), version);
         List<TransactionPartition> partitions =
                 guards.keySet().stream().map(TransactionPartition::of).toList();
-        return coordinator.orElseThrow().enter(access, sender, partitions).handle((done, failure) -> {
+        return enter(sender, partitions, TransactionEntry.MAX_ENTRIES).handle((done, failure) -> {
             refusal = Optional.ofNullable(failure).map(TransactionalWrites::refusal);
             return null;
         });
+    }
+
+    private CompletableFuture<Void> enter(
+            TransactionSender sender, List<TransactionPartition> partitions, int attempts) {
+        return coordinator
+                .orElseThrow()
+                .enter(access, sender, partitions)
+                .thenCompose(
+                        entered -> attempts > 1 && version == TransactionVersion.V2 && renewGuards(sender.producer())
+                                ? enter(sender, partitions, attempts - 1)
+                                : CompletableFuture.completedFuture(null));
+    }
+
+    /** Returns whether a marker has outdated one of them. */
+    private boolean renewGuards(ProducerIdAndEpoch producer) {
+        Map<Partition, TransactionGuard> before = Map.copyOf(guards);
+        before.keySet().forEach(partition -> add(partition, producer));
+        return !guards.equals(before);
+    }
+
+    /** Whether the write needs a sync that the flush policy of its topic does not begin. */
+    boolean needsSync(Partition partition) {
+        return coordinator.isPresent()
+                && !partition.log().config().flush().syncsEachCommit()
+                && coordinator.get().syncsAllPartitions();
     }
 
     /** The leader of a partition says INVALID_PRODUCER_EPOCH where the coordinator says PRODUCER_FENCED. */

@@ -60,10 +60,24 @@ public final class LocalPartitions implements MarkerWriter, OpenTransactionCheck
                 Optional.of(partition.topicId()));
     }
 
-    private static CompletableFuture<Void> write(Partition partition, TransactionMarker marker) {
+    private CompletableFuture<Void> write(Partition partition, TransactionMarker marker) {
         PartitionRole role = partition.role();
         role.requireWritable(true);
-        return role.whenCommitted(partition.appendMarker(marker));
+        long endOffset = partition.appendMarker(marker);
+        return needsOwnSync(partition) ? partition.log().durability().syncNow() : role.whenCommitted(endOffset);
+    }
+
+    /** A single broker that syncs its decisions must not lose their markers, whatever the flush policy of the topic. */
+    private boolean needsOwnSync(Partition partition) {
+        return !partition.isReplicated()
+                && !syncsEachCommit(partition)
+                && topics.replica(new TopicPartition(TopicNames.TRANSACTION_STATE, 0))
+                        .filter(LocalPartitions::syncsEachCommit)
+                        .isPresent();
+    }
+
+    private static boolean syncsEachCommit(Partition partition) {
+        return partition.log().config().flush().syncsEachCommit();
     }
 
     /**

@@ -42,6 +42,7 @@ final class MarkerRun {
 
     private final TransactionContext context;
     private final TransactionMarker marker;
+    private final Runnable sent;
     private final Runnable finish;
     private final OwnerWait wait;
     private final Queue<TransactionPartition> unsent;
@@ -50,14 +51,19 @@ final class MarkerRun {
     private long retryNanos = FIRST_RETRY_NANOS;
     private Optional<String> failure = Optional.empty(); // the latest one, for people
 
-    /** @param finish runs when all markers are written, and again if it throws a {@link BrokerException} */
+    /**
+     * @param sent runs when no marker is left to send, although they may still wait for the disk or fail
+     * @param finish runs when all markers are written, and again if it throws a {@link BrokerException}
+     */
     MarkerRun(
             TransactionContext context,
             TransactionMarker marker,
             Collection<TransactionPartition> partitions,
+            Runnable sent,
             Runnable finish) {
         this.context = context;
         this.marker = marker;
+        this.sent = sent;
         this.finish = finish;
         this.wait = new OwnerWait(context);
         this.unsent = new ArrayDeque<>(partitions);
@@ -83,6 +89,9 @@ final class MarkerRun {
         Map<TransactionPartition, CompletableFuture<Void>> writes =
                 context.markers().write(next, marker);
         CompletableFuture<Void> all = CompletableFuture.allOf(writes.values().toArray(new CompletableFuture<?>[0]));
+        if (unsent.isEmpty()) {
+            sent.run();
+        }
         wait.until(all, () -> written(writes));
     }
 

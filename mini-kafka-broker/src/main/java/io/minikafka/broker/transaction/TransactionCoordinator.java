@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -33,7 +34,8 @@ import java.util.function.Supplier;
 public final class TransactionCoordinator implements TransactionEntry {
     static final int MAX_ID_CHARS = 1_000;
     private static final int INIT_WAIT_MS = 5_000;
-    private static final int WAIT_MS = 100;
+    /** Long enough for the markers on a slow disk, and shorter than other brokers wait for the answer. */
+    private static final int WAIT_MS = 1_000;
 
     private final TransactionStats stats = new TransactionStats();
     private final CoordinatorRuntime<TransactionShard> runtime;
@@ -159,13 +161,22 @@ public final class TransactionCoordinator implements TransactionEntry {
         if (sender.version() == TransactionVersion.V2) {
             return joinPermitted(access, sender, partitions);
         }
-        return request(access, sender.transactionalId(), WAIT_MS, (known, at) -> rules.check(known, sender, partitions))
+        return request(
+                        access,
+                        sender.transactionalId(),
+                        WAIT_MS,
+                        (known, at) -> rules.check(known, sender, partitions, at))
                 .thenApply(next -> null);
     }
 
     @Override
     public CompletableFuture<Void> enterOffsets(Access access, TransactionSender sender, String groupId) {
         return enter(access, sender, List.of(offsetsOf(groupId)));
+    }
+
+    @Override
+    public boolean syncsAllPartitions() {
+        return transactionState.isSynced();
     }
 
     /** The partition that keeps the offsets of the group. */
@@ -180,7 +191,8 @@ public final class TransactionCoordinator implements TransactionEntry {
     }
 
     /**
-     * Commits or aborts the producer's transaction. Completes when consumers see the end in all partitions, or after 100 ms.
+     * Commits or aborts the producer's transaction. Completes when the decision is settled, and the markers are written or 100 ms have
+     * passed. If {@code __transaction_state} syncs each append, the markers need only be sent.
      *
      * @return what the producer has to use for its next transaction: with V2, another epoch
      */
@@ -281,9 +293,17 @@ public final class TransactionCoordinator implements TransactionEntry {
         });
     }
 
-    /** Runs {@code task} on the coordinator's thread. Until it returns, no transaction begins, joins a partition or is decided. */
+    /**
+     * Runs {@code task} on the coordinator's thread, when the settled records have the state of every transactional id. Until it
+     * returns, no transaction begins, joins a partition or is decided.
+     */
     public CompletableFuture<Void> occupy(Runnable task) {
         return runtime.call(() -> {
+            CompletableFuture.allOf(runtime.loadedShards().values().stream()
+                            .map(TransactionShard::storeAll)
+                            .toArray(CompletableFuture<?>[]::new))
+                    .orTimeout(WAIT_MS, TimeUnit.MILLISECONDS)
+                    .join();
             task.run();
             return null;
         });

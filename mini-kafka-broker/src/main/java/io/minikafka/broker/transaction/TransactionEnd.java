@@ -8,6 +8,7 @@ final class TransactionEnd {
     private final MarkerRun markers;
     private final Waiters untilWritten;
     private final Waiters untilComplete;
+    private boolean isAnswerable;
 
     TransactionEnd(TransactionContext context, MarkerRun markers) {
         this.markers = markers;
@@ -20,7 +21,17 @@ final class TransactionEnd {
         return markers.failure();
     }
 
-    /** Requests that are answered when all markers are written. */
+    /** Answers the requests that wait in {@link #untilWritten}. Later ones need not wait. */
+    void answer() {
+        isAnswerable = true;
+        untilWritten.happened();
+    }
+
+    boolean isAnswerable() {
+        return isAnswerable;
+    }
+
+    /** Requests that wait for the markers. */
     Waiters untilWritten() {
         return untilWritten;
     }

@@ -9,12 +9,23 @@ import java.util.concurrent.CompletableFuture;
 /** Asks the coordinator of a producer's transaction, on whatever broker it is. Threads: any. */
 public interface TransactionEntry {
     /**
+     * How often one request of V2 asks. A marker of the previous transaction outdates the guard that was taken before the question. The
+     * broker then asks again, because the client would back off first.
+     */
+    int MAX_ENTRIES = 3;
+
+    /**
      * To be asked before records of a producer begin a transaction in these partitions. Adds them to it, but producers of V1
      * have done that before: theirs fail with TRANSACTION_ABORTABLE if one is missing.
      */
     CompletableFuture<Void> enter(Access access, TransactionSender sender, Collection<TransactionPartition> partitions);
 
-    /** The same for the offsets of a group. */
+    /** Whether the records of transactions are synced before their response, whatever the flush policy of their topic. */
+    default boolean syncsAllPartitions() {
+        return false;
+    }
+
+    /** As {@link #enter}, for the offsets of a group. */
     CompletableFuture<Void> enterOffsets(Access access, TransactionSender sender, String groupId);
 
     /**

@@ -18,7 +18,9 @@ record TransactionMetadata(
         ProducerEpochs epochs,
         TransactionVersion version,
         SortedSet<TransactionPartition> partitions,
-        Times times) {
+        Times times,
+        Reservation reserved) {
+
     private static final SortedSet<TransactionPartition> NO_PARTITIONS =
             Collections.unmodifiableSortedSet(new TreeSet<>());
 
@@ -34,7 +36,12 @@ record TransactionMetadata(
 
     static TransactionMetadata empty(ProducerEpochs epochs, int timeoutMs, long nowMs) {
         return new TransactionMetadata(
-                TransactionState.EMPTY, epochs, TransactionVersion.V2, NO_PARTITIONS, new Times(timeoutMs, -1, nowMs));
+                TransactionState.EMPTY,
+                epochs,
+                TransactionVersion.V2,
+                NO_PARTITIONS,
+                new Times(timeoutMs, -1, nowMs),
+                Reservation.NONE);
     }
 
     TransactionMetadata joined(Collection<TransactionPartition> joining, TransactionVersion by, long nowMs) {
@@ -46,7 +53,39 @@ record TransactionMetadata(
                 epochs,
                 by,
                 Collections.unmodifiableSortedSet(all),
-                new Times(times.timeoutMs(), begins ? nowMs : times.startMs(), nowMs));
+                new Times(times.timeoutMs(), begins ? nowMs : times.startMs(), nowMs),
+                reserved);
+    }
+
+    /** Whether a transaction may be open of which only an earlier coordinator knew. */
+    boolean mayBeOpen() {
+        return reserved.mayBeUsed() && !state.isPrepared();
+    }
+
+    /** Takes such a transaction as open in all reserved partitions. A marker does no harm where it has no records. */
+    TransactionMetadata resumed(long nowMs) {
+        return mayBeOpen()
+                ? joined(reserved.partitions(), version, nowMs).with(new Reservation(reserved.partitions(), false))
+                : this;
+    }
+
+    TransactionMetadata with(Reservation next) {
+        return new TransactionMetadata(state, epochs, version, partitions, times, next);
+    }
+
+    /**
+     * Whether the next coordinator can do without a record of this change. It finds joined partitions in the reservation, and it
+     * writes the markers of a complete transaction again. That needs V2: a marker of V1 would end the next transaction.
+     */
+    boolean followsFromReservation(TransactionMetadata before) {
+        if (reserved.partitions().isEmpty()) {
+            return false;
+        }
+        return state == TransactionState.ONGOING
+                ? partitions.stream()
+                        .allMatch(one -> before.partitions.contains(one)
+                                || reserved.partitions().contains(one))
+                : before.state.isPrepared() && version == TransactionVersion.V2;
     }
 
     /** The outcome is decided. */
@@ -56,7 +95,8 @@ record TransactionMetadata(
                 ofMarkers,
                 markers,
                 partitions,
-                times.updatedAt(nowMs));
+                times.updatedAt(nowMs),
+                reserved);
     }
 
     /** How the transaction ends, if that was decided with this state. */
@@ -82,7 +122,8 @@ record TransactionMetadata(
                 next,
                 markers,
                 NO_PARTITIONS,
-                times.updatedAt(nowMs));
+                times.updatedAt(nowMs),
+                reserved);
     }
 
     /**
@@ -92,6 +133,6 @@ record TransactionMetadata(
     TransactionMetadata withLostEnd(long nowMs) {
         return state == TransactionState.ONGOING
                 ? prepared(false, epochs.abandoned(), TransactionVersion.V2, nowMs)
-                : new TransactionMetadata(state, epochs.withLostEnd(), version, partitions, times);
+                : new TransactionMetadata(state, epochs.withLostEnd(), version, partitions, times, reserved);
     }
 }

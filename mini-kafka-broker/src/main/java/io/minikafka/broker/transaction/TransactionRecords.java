@@ -65,19 +65,22 @@ final class TransactionRecords {
             out.writeNumberField("startMs", metadata.times().startMs());
             out.writeNumberField("updatedMs", metadata.times().updatedMs());
             out.writeNumberField("version", metadata.version().number());
-            writePartitions(out, metadata.partitions());
+            writePartitions(out, "partitions", metadata.partitions());
+            if (!metadata.reserved().partitions().isEmpty()) {
+                writePartitions(out, "reserved", metadata.reserved().partitions());
+            }
             out.writeEndObject();
         });
     }
 
-    private static void writePartitions(JsonGenerator out, Collection<TransactionPartition> partitions)
+    private static void writePartitions(JsonGenerator out, String name, Collection<TransactionPartition> partitions)
             throws IOException {
         Map<TopicOfId, List<Integer>> byTopic = new LinkedHashMap<>();
         for (TransactionPartition partition : partitions) {
             byTopic.computeIfAbsent(new TopicOfId(partition.topic(), partition.topicId()), topic -> new ArrayList<>())
                     .add(partition.partition());
         }
-        out.writeArrayFieldStart("partitions");
+        out.writeArrayFieldStart(name);
         for (Map.Entry<TopicOfId, List<Integer>> topic : byTopic.entrySet()) {
             out.writeStartObject();
             out.writeStringField("topic", topic.getKey().name());
@@ -97,17 +100,20 @@ final class TransactionRecords {
     /** @throws io.minikafka.common.error.BrokerException if this version cannot read the value */
     static TransactionMetadata metadata(byte[] value) {
         JsonObject in = Json.readObject(TYPE, new ByteArrayInputStream(value));
-        SortedSet<TransactionPartition> partitions = new TreeSet<>();
-        for (List<TransactionPartition> ofTopic : in.list("partitions", TransactionRecords::partitionsOfTopic)) {
-            partitions.addAll(ofTopic);
-        }
         return new TransactionMetadata(
                 TransactionState.of(in.string("state"))
                         .orElseThrow(() -> in.wrong("state", "a state of a transaction")),
                 epochs(in),
                 TransactionVersion.of(in.int32("version")),
-                Collections.unmodifiableSortedSet(partitions),
-                new TransactionMetadata.Times(in.int32("timeoutMs"), in.int64("startMs"), in.int64("updatedMs")));
+                sorted(in.list("partitions", TransactionRecords::partitionsOfTopic)),
+                new TransactionMetadata.Times(in.int32("timeoutMs"), in.int64("startMs"), in.int64("updatedMs")),
+                Reservation.stored(sorted(in.listOrEmpty("reserved", TransactionRecords::partitionsOfTopic))));
+    }
+
+    private static SortedSet<TransactionPartition> sorted(List<List<TransactionPartition>> byTopic) {
+        SortedSet<TransactionPartition> partitions = new TreeSet<>();
+        byTopic.forEach(partitions::addAll);
+        return Collections.unmodifiableSortedSet(partitions);
     }
 
     private static ProducerEpochs epochs(JsonObject in) {

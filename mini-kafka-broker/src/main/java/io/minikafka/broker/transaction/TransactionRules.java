@@ -67,8 +67,8 @@ final class TransactionRules {
         if (repeats) {
             return Outcome.of(now, Then.ANSWER);
         }
-        if (now.state() == TransactionState.ONGOING) {
-            return Outcome.of(aborted(now, named, at), Then.REPEAT_WHEN_COMPLETE);
+        if (now.state() == TransactionState.ONGOING || now.mayBeOpen()) {
+            return Outcome.of(aborted(now.resumed(at.nowMs()), named, at), Then.REPEAT_WHEN_COMPLETE);
         }
         ProducerEpochs raised = epochs.raised(named, limits(at));
         return Outcome.of(TransactionMetadata.empty(raised, timeoutMs, at.nowMs()), Then.ANSWER);
@@ -80,7 +80,7 @@ final class TransactionRules {
             TransactionSender sender,
             Collection<TransactionPartition> joining,
             Moment at) {
-        TransactionMetadata now = current(known, sender);
+        TransactionMetadata now = current(known, sender).resumed(at.nowMs());
         if (now.state().isPrepared()) {
             return Outcome.of(now, Then.REPEAT_WHEN_COMPLETE);
         }
@@ -93,8 +93,9 @@ final class TransactionRules {
     Outcome check(
             Optional<TransactionMetadata> known,
             TransactionSender sender,
-            Collection<TransactionPartition> partitions) {
-        TransactionMetadata now = current(known, sender);
+            Collection<TransactionPartition> partitions,
+            Moment at) {
+        TransactionMetadata now = current(known, sender).resumed(at.nowMs());
         if (now.state().isPrepared()) {
             return Outcome.of(now, Then.REPEAT_WHEN_COMPLETE);
         }
@@ -118,8 +119,9 @@ final class TransactionRules {
     }
 
     Outcome end(Optional<TransactionMetadata> known, TransactionSender sender, boolean commit, Moment at) {
-        TransactionMetadata now = existing(known, sender);
-        boolean isCurrent = sender.producer().equals(now.epochs().ofNextTransaction());
+        TransactionMetadata found = existing(known, sender);
+        boolean isCurrent = sender.producer().equals(found.epochs().ofNextTransaction());
+        TransactionMetadata now = isCurrent ? found.resumed(at.nowMs()) : found;
         if (repeatsEnd(now, sender)) {
             requireOutcome(now, sender, commit);
             return Outcome.of(now, now.state().isPrepared() ? Then.ANSWER_WHEN_COMPLETE : Then.ANSWER);
@@ -180,7 +182,8 @@ final class TransactionRules {
 
     /** An operator ends the transaction, and fences its producer. */
     Outcome abort(String transactionalId, Optional<TransactionMetadata> known, Moment at) {
-        TransactionMetadata now = known.orElseThrow(() -> notFound(transactionalId));
+        TransactionMetadata now =
+                known.orElseThrow(() -> notFound(transactionalId)).resumed(at.nowMs());
         if (now.state() != TransactionState.ONGOING) {
             throw wrongState("transactional id " + transactionalId + " has no open transaction", now);
         }

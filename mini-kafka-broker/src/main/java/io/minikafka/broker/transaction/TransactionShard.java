@@ -25,7 +25,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The transactional ids of one partition of {@code __transaction_state}. A state counts when it is appended. What tells
- * others of it, an answer or a marker, waits until it is settled.
+ * others of it, an answer or a marker, waits until it is settled. Only changes that a {@link Reservation} covers count without a record.
  */
 final class TransactionShard implements CoordinatorShard {
     private static final Logger LOG = LoggerFactory.getLogger(TransactionShard.class);
@@ -39,6 +39,12 @@ final class TransactionShard implements CoordinatorShard {
     /** When the end of a transaction is tried again that could not be written after its timeout. */
     private static final long RETRY_MS = 100;
 
+    /** A transaction that lasts longer gets its record despite a reservation, so that the next coordinator knows its timeout. */
+    private static final long UNSTORED_MS = 100;
+
+    /** A reservation ends when its producer has had no transaction for this time. */
+    private static final long RESERVED_MS = 5_000;
+
     private final TransactionContext context;
     private final ShardLog log;
     private final TransactionRules rules;
@@ -46,6 +52,7 @@ final class TransactionShard implements CoordinatorShard {
     private final TransactionLoader loader = new TransactionLoader();
     private final SpareProducerId spare;
     private final TransactionTimeouts timeouts;
+    private final TransactionTimeouts deferrals;
     private final SortedMap<String, TransactionalId> ids = new TreeMap<>();
     private final IdsByProducer byProducer = new IdsByProducer();
     private final TransactionExpiry expiry;
@@ -59,6 +66,7 @@ final class TransactionShard implements CoordinatorShard {
         this.stats = stats;
         this.spare = new SpareProducerId(context.producerIds());
         this.timeouts = new TransactionTimeouts(context.clock().ofBroker(), this::timedOut);
+        this.deferrals = new TransactionTimeouts(context.clock().ofBroker(), this::storeDeferred);
         this.expiry = new TransactionExpiry(context, log, ids, byProducer);
         this.openPartitions = new OpenPartitions(context.config().maxOpenPartitions());
     }
@@ -82,6 +90,9 @@ final class TransactionShard implements CoordinatorShard {
     @Override
     public void loaded() {
         SortedMap<String, TransactionMetadata> stored = loader.ids();
+        stored.replaceAll((id, metadata) -> metadata.state() == TransactionState.ONGOING
+                ? metadata.resumed(context.clock().epochMillis())
+                : metadata);
         if ((context.lostLogEnds() || log.hasLostRecords()) && !stored.isEmpty()) {
             stored.replaceAll(
                     (id, metadata) -> metadata.withLostEnd(context.clock().epochMillis()));
@@ -118,7 +129,24 @@ final class TransactionShard implements CoordinatorShard {
         stats.ids().remove(expiry.size);
         stats.openPartitions().remove(openPartitions.count);
         timeouts.close();
+        deferrals.close();
         ids.values().forEach(id -> id.end().ifPresent(end -> end.close(reason)));
+    }
+
+    @Override
+    public boolean isSettled(String transactionalId) {
+        TransactionalId id = ids.get(transactionalId);
+        return id != null && id.isSettled();
+    }
+
+    /** Gives the log the current state of every id. Completes when that is settled. */
+    CompletableFuture<Void> storeAll() {
+        ids.forEach((transactionalId, id) -> {
+            if (!id.isStored()) {
+                store(transactionalId, id, id.metadata());
+            }
+        });
+        return log.settled();
     }
 
     List<TransactionDescription> descriptions() {
@@ -171,7 +199,9 @@ final class TransactionShard implements CoordinatorShard {
             Outcome outcome = request.rule().apply(now, at);
             if (!now.equals(Optional.of(outcome.next()))) {
                 write(request.transactionalId(), outcome.next());
-                now.flatMap(outcome.next()::outcomeAfter).ifPresent(stats::ended);
+                now.map(before -> before.resumed(at.nowMs()))
+                        .flatMap(outcome.next()::outcomeAfter)
+                        .ifPresent(stats::ended);
             }
             answer(request, outcome);
         } catch (RuntimeException e) {
@@ -193,7 +223,7 @@ final class TransactionShard implements CoordinatorShard {
         Optional<TransactionEnd> end = ids.get(request.transactionalId()).end();
         if (outcome.then() == Then.REPEAT_WHEN_COMPLETE) {
             repeatAfterEnd(request);
-        } else if (end.isEmpty() || outcome.then() == Then.ANSWER) {
+        } else if (end.isEmpty() || end.get().isAnswerable() || outcome.then() == Then.ANSWER) {
             request.answer().complete(outcome.answer());
         } else {
             end.get()
@@ -228,7 +258,8 @@ final class TransactionShard implements CoordinatorShard {
     }
 
     /** The state changes with the append. If that fails, nothing has happened. */
-    private void write(String transactionalId, TransactionMetadata next) {
+    private void write(String transactionalId, TransactionMetadata changed) {
+        TransactionMetadata next = changed.state().isPrepared() ? reserving(changed) : changed;
         TransactionalId known = ids.get(transactionalId);
         if (known == null) {
             expiry.makeRoom(transactionalId);
@@ -238,24 +269,65 @@ final class TransactionShard implements CoordinatorShard {
         if (next.state() == TransactionState.ONGOING) {
             openPartitions.checkCapacity(added);
         }
-        log.append(List.of(TransactionRecords.record(transactionalId, next)));
-        spare.written(next.epochs());
-        if (known == null) {
+        TransactionMetadata before = known == null ? next : known.metadata();
+        boolean isNew = known == null;
+        if (isNew) {
             known = new TransactionalId(next);
+        }
+        if (next.followsFromReservation(before)) {
+            known.deferred(next);
+        } else {
+            store(transactionalId, known, next);
+        }
+        spare.written(next.epochs());
+        if (isNew) {
             ids.put(transactionalId, known);
             expiry.added(transactionalId);
         }
-        byProducer.remove(known.metadata().epochs());
+        byProducer.remove(before.epochs());
         byProducer.add(transactionalId, next.epochs());
         openPartitions.add(added);
-        boolean wasOngoing = known.metadata().state() == TransactionState.ONGOING;
-        known.become(next);
+        boolean wasOngoing = before.state() == TransactionState.ONGOING;
         expiry.changed(transactionalId, next);
+        if (!next.reserved().partitions().isEmpty()) {
+            deferrals.set(transactionalId, next.state() == TransactionState.ONGOING ? UNSTORED_MS : RESERVED_MS);
+        }
         if (next.state() == TransactionState.ONGOING && !wasOngoing) {
             timeouts.set(transactionalId, next.times().timeoutMs());
         } else if (next.state().isPrepared()) {
             timeouts.remove(transactionalId);
             writeMarkers(transactionalId, known);
+        }
+    }
+
+    /** Without syncs, a record costs too little to be worth a reservation. */
+    private TransactionMetadata reserving(TransactionMetadata decided) {
+        return decided.with(
+                log.syncsEachAppend() && context.allowsReservations().getAsBoolean()
+                        ? decided.reserved().after(decided.partitions())
+                        : Reservation.NONE);
+    }
+
+    private void store(String transactionalId, TransactionalId id, TransactionMetadata next) {
+        log.append(List.of(TransactionRecords.record(transactionalId, next)));
+        id.stored(next, log);
+    }
+
+    /** Stores a transaction that lasts long, or ends the reservation of an idle producer. */
+    private void storeDeferred(String transactionalId) {
+        deferrals.remove(transactionalId);
+        TransactionalId id = ids.get(transactionalId);
+        if (id == null) {
+            return; // it has expired
+        }
+        TransactionMetadata now = id.metadata();
+        TransactionMetadata next = now.state().isIdle() && !now.mayBeOpen() ? now.with(Reservation.NONE) : now;
+        try {
+            if (!id.isStored() || !next.equals(now)) {
+                store(transactionalId, id, next);
+            }
+        } catch (BrokerException e) {
+            deferrals.set(transactionalId, RESERVED_MS);
         }
     }
 
@@ -268,15 +340,27 @@ final class TransactionShard implements CoordinatorShard {
                 decided.state().isCommit(),
                 log.leaderEpoch(),
                 decided.version().number());
-        MarkerRun run = new MarkerRun(context, marker, decided.partitions(), () -> markersWritten(transactionalId, id));
+        MarkerRun run = new MarkerRun(
+                context,
+                marker,
+                decided.partitions(),
+                () -> markersSent(id),
+                () -> markersWritten(transactionalId, id));
         id.setEnd(Optional.of(new TransactionEnd(context, run)));
         run.start(log::settled);
+    }
+
+    /** The answer does not wait for the sync of the markers: the next coordinator would write them again. */
+    private void markersSent(TransactionalId id) {
+        if (log.syncsEachAppend()) {
+            id.end().orElseThrow().answer();
+        }
     }
 
     /** Who waits for the markers is answered before the next record is written, and need not wait until that is settled. */
     private void markersWritten(String transactionalId, TransactionalId id) {
         TransactionEnd end = id.end().orElseThrow();
-        end.untilWritten().happened();
+        end.answer();
         long nowMs = context.clock().epochMillis();
         write(transactionalId, id.metadata().completed(nowMs)); // if this fails, all is repeated
         long openMs = nowMs - id.metadata().times().startMs();
@@ -296,7 +380,11 @@ final class TransactionShard implements CoordinatorShard {
 
     /** See {@link TransactionCoordinator#markerFor}. */
     Optional<TransactionMarker> markerFor(String transactionalId, OpenTransactionCheck.Found open) {
-        TransactionMetadata now = ids.get(transactionalId).metadata();
+        TransactionalId id = ids.get(transactionalId);
+        if (id.metadata().mayBeOpen()) {
+            write(transactionalId, id.metadata().resumed(context.clock().epochMillis()));
+        }
+        TransactionMetadata now = id.metadata();
         Verdict verdict = OpenTransactionRules.verdict(now, open);
         if (verdict == Verdict.NOT_JOINED) {
             Moment at = new Moment(context.clock().epochMillis(), spare.get());

@@ -10,7 +10,7 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** When each open transaction of a shard has to be aborted. On the coordinator's owner only. */
+/** A deadline for each transactional id of a shard, such as the timeout of its transaction. On the coordinator's owner only. */
 final class TransactionTimeouts {
     private static final Logger LOG = LoggerFactory.getLogger(TransactionTimeouts.class);
     private static final long STANDSTILL_NANOS = TimeUnit.SECONDS.toNanos(1);

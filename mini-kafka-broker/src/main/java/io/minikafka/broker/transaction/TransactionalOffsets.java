@@ -37,10 +37,22 @@ public final class TransactionalOffsets {
     private CompletableFuture<OffsetCommit.Result> commitPermitted(
             Access access, TransactionSender sender, OffsetCommit.Request offsets, Optional<ErrorCode> withoutGroup) {
         ProducerIdAndEpoch producer = sender.producer();
-        long guard = groups.transactionGuard(producer.producerId());
-        return transactions
-                .enterOffsets(access, sender, offsets.groupId)
-                .thenCompose(entered -> groups.commitInTransaction(
+
+        return enter(access, sender, offsets.groupId, TransactionEntry.MAX_ENTRIES)
+                .thenCompose(guard -> groups.commitInTransaction(
                         access, offsets, producer.producerId(), producer.producerEpoch(), guard, withoutGroup));
+    }
+
+    /** Completes with the guard that was taken before the coordinator was asked. */
+    private CompletableFuture<Long> enter(Access access, TransactionSender sender, String groupId, int attempts) {
+        long producerId = sender.producer().producerId();
+        long guard = groups.transactionGuard(producerId);
+        return transactions
+                .enterOffsets(access, sender, groupId)
+                .thenCompose(entered -> attempts > 1
+                                && sender.version() == TransactionVersion.V2
+                                && groups.transactionGuard(producerId) != guard
+                        ? enter(access, sender, groupId, attempts - 1)
+                        : CompletableFuture.completedFuture(guard));
     }
 }

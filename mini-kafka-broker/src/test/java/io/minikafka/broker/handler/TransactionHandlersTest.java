@@ -98,7 +98,8 @@ final class TransactionHandlersTest {
                 ImmediateEventExecutor.INSTANCE,
                 null,
                 null,
-                false);
+                false,
+                () -> false);
         return new TransactionCoordinator(context, missing, null, null);
     }
 }

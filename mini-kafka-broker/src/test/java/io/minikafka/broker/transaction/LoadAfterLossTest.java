@@ -40,7 +40,8 @@ final class LoadAfterLossTest {
                 owner,
                 markers,
                 () -> CompletableFuture.completedFuture(7L),
-                lostLogEnds);
+                lostLogEnds,
+                () -> false);
         return new TransactionCoordinator(context, topic, () -> CompletableFuture.completedFuture(null), group -> OUT);
     }
 

@@ -43,7 +43,8 @@ final class SimBroker implements OpenTransactionCheck.Partitions {
                 ImmediateEventExecutor.INSTANCE,
                 this::writeMarker,
                 world::newProducerId,
-                lostLogEnds);
+                lostLogEnds,
+                () -> true);
         coordinator = new TransactionCoordinator(
                 context, new StateTopic(), CompletableFuture::new, group -> world.storage.offsets().id);
     }
@@ -110,6 +111,11 @@ final class SimBroker implements OpenTransactionCheck.Partitions {
         public CompletableFuture<Void> settled() {
             int size = log.size();
             return world.settled(() -> log.durableSize() >= size);
+        }
+
+        @Override
+        public boolean syncsEachAppend() {
+            return world.storage.syncsCommits;
         }
 
         @Override

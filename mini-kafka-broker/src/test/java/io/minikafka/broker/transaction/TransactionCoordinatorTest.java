@@ -64,7 +64,9 @@ final class TransactionCoordinatorTest extends TransactionCoordinatorTestBase {
         TransactionSender next = producer("copier", new ProducerIdAndEpoch(7, (short) 1));
         CompletableFuture<Void> impatient = coordinator.join(Access.BROKER, next, List.of(OUT));
         CompletableFuture<ProducerIdAndEpoch> successor = init("copier");
-        clock.advanceMs(100);
+        clock.advanceMs(999);
+        assertThat(impatient).isNotDone();
+        clock.advanceMs(1);
         assertThat(refusal(impatient)).isEqualTo(ErrorCode.CONCURRENT_TRANSACTIONS);
         assertThat(successor).isNotDone();
 

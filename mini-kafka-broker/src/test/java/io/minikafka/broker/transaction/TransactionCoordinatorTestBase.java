@@ -32,6 +32,8 @@ abstract class TransactionCoordinatorTestBase {
     private long producerIds = 6;
     Duration expiration = Duration.ofDays(7);
     int maxOpenPartitions = MAX_OPEN_PARTITIONS;
+    boolean syncs;
+    boolean allowsReservations = true;
     TransactionCoordinator coordinator;
 
     @BeforeEach
@@ -50,7 +52,8 @@ abstract class TransactionCoordinatorTestBase {
                     return markerWritten;
                 },
                 () -> CompletableFuture.completedFuture(++producerIds),
-                false);
+                false,
+                () -> allowsReservations);
         coordinator = new TransactionCoordinator(
                 context, new OnePartition(), () -> CompletableFuture.completedFuture(null), group -> OUT);
         coordinator.load().join();
@@ -87,6 +90,11 @@ abstract class TransactionCoordinatorTestBase {
         @Override
         public CompletableFuture<Void> settled() {
             return CompletableFuture.completedFuture(null);
+        }
+
+        @Override
+        public boolean syncsEachAppend() {
+            return syncs;
         }
 
         @Override

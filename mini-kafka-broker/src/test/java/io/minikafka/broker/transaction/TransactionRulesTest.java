@@ -225,9 +225,10 @@ final class TransactionRulesTest {
         init(NEW);
         join(v1(7, 0), OUT);
 
-        rules.check(state, v1(7, 0), List.of(OUT));
+        rules.check(state, v1(7, 0), List.of(OUT), new Moment(0, 9));
 
-        assertRefused(ErrorCode.TRANSACTION_ABORTABLE, () -> rules.check(state, v1(7, 0), List.of(OTHER)));
+        assertRefused(
+                ErrorCode.TRANSACTION_ABORTABLE, () -> rules.check(state, v1(7, 0), List.of(OTHER), new Moment(0, 9)));
     }
 
     @Test

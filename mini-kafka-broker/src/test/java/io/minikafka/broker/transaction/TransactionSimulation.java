@@ -175,7 +175,7 @@ final class TransactionSimulation {
     }
 
     private void restartBroker(boolean powerCut) {
-        if (broker.isAlive()) {
+        if (broker.isAlive() && !storage.syncsCommits) { // with syncs, the log may be behind a reservation
             requireReplayEqualsMemory();
         }
         broker.kill();
@@ -295,7 +295,7 @@ final class TransactionSimulation {
             int rounds = round;
             require(rounds < CALM_ROUNDS, () -> "after all is calm: " + problem());
             goOnCalmly();
-            if (ledger.hasLostEnds() && round % 40 == 0) {
+            if ((ledger.hasLostEnds() || storage.syncsCommits) && round % 40 == 0) {
                 checkOpenTransactions();
             }
         }
@@ -303,6 +303,7 @@ final class TransactionSimulation {
         for (int pass = 0; pass < 3; pass++) {
             storage.partitions.forEach(this::compact);
         }
+        clock.advanceMs(5_000); // the log gets what reservations have deferred
         restartBroker(false);
         check();
         storage.partitions.forEach(this::compact);

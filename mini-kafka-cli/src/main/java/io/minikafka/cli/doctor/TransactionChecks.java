@@ -2,6 +2,7 @@ package io.minikafka.cli.doctor;
 
 import io.minikafka.admin.ConfigEntry;
 import io.minikafka.admin.LogDirDescription;
+import io.minikafka.cli.cluster.ClusterView;
 import io.minikafka.cli.connection.Session;
 import io.minikafka.cli.mirror.MirroredTopics;
 import io.minikafka.cli.terminal.Amount;
@@ -48,12 +49,14 @@ final class TransactionChecks {
         List<Finding> findings = new ArrayList<>(hanging);
         findings.addAll(ofTransactions(
                 session.call(new DescribeTransactions.Request(ids)).transactions, System.currentTimeMillis()));
-        findings.addAll(ofFlushPolicies(
-                flushPolicy(
-                        session.get(session.admin().describeBrokerConfigs()),
-                        "log.flush.policy",
-                        "log.flush.interval.messages"),
-                flushPolicies(partitions)));
+        String policy = flushPolicy(
+                session.get(session.admin().describeBrokerConfigs()),
+                "log.flush.policy",
+                "log.flush.interval.messages");
+        // A single broker with commit syncs the records of transactions in every topic.
+        if (!policy.equals("commit") || ClusterView.find(session).isPresent()) {
+            findings.addAll(ofFlushPolicies(policy, flushPolicies(partitions)));
+        }
         return findings.isEmpty()
                 ? List.of(Finding.ok(
                         CHECK, Amount.count(listed.size(), "transactional id") + ", none holds up consumers"))

@@ -84,10 +84,8 @@ public final class ShareGroups implements QueueStore {
 
     @Override
     public CompletableFuture<Written> write(String groupId, List<Write> writes) {
-        return groups.change(
-                Access.BROKER,
+        return groups.store(
                 groupId,
-                0,
                 group -> GroupQueues.of(group)
                         .map(queues -> queues.write(writes))
                         .orElseGet(() -> new Written(Collections.nCopies(writes.size(), false), false)));
