@@ -42,6 +42,12 @@ public final class LostRecords {
                 metadata.submit(new BeginLeaderEpochs(broker, epochs)).join();
             }
         } catch (CompletionException e) {
+            if (epochs.keySet().stream()
+                    .flatMap(name -> metadata.image().topics().get(name).partitions().stream())
+                    .flatMap(id -> logs.log(id).stream())
+                    .allMatch(log -> log.config().flush().syncsEachCommit() && !hasNewLoss(log))) {
+                return; // consumers have read only what was synced, so a broker with a full disk may serve it
+            }
             throw new BrokerException(
                     ErrorCode.KAFKA_STORAGE_ERROR,
                     "records may have been lost, and the new leader epochs cannot be stored: "
