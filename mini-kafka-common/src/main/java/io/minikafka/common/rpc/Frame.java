@@ -8,7 +8,6 @@ import io.netty.buffer.ByteBufInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
-import java.util.Optional;
 
 /** One frame as it came: an envelope of JSON and an attachment. Owns its bytes; close it, or give them away. */
 public final class Frame implements AutoCloseable {
@@ -30,16 +29,6 @@ public final class Frame implements AutoCloseable {
     /** The envelope's bytes; valid until this frame is closed. */
     InputStream envelope() {
         return new ByteBufInputStream(body.slice(body.readerIndex(), envelopeLength));
-    }
-
-    /** The envelope, if {@link CompactJson} reads it. {@code name} is how messages call it. */
-    Optional<JsonObject> compactEnvelope(String name) {
-        if (envelopeLength > CompactJson.MAX_BYTES) {
-            return Optional.empty();
-        }
-        byte[] text = new byte[envelopeLength + 1];
-        body.getBytes(body.readerIndex(), text, 0, envelopeLength);
-        return CompactJson.read(name, text);
     }
 
     public int envelopeBytes() {

@@ -91,7 +91,7 @@ public final class Json {
         return object(name, new Reader(parser, Integer.MAX_VALUE, Integer.MAX_VALUE).value());
     }
 
-    static JsonObject object(String name, Object value) {
+    private static JsonObject object(String name, Object value) {
         if (value instanceof Map) {
             @SuppressWarnings("unchecked") // the readers make no other maps
             Map<String, Object> fields = (Map<String, Object>) value;

@@ -13,8 +13,7 @@ public final class RpcReply {
 
     /** Reads the envelope of {@code frame}, which the caller still owns. */
     static RpcReply read(Frame frame) {
-        Optional<JsonObject> compact = frame.compactEnvelope("reply");
-        return new RpcReply(compact.isPresent() ? compact.get() : Json.readObject("reply", frame.envelope()));
+        return new RpcReply(Json.readObject("reply", frame.envelope()));
     }
 
     /** The id of the answered request; may be missing. */

@@ -50,8 +50,7 @@ public final class RpcRequest {
      * @throws MalformedRequestException with the id to answer with, as far as one could be read
      */
     public static RpcRequest read(Frame frame) {
-        Optional<JsonObject> compact = frame.compactEnvelope("request");
-        return compact.isPresent() ? in(compact.get()) : read(frame.envelope());
+        return read(frame.envelope());
     }
 
     /**
