@@ -164,7 +164,8 @@ final class CsvInputTest {
     void anotherEncodingMustBeNamed() throws IOException {
         byte[] table = "a\n5 €".getBytes(Charset.forName("windows-1252"));
 
-        assertThatThrownBy(() -> values(table, "")).hasMessage("input is not UTF-8 in line 2; save it as UTF-8");
+        assertThatThrownBy(() -> values(table, ""))
+                .hasMessage("input is not UTF-8 in line 2; save it as UTF-8 without zero bytes");
         assertThatThrownBy(() -> values("a,b\n1,2\n".getBytes(StandardCharsets.UTF_16LE), ""))
                 .hasMessageStartingWith("input is not UTF-8 in line 1");
         assertThat(values("Köln\na,b\n1,\"\0\"".getBytes(StandardCharsets.ISO_8859_1), ""))

@@ -70,7 +70,8 @@ final class InputFormatTest {
             assertThat(source.next()).isPresent();
         }
 
-        assertThatThrownBy(source::next).hasMessage("input is not UTF-8 in line 9001; save it as UTF-8");
+        assertThatThrownBy(source::next)
+                .hasMessage("input is not UTF-8 in line 9001; save it as UTF-8 without zero bytes");
         assertThat(pairs(open(new ByteArrayInputStream(lines), "--encoding", "windows-1252")))
                 .endsWith("null|zoë");
     }
@@ -224,7 +225,7 @@ final class InputFormatTest {
         byte[] line = "ключ:値\r\n".getBytes(Charset.forName(encoding));
 
         assertThatThrownBy(() -> open(new ByteArrayInputStream(line)).next())
-                .hasMessage("input is not UTF-8 in line 1; save it as UTF-8");
+                .hasMessage("input is not UTF-8 in line 1; save it as UTF-8 without zero bytes");
         assertThat(pairs(open(new ByteArrayInputStream(line), "--encoding", encoding)))
                 .containsExactly("null|ключ:値");
     }

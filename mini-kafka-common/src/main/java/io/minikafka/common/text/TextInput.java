@@ -67,7 +67,8 @@ public final class TextInput extends InputStream {
 
     /** The failure for a line that is not text. */
     public TextException refusal(long inLine) {
-        return new TextException(name + " is not " + encoding + " in line " + inLine + "; save it as UTF-8");
+        return new TextException(
+                name + " is not " + encoding + " in line " + inLine + "; save it as UTF-8 without zero bytes");
     }
 
     @Override

@@ -35,7 +35,8 @@ final class RpcRequestTest {
                 () -> RpcRequest.readBody(Unpooled.wrappedBuffer(text.getBytes(StandardCharsets.UTF_16LE))));
 
         assertThat(marked.params().string("x")).isEqualTo("é");
-        assertThat(unmarked).hasMessageContaining("the body is not UTF-8 in line 1; save it as UTF-8");
+        assertThat(unmarked)
+                .hasMessageContaining("the body is not UTF-8 in line 1; save it as UTF-8 without zero bytes");
     }
 
     @Test

@@ -65,7 +65,7 @@ final class UserTextTest {
         Path file = file("\nsécret\n", ISO_8859_1);
 
         assertThatThrownBy(() -> UserText.readValue(file))
-                .hasMessage(file + " is not UTF-8 in line 2; save it as UTF-8");
+                .hasMessage(file + " is not UTF-8 in line 2; save it as UTF-8 without zero bytes");
     }
 
     @Test

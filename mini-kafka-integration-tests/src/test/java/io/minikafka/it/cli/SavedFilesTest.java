@@ -50,7 +50,8 @@ final class SavedFilesTest extends CliTestBase {
         assertFails(
                 run("produce", "checked", "--create", "-F", unmarked),
                 2,
-                "produce: " + unmarked + " is not UTF-8 in line 1; save it as UTF-8; nothing was written; --encoding");
+                "produce: " + unmarked
+                        + " is not UTF-8 in line 1; save it as UTF-8 without zero bytes; nothing was written; --encoding");
         assertThat(ok(run("topics", "list")).out()).doesNotContain("checked");
     }
 
