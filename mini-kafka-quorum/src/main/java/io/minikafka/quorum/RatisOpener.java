@@ -92,11 +92,12 @@ public final class RatisOpener implements QuorumLog.Opener {
     }
 
     /** With a key, both ends of each connection have to show it. Ratis would prefer a native library, which is not there. */
-    private static Parameters parameters(QuorumLog.Place place) {
+    private static Parameters parameters(QuorumLog.Place place, DurableNames names) {
         Parameters parameters = new Parameters();
         GrpcConfigKeys.Server.setServicesCustomizer(
                 parameters,
-                (server, services) -> server.intercept(new LiveControllerCheck())
+                (server, services) -> server.intercept(names)
+                        .intercept(new LiveControllerCheck())
                         .intercept(new AddresseeCheck(Voters.id(place.brokerId())))
                         .keepAliveTime(PING_AFTER_MS, TimeUnit.MILLISECONDS)
                         .keepAliveTimeout(PING_TIMEOUT_MS, TimeUnit.MILLISECONDS));
@@ -124,7 +125,7 @@ public final class RatisOpener implements QuorumLog.Opener {
                     .setServerId(Voters.id(place.brokerId()))
                     .setGroup(group)
                     .setProperties(settings)
-                    .setParameters(parameters(place))
+                    .setParameters(parameters(place, metadata.names))
                     .setStateMachine(metadata)
                     .setOption(RaftStorage.StartupOption.RECOVER)
                     .build();

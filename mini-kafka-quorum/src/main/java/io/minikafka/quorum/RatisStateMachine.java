@@ -8,6 +8,7 @@ import io.minikafka.broker.metadata.QuorumLog;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.rpc.Json;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.util.Collection;
 import java.util.List;
@@ -56,6 +57,7 @@ final class RatisStateMachine extends BaseStateMachine {
     /** A voter has time for that when it has joined, or has a new controller. */
     private static final long PREPARE_MS = 500;
 
+    final DurableNames names = new DurableNames();
     private final Snapshots snapshots = new Snapshots();
     private final QuorumLog.Place place;
     private final ListenerCalls calls;
@@ -117,6 +119,7 @@ final class RatisStateMachine extends BaseStateMachine {
     @Override
     public void initialize(RaftServer server, RaftGroupId group, RaftStorage storage) throws IOException {
         super.initialize(server, group, storage);
+        names.open(storage.getStorageDir().getCurrentDir().toPath(), place.folder());
         snapshots.init(storage);
         if (first.isPresent()) {
             snapshots.write(first.get(), BEFORE_ALL);
@@ -241,8 +244,26 @@ final class RatisStateMachine extends BaseStateMachine {
         prepareElection();
     }
 
+    /** Ratis calls this before the entries that it has written count as stored. */
+    @Override
+    public CompletableFuture<Void> flush(long index) {
+        try {
+            names.syncNewNames();
+            return CompletableFuture.completedFuture(null);
+        } catch (IOException e) {
+            return CompletableFuture.failedFuture(e);
+        }
+    }
+
+    /** Ratis calls this before a new controller acts on its own vote, and before another voter takes its entries. */
     @Override
     public void notifyLeaderChanged(RaftGroupMemberId self, RaftPeerId leader) {
+        try {
+            names.sync();
+        } catch (UncheckedIOException e) {
+            notifyLogFailed(e.getCause(), null);
+            throw e;
+        }
         prepareElection();
     }
 
