@@ -8,6 +8,7 @@ import io.minikafka.broker.records.ReaderEpochs;
 import io.minikafka.broker.security.Access;
 import io.minikafka.broker.topic.Partition;
 import io.minikafka.broker.topic.TopicRegistry;
+import io.minikafka.common.api.Fetch;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.CurrentLeader;
 import io.minikafka.common.error.ErrorCode;
@@ -90,9 +91,7 @@ public final class FetchedPartitions implements AutoCloseable {
     /** A follower is in the rack of the consumer. */
     private void redirect(SessionPartition partition, Partition log, int follower) {
         PartitionData data = new PartitionData();
-        data.highWatermark = log.highWatermark();
-        data.lastStableOffset = log.transactions().lastStableOffset(data.highWatermark);
-        data.logStartOffset = log.logStartOffset();
+        tell(log.offsets(), data);
         data.preferredReadReplica = follower;
         add(partition, data);
         redirected = true;
@@ -123,25 +122,28 @@ public final class FetchedPartitions implements AutoCloseable {
         LogRegion region = isOffsets
                 ? offsets.read(reader, log, asked, session.isolation())
                 : reader.read(log, asked.fetchOffset, asked.partitionMaxBytes, session.isolation());
-        long highWatermark = log.highWatermark();
-        long logStartOffset = log.logStartOffset();
-        if (!region.isEmpty() || !partition.isTold(highWatermark, logStartOffset)) {
+        Fetch.Offsets ends = log.offsets();
+        if (!region.isEmpty() || !partition.isTold(ends.highWatermark, ends.logStartOffset)) {
             PartitionData data = new PartitionData();
             data.records = region::sizeInBytes;
             if (isOffsets) {
                 offsets.add(region, asked.fetchOffset, data);
             }
-            data.highWatermark = highWatermark;
-            data.lastStableOffset = log.transactions().lastStableOffset(highWatermark);
+            tell(ends, data);
             data.abortedTransactions = region.abortedTransactions().stream()
                     .map(FetchedPartitions::aborted)
                     .toList();
-            data.logStartOffset = logStartOffset;
             add(partition, data);
         } else if (asked.fetchOffset
                 >= log.readableOffset(session.isolation())) { // otherwise there was only no room for its records
             session.idle(partition);
         }
+    }
+
+    private static void tell(Fetch.Offsets ends, PartitionData data) {
+        data.highWatermark = ends.highWatermark;
+        data.lastStableOffset = ends.lastStableOffset;
+        data.logStartOffset = ends.logStartOffset;
     }
 
     private static FetchResponse.AbortedTransaction aborted(AbortedTransaction transaction) {

@@ -8,6 +8,7 @@ import io.minikafka.broker.topic.NotLocalException;
 import io.minikafka.broker.topic.Partition;
 import io.minikafka.common.IsolationLevel;
 import io.minikafka.common.error.BrokerException;
+import io.minikafka.common.error.ErrorCode;
 import io.minikafka.common.record.InflateBudget;
 import io.minikafka.common.record.RecordBatch;
 import java.util.HashMap;
@@ -83,17 +84,26 @@ public final class OffsetSearch {
         }
     }
 
-    /** The first record at or after a time. The isolation level is always the same. */
+    /** The first record at or after a time. The isolation level is always the same. Only a leader that knows its end says that there is none. */
     public Optional<TimestampOffset> firstAt(Partition partition, long timestampMs, IsolationLevel isolation) {
         Sought sought = new Sought(partition, Optional.of(timestampMs));
         requireLoaded(sought, () -> partition.records().loadOffsetForTimestamp(timestampMs));
-        return find(
-                sought,
-                () -> partition.records().offsetForTimestamp(timestampMs, partition.readableOffset(isolation), budget));
+        return find(sought, () -> {
+            boolean knowsEnd = partition.offsets().highWatermark >= 0;
+            Optional<TimestampOffset> first =
+                    partition.records().offsetForTimestamp(timestampMs, partition.readableOffset(isolation), budget);
+            if (first.isEmpty() && !knowsEnd) {
+                throw BrokerException.ofElement(
+                        ErrorCode.OFFSET_NOT_AVAILABLE,
+                        "the new leader of " + partition.id() + " does not know its end yet");
+            }
+            return first;
+        });
     }
 
     /** The first record with the greatest timestamp. */
     public Optional<TimestampOffset> latest(Partition partition) {
+        partition.role().latestOffset(); // fails while a new leader may have later records
         Sought sought = new Sought(partition, Optional.empty());
         requireLoaded(sought, partition.records()::loadLatestRecord);
         return find(sought, () -> partition.records().latestRecord(budget));

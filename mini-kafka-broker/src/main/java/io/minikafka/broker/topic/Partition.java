@@ -366,10 +366,15 @@ public final class Partition {
         return log.transactions().lastStableOffset(highWatermark());
     }
 
-    /** The offsets between which there is something to read, for answers and tools. Never fails. */
+    /**
+     * The offsets between which there is something to read, for answers and tools. Never fails. Both ends are -1 while a new leader's high
+     * watermark may be too low, because a reader would stop there.
+     */
     public Fetch.Offsets offsets() {
         long highWatermark = highWatermark();
-        return new Fetch.Offsets(highWatermark, transactions().lastStableOffset(highWatermark), logStartOffset());
+        return highWatermark < role.epochStartOffset()
+                ? new Fetch.Offsets(-1, -1, logStartOffset())
+                : new Fetch.Offsets(highWatermark, transactions().lastStableOffset(highWatermark), logStartOffset());
     }
 
     /** It includes the records in the bucket, and is a lower bound while those are not known; see {@link PartitionRecords#earliestOffset}. */

@@ -102,7 +102,8 @@ export class Browser {
         const [{ topics }, logs] = await Promise.all([this.#call('metadata', params), describeLogs((...args) => this.#call(...args), params)]);
         throwFirstError(topics);
         const isChosen = (/** @type {number} */ partition) => this.partition === null || partition === this.partition;
-        const readable = logs.partitions.filter((/** @type {any} */ p) => isChosen(p.partition) && !isOffline(topics[0].partitions[p.partition]));
+        const readable = logs.partitions.filter((/** @type {any} */ p) => isChosen(p.partition) && !isOffline(topics[0].partitions[p.partition])
+            && (p.error || p.highWatermark >= 0)); // a new leader may not know its end yet
         throwFirstError(readable);
         const found = new Set(readable.map((/** @type {any} */ p) => p.partition));
         this.unreadable = [...topics[0].partitions.keys()].filter((partition) => isChosen(partition) && !found.has(partition));

@@ -13,7 +13,8 @@ record TopicSummary(long records, long bytes) {
                 .toList();
         return new TopicSummary(
                 own.stream()
-                        .mapToLong(log -> log.highWatermark() - log.logStartOffset())
+                        .mapToLong(log -> (log.highWatermark() < 0 ? log.logEndOffset() : log.highWatermark())
+                                - log.logStartOffset())
                         .sum(),
                 own.stream().mapToLong(LogDescription::sizeBytes).sum());
     }

@@ -98,14 +98,15 @@ public final class TopicsDescribe implements Callable<Integer> {
             boolean isOutOfService =
                     lacksLeader(partition) && partition.replicas().size() == 1 && logs.containsKey(id);
             LogDescription log = isOutOfService ? null : logs.get(id);
+            boolean hasEnd = log != null && log.highWatermark() >= 0; // a new leader may not know it yet
             table.row(
                     partition.partition(),
                     leader(partition, isOutOfService),
                     ids(partition.replicas()),
                     partition.isr().containsAll(partition.replicas()) ? "all" : ids(partition.isr()),
                     log == null ? "-" : log.logStartOffset(),
-                    log == null ? "-" : log.highWatermark(),
-                    log == null ? "-" : Amount.count(log.highWatermark() - log.logStartOffset()),
+                    hasEnd ? log.highWatermark() : "-",
+                    !hasEnd ? "-" : Amount.count(log.highWatermark() - log.logStartOffset()),
                     log == null ? "-" : Amount.bytes(log.sizeBytes()),
                     log == null ? "-" : log.segments());
         }

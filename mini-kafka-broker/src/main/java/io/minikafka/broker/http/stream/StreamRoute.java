@@ -265,16 +265,16 @@ public final class StreamRoute implements RouteHandler {
 
     private static long first(StreamRequest request, Partition partition, OffsetSearch search) {
         Long seen = request.seen().get(partition.id().partition());
+        long end = Math.max(
+                partition.readableOffset(request.isolation()), partition.role().epochStartOffset());
         return seen == null
                 ? request.from().in(partition, request.isolation(), search)
-                : Math.min(
-                        seen + 1,
-                        partition.readableOffset(request.isolation())); // the stream reports deleted records as a gap
+                : Math.min(seen + 1, end); // the stream reports deleted records as a gap
     }
 
     private static long end(StreamRequest request, Partition partition, OffsetSearch search) {
         if (request.until().isEmpty()) {
-            return request.follow() ? Long.MAX_VALUE : partition.readableOffset(request.isolation());
+            return request.follow() ? Long.MAX_VALUE : partition.latestOffset(request.isolation());
         }
         StreamStart until = request.until().get();
         boolean yetToCome = until.kind() == StreamStart.Kind.OFFSET && request.follow();
@@ -287,7 +287,7 @@ public final class StreamRoute implements RouteHandler {
             case TOPIC_AUTHORIZATION_FAILED -> HttpResponseStatus.FORBIDDEN;
             case MESSAGE_TOO_LARGE ->
                 HttpResponseStatus.REQUEST_ENTITY_TOO_LARGE; // too many compressed batches to find offsets by time
-            case KAFKA_STORAGE_ERROR -> HttpResponseStatus.SERVICE_UNAVAILABLE;
+            case KAFKA_STORAGE_ERROR, OFFSET_NOT_AVAILABLE -> HttpResponseStatus.SERVICE_UNAVAILABLE;
             default -> HttpResponseStatus.INTERNAL_SERVER_ERROR;
         };
         return new HttpRefusal(status, e.getMessage());

@@ -43,7 +43,7 @@ record StreamStart(Kind kind, long number) {
 
     /** The offset of this position, within the current records. A time after the last record gives the end offset. */
     long in(Partition partition, IsolationLevel isolation, OffsetSearch search) {
-        long end = partition.readableOffset(isolation);
+        long end = kind == Kind.EARLIEST ? partition.readableOffset(isolation) : partition.latestOffset(isolation);
         return switch (kind) {
             case EARLIEST -> partition.records().earliestOffset();
             case LATEST -> end;
