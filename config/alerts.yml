@@ -32,6 +32,12 @@ groups:
         labels: { severity: critical }
         annotations:
           summary: A read, write or fsync hangs on the disk of broker {{ $labels.broker }}. mini-kafka doctor names the file.
+      - alert: MiniKafkaDiskSlow
+        expr: max by (job, broker) (minikafka_disk_slow) > 0
+        for: 1m
+        labels: { severity: warning }
+        annotations:
+          summary: The fsyncs of broker {{ $labels.broker }} are far slower than those of the others, so its replicas are out of sync.
       - alert: MiniKafkaLogDamaged
         expr: minikafka_log_damaged_partitions > 0
         for: 10m

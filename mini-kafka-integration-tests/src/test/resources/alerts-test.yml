@@ -8,6 +8,7 @@ tests:
       - { series: 'minikafka_disk_free_bytes{job="mini-kafka"}', values: 2e9+0x20 2e8+0x40 }
       - { series: 'minikafka_disk_total_bytes{job="mini-kafka"}', values: 1e10+0x20 1e10+0x40 }
       - { series: 'minikafka_disk_hanging{job="mini-kafka",broker="1"}', values: 0+0x20 1+0x40 }
+      - { series: 'minikafka_disk_slow{job="mini-kafka",broker="1"}', values: 0+0x20 1+0x40 }
       - { series: 'minikafka_log_damaged_partitions{job="mini-kafka"}', values: 0+0x20 1+0x40 }
       - { series: 'minikafka_log_partitions_with_loss{job="mini-kafka"}', values: 0+0x20 1+0x40 }
       - { series: 'minikafka_log_repairs_total{job="mini-kafka"}', values: 7+0x20 8+0x40 }
@@ -53,6 +54,7 @@ tests:
           - { labels: '{alertname="MiniKafkaDiskLow"}', value: 1 }
           - { labels: '{alertname="MiniKafkaDiskAlmostFull"}', value: 1 }
           - { labels: '{alertname="MiniKafkaDiskHanging"}', value: 1 }
+          - { labels: '{alertname="MiniKafkaDiskSlow"}', value: 1 }
           - { labels: '{alertname="MiniKafkaLogDamaged"}', value: 1 }
           - { labels: '{alertname="MiniKafkaRecordsLost"}', value: 1 }
           - { labels: '{alertname="MiniKafkaLogRepaired"}', value: 1 }

@@ -93,7 +93,8 @@ final class ClusterStart {
     private ClientThread forwarder; // null before requests are forwarded
     private volatile Set<TopicPartition> withdrawn = Set.of(); // see NewCopies; written at the start
     private Repairs repairs; // null before the cleaner runs
-    private ReplicaManager replicas; // null before the logs are opened
+    private ReplicaManager replicas; // null before the logs are opened, as the next one
+    private EventExecutor storage;
 
     ClusterStart(
             StartContext start,
@@ -222,6 +223,7 @@ final class ClusterStart {
                 mode::hasLease,
                 mode.links()::cutOffFrom,
                 disk.watch::delayMs,
+                disk.hanging::slowBrokers,
                 mode::propose,
                 context.connections(),
                 new TokenBucket(config.moveBytesPerSecond(), start.clock.nanos()));
@@ -229,7 +231,9 @@ final class ClusterStart {
                 replica,
                 folder,
                 logs.logs(),
-                new ReplicaThreads(loops, start.threads.start("mini-kafka-truncation"), logs::onCleaner));
+                new ReplicaThreads(loops, start.threads.start("mini-kafka-truncation"), logs::onCleaner),
+                mode.unsynced());
+        storage = logs.storage();
         Tier tier = start.features.bucket;
         mode.replicas().reportLogEnds(() -> replicas.endsWithoutLeader(tier::mayLeadWithEmptyLog));
         mode.replicas().reportLostTails(replicas.lostTails());
@@ -239,7 +243,7 @@ final class ClusterStart {
                 .schedule("changes of in-sync replicas", replicas::check, loops.next(), ISR_CHECKS, ISR_CHECKS);
         start.threads
                 .periodic()
-                .schedule("high watermarks", replicas::checkpoint, logs.storage(), HIGH_WATERMARKS, HIGH_WATERMARKS);
+                .schedule("high watermarks", replicas::checkpoint, storage, HIGH_WATERMARKS, HIGH_WATERMARKS);
         return replicas;
     }
 
@@ -368,6 +372,9 @@ final class ClusterStart {
     /** Returns when this broker may lead partitions. */
     void awaitActive() {
         mode.awaitActive();
+        start.threads
+                .periodic()
+                .schedule("unsynced topics", replicas::shrinkUnsynced, storage, HIGH_WATERMARKS, HIGH_WATERMARKS);
     }
 
     /** Returns when a change that the start needs has been made, also if the cluster has no controller for a long time. */

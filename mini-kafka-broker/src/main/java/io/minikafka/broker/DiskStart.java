@@ -11,7 +11,7 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Builds what notices a hanging disk, and reports it.
+ * Builds what notices a hanging or slow disk, and reports it.
  *
  * <p>Threads: the one that starts the broker.
  */
@@ -29,9 +29,10 @@ final class DiskStart {
         start.metrics.with(new HangingDiskMetrics(start.config.brokerId(), hanging));
         start.dispatcher.with(
                 ApiMethod.DESCRIBE_DISKS, Handler.<DescribeDisks.Request, DescribeDisks.Result>of((access, request) -> {
-                    if (request.hang.isPresent()) {
+                    if (request.hang.isPresent() || request.slowDisk.isPresent()) {
                         access.requireCluster(AclOperation.CLUSTER_ACTION);
-                        hanging.reported(request.hang.get());
+                        request.hang.ifPresent(hanging::reported);
+                        request.slowDisk.ifPresent(hanging::reported);
                     }
                     return CompletableFuture.completedFuture(hanging.describe());
                 }));

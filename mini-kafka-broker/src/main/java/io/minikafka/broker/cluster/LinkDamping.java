@@ -3,7 +3,7 @@ package io.minikafka.broker.cluster;
 import java.util.function.BooleanSupplier;
 
 /**
- * Decides when a node steps aside because of its links, and when it returns. It waits longer each time, so that a link which comes and
+ * Decides when a node steps aside because of its links or slow fsyncs, and when it returns. It waits longer each time, so that a fault which comes and
  * goes does not move leadership back and forth. Pure.
  */
 final class LinkDamping {

@@ -13,13 +13,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Hands the work of a node to the other nodes, if its disk hangs and theirs are healthy, or if {@linkplain ClusterLinks its links} fail and
  * theirs work. After a hang, the node takes part again when its disk is no longer {@linkplain DiskWatch slow}, or when it responds and those
- * of the others are slow too.
+ * of the others are slow too. A node with {@link SlowSyncs} only says so, and the leaders decide for each partition.
  *
  * <p>Threads: the cluster's event loop, which never touches the disk. It logs after it has acted, because the log may be on that disk.
  */
@@ -34,6 +35,7 @@ final class StepAside {
     private final MetadataVoter voter;
     private final QuorumMetadata metadata;
     private final Peers peers;
+    private final SlowSyncs slowSyncs;
     private final FailureLog staying = new FailureLog();
     private CompletableFuture<Void> comparison = CompletableFuture.completedFuture(null);
     private CompletableFuture<Void> resignation = CompletableFuture.completedFuture(null);
@@ -57,6 +59,7 @@ final class StepAside {
         this.voter = voter;
         this.metadata = metadata;
         this.peers = peers;
+        this.slowSyncs = new SlowSyncs(context.brokerId());
     }
 
     /**
@@ -74,7 +77,15 @@ final class StepAside {
         }
         stand();
         if (comparison.isDone()) {
-            disks.own().ifPresentOrElse(hang -> comparison = compare(hang), () -> staying.succeeded(() -> {}));
+            Optional<Hang> hang = disks.own();
+            if (hang.isEmpty()) {
+                staying.succeeded(() -> {});
+            }
+            if (hang.isPresent()
+                    || slowSyncs.own().isPresent()
+                    || context.disk().syncMs() >= SlowSyncs.MIN_MS) {
+                comparison = compare(hang);
+            }
         }
         // By the metadata of the last round, so that the other brokers name the new leaders when the clients ask them.
         refusesClients = forDisk != Standing.NORMAL
@@ -85,20 +96,43 @@ final class StepAside {
         return refusesClients;
     }
 
-    private CompletableFuture<Void> compare(Hang hang) {
+    private CompletableFuture<Void> compare(Optional<Hang> hang) {
+        DescribeDisks.Request request = new DescribeDisks.Request(hang, slowSyncs.own());
         Map<Integer, Answer> answers = new TreeMap<>();
+        Map<Integer, Long> syncMs = new TreeMap<>();
         CompletableFuture<?>[] asked = metadata.newest().brokers().keySet().stream()
                 .filter(id -> id != context.brokerId())
-                .map(id -> ask(id, hang)
-                        .thenAcceptAsync(answer -> answer.ifPresent(it -> answers.put(id, it)), context.loop()))
+                .map(id -> peers.ask(id, request, TIMEOUT)
+                        .thenAcceptAsync(
+                                answer -> {
+                                    answers.put(id, answer.slow ? Answer.SLOW : Answer.HEALTHY);
+                                    if (answer.syncMs >= 0) {
+                                        syncMs.put(id, answer.syncMs);
+                                    }
+                                },
+                                context.loop()))
                 .toArray(CompletableFuture<?>[]::new);
-        return CompletableFuture.allOf(asked).thenRun(() -> act(new DiskComparison(context.brokerId(), answers)));
+        return CompletableFuture.allOf(asked)
+                .exceptionally(noAnswer -> null)
+                .thenRunAsync(
+                        () -> {
+                            if (hang.isPresent()) {
+                                act(new DiskComparison(context.brokerId(), answers));
+                            }
+                            compareSyncs(syncMs);
+                        },
+                        context.loop());
     }
 
-    private CompletableFuture<Optional<Answer>> ask(int id, Hang hang) {
-        return peers.ask(id, new DescribeDisks.Request(Optional.of(hang)), TIMEOUT)
-                .thenApply(answer -> Optional.of(answer.slow ? Answer.SLOW : Answer.HEALTHY))
-                .exceptionally(failure -> Optional.empty());
+    private void compareSyncs(Map<Integer, Long> othersMs) {
+        boolean wasSlow = slowSyncs.own().isPresent();
+        long nowMs = TimeUnit.NANOSECONDS.toMillis(context.clock().nanos());
+        slowSyncs.compare(
+                context.disk().syncMs(), othersMs, metadata.newest().brokers().values(), nowMs);
+        slowSyncs.own().ifPresent(disks::reported);
+        if (wasSlow && slowSyncs.own().isEmpty()) {
+            LOG.info("The disk is no longer far slower than those of the other brokers");
+        }
     }
 
     private void act(DiskComparison others) {

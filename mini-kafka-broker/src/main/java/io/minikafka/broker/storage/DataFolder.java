@@ -24,6 +24,9 @@ import org.slf4j.LoggerFactory;
  */
 public final class DataFolder implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(DataFolder.class);
+    /** The file with which a broker of a cluster knows which replicas a power cut leaves complete. */
+    public static final String UNSYNCED_TOPICS = "unsynced-topics";
+
     private static final String CLEAN_MARK = "clean-shutdown";
 
     private final Path path;
@@ -248,7 +251,8 @@ public final class DataFolder implements AutoCloseable {
     /** Has the folder belong to a single broker from now on, and deletes what only a cluster needs. */
     public void leaveCluster() throws IOException {
         change(FolderMeta::alone);
-        for (String name : List.of("quorum", "replication-offset-checkpoint", "replication-epoch-checkpoint")) {
+        for (String name :
+                List.of("quorum", "replication-offset-checkpoint", "replication-epoch-checkpoint", UNSYNCED_TOPICS)) {
             delete(path.resolve(name));
         }
     }
@@ -325,6 +329,8 @@ public final class DataFolder implements AutoCloseable {
 
     /** Makes the next start take the folder for one after a power cut, in which any log may have lost its end. */
     public void markAsAfterPowerCut() throws IOException {
+        delete(path.resolve(UNSYNCED_TOPICS));
+        files.syncFolder(path);
         markIncomplete();
         lock.forgetBoot();
     }

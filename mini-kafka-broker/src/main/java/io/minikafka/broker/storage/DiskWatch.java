@@ -3,12 +3,14 @@ package io.minikafka.broker.storage;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -29,6 +31,9 @@ public final class DiskWatch {
 
     /** A disk that is only busy still writes 20 MB/s of one file. */
     private static final long NANOS_PER_SYNCED_BYTE = 50;
+
+    /** So many ticks with fsyncs tell how long those usually take. */
+    private static final int SYNC_SAMPLES = 11;
 
     /** What an operation does. */
     enum Kind {
@@ -58,8 +63,12 @@ public final class DiskWatch {
     private final long pauseNanos;
     private final LongSupplier nanoTime;
     private final Set<Operation> running = ConcurrentHashMap.newKeySet();
+    private final LongAdder syncs = new LongAdder(); // since the last tick, as the next one
+    private final LongAdder syncNanos = new LongAdder();
     private final Deque<Delay> delays = new ArrayDeque<>(); // that have ended within the timeout, oldest first
     private Delay lastBlocking; // of an operation other than a sync; null before the first
+    private final long[] meanSyncNanos = new long[SYNC_SAMPLES]; // a ring
+    private int nextSample;
     private boolean ticks;
     private long tickNanos;
 
@@ -91,8 +100,13 @@ public final class DiskWatch {
 
         @Override
         public void close() {
-            if (nanoTime.getAsLong() - startNanos >= NOTABLE_NANOS) {
+            long now = nanoTime.getAsLong();
+            if (now - startNanos >= NOTABLE_NANOS) {
                 remember(this);
+            }
+            if (kind == Kind.SYNC) {
+                syncNanos.add(Math.max(0, lateNanos(now)));
+                syncs.increment();
             }
             running.remove(this);
         }
@@ -126,6 +140,20 @@ public final class DiskWatch {
         synchronized (delays) {
             tickNanos = now();
             ticks = true;
+            long count = syncs.sumThenReset();
+            if (count > 0) {
+                meanSyncNanos[nextSample] = syncNanos.sumThenReset() / count;
+                nextSample = (nextSample + 1) % SYNC_SAMPLES;
+            }
+        }
+    }
+
+    /** How long an fsync usually takes, beyond what its bytes need. It is a median, so that a few slow ones do not count. */
+    public long syncMs() {
+        synchronized (delays) {
+            long[] sorted = meanSyncNanos.clone();
+            Arrays.sort(sorted);
+            return TimeUnit.NANOSECONDS.toMillis(sorted[SYNC_SAMPLES / 2]);
         }
     }
 

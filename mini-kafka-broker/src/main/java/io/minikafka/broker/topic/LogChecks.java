@@ -57,11 +57,16 @@ public record LogChecks(TopicRegistry registry, Executor cleaner, LongAdder chec
     }
 
     public DescribeDamage.Result describe() {
-        return new DescribeDamage.Result(registry.partitions().stream()
-                .map(Partition::log)
-                .flatMap(log -> log.damage().reported().stream().map(damage -> describe(log, damage)))
-                .limit(DescribeDamage.Result.MAX_RANGES)
-                .toList());
+        return new DescribeDamage.Result(
+                registry.partitions().stream()
+                        .map(Partition::log)
+                        .flatMap(log -> log.damage().reported().stream().map(damage -> describe(log, damage)))
+                        .limit(DescribeDamage.Result.MAX_RANGES)
+                        .toList(),
+                registry.partitions().stream()
+                        .flatMap(partition -> partition.role().stall().stream())
+                        .limit(DescribeDamage.Result.MAX_RANGES)
+                        .toList());
     }
 
     private static DamagedOffsets describe(PartitionLog log, Damage damage) {

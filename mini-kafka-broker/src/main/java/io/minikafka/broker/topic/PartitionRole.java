@@ -2,6 +2,7 @@ package io.minikafka.broker.topic;
 
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 
@@ -40,6 +41,11 @@ public interface PartitionRole {
     /** Whether this replica cannot serve its partition until there is a new leader or the broker restarts. */
     default boolean isOffline() {
         return false;
+    }
+
+    /** Says for an operator what has made no progress for long, although its brokers run. Only a leader knows. */
+    default Optional<String> stall() {
+        return Optional.empty();
     }
 
     /** Records have got to the disk. */

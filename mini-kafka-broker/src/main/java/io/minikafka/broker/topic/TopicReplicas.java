@@ -271,14 +271,13 @@ final class TopicReplicas {
             configs = new HashMap<>(configs);
             configs.putAll(Map.of("retention.ms", "-1", "retention.bytes", "-1"));
         }
-        if (topic.isInternal()) {
-            return parse(configs, true);
-        }
-        if (lastConfig == null || !configs.equals(lastConfigs)) {
+        if (!topic.isInternal() && (lastConfig == null || !configs.equals(lastConfigs))) {
             lastConfig = parse(configs, false);
             lastConfigs = configs;
         }
-        return lastConfig;
+        TopicConfig config = topic.isInternal() ? parse(configs, true) : lastConfig;
+        roles.configure(topic.name(), config.log().flush());
+        return config;
     }
 
     private TopicConfig parse(Map<String, String> configs, boolean isInternal) {

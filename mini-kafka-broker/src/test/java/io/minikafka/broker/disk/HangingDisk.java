@@ -7,7 +7,9 @@ import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.OpenOption;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Set;
+import java.util.concurrent.locks.LockSupport;
 
 /**
  * The local files, whose reads, writes or fsyncs wait for as long as a test wants. Fsyncs are not done.
@@ -24,6 +26,7 @@ public final class HangingDisk extends ForwardingDisk {
 
     private final Object monitor = new Object();
     private Set<Operation> hanging = Set.of(); // guarded by monitor
+    private volatile Duration syncTime = Duration.ZERO;
 
     public HangingDisk() {
         super(FileSystem.local());
@@ -37,11 +40,20 @@ public final class HangingDisk extends ForwardingDisk {
         }
     }
 
+    /** From now on each fsync takes so long. */
+    public void slowDown(Duration time) {
+        syncTime = time;
+    }
+
     public void recover() {
+        slowDown(Duration.ZERO);
         hang();
     }
 
     private void pass(Operation operation) throws IOException {
+        if (operation == Operation.SYNC) {
+            LockSupport.parkNanos(syncTime.toNanos());
+        }
         synchronized (monitor) {
             while (hanging.contains(operation)) {
                 try {

@@ -128,4 +128,18 @@ final class DiskWatchTest {
             assertThat(file.isOpen()).isFalse();
         }
     }
+
+    @Test
+    void aFewSlowFsyncsDoNotChangeTheUsualTimeAndAnIdleDiskKeepsIt() {
+        for (int i = 0; i < 5; i++) {
+            take(Kind.SYNC, 2);
+        }
+        run(1);
+        assertThat(watch.syncMs()).isZero();
+
+        take(Kind.SYNC, 2);
+        run(60);
+
+        assertThat(watch.syncMs()).isEqualTo(2_000);
+    }
 }

@@ -12,7 +12,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** Reports the damage that the running brokers have found in their replicas. */
+/** Reports the damage that the running brokers have found in their replicas, and their stalled partitions. */
 final class DamageChecks {
     private static final String CHECK = "records";
     private static final int SHOWN_PER_BROKER = 20;
@@ -32,25 +32,29 @@ final class DamageChecks {
     }
 
     private static List<Finding> of(Session session, int broker) {
-        List<DamagedOffsets> all;
+        DescribeDamage.Result result;
         try {
-            all = session.callBroker(broker, new DescribeDamage.Request()).damage;
+            result = session.callBroker(broker, new DescribeDamage.Request());
         } catch (CliException e) {
             return List.of(Finding.warn(
                     CHECK,
                     "broker " + broker + " cannot be asked for damage: " + e.getMessage(),
                     "run doctor again when it answers"));
         }
-        List<Finding> findings = all.stream()
+        List<Finding> findings = result.damage.stream()
                 .sorted(Comparator.comparing(damage -> damage.repairing))
                 .limit(SHOWN_PER_BROKER)
                 .map(damage ->
                         new Finding(level(damage), CHECK, DamageText.of(broker, damage), DamageText.remedy(damage)))
                 .collect(Collectors.toCollection(ArrayList::new));
-        if (all.size() > SHOWN_PER_BROKER) {
+        if (result.damage.size() > SHOWN_PER_BROKER) {
             findings.add(Finding.warn(
                     CHECK, "broker " + broker + " has more damage", "mini-kafka topics check lists all of it"));
         }
+        String remedy = "look at the logs and disks of these brokers; a restart of the one that lags fetches anew";
+        result.stalls.stream()
+                .limit(SHOWN_PER_BROKER)
+                .forEach(stall -> findings.add(Finding.warn("replication", stall, remedy)));
         return findings;
     }
 

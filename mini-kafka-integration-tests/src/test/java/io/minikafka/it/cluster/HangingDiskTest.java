@@ -10,6 +10,7 @@ import io.minikafka.broker.TestCluster;
 import io.minikafka.broker.clock.BrokerClock;
 import io.minikafka.broker.config.BrokerConfig;
 import io.minikafka.broker.disk.HangingDisk;
+import io.minikafka.broker.log.CapturedLog;
 import io.minikafka.broker.metadata.BrokerImage;
 import io.minikafka.broker.metadata.PartitionImage;
 import io.minikafka.doubles.RawClient;
@@ -26,8 +27,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Future;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
@@ -224,7 +227,7 @@ final class HangingDiskTest {
 
     @Tag("process")
     @Test
-    void aFollowerWhoseFsyncsHangLeavesTheIsrAfterTheLagTime() throws Exception {
+    void aFollowerWhoseFsyncsHangLeavesTheIsrAfterTheLagTimeAndIsNamed() throws Exception {
         prepare("commit", "disk.timeout.ms", "600000", "replica.lag.time.max.ms", "1000");
         start();
 
@@ -232,8 +235,50 @@ final class HangingDiskTest {
 
         awaitAcknowledged(List.of(sendToEachPartition().get(0)));
         assertThat(partitions().get(0).isr()).containsExactly(1, 3);
+        String stall =
+                "orders-0 has made no progress for \\d+ s: the replica on broker 2, which runs, stays at offset 1";
+        try (CapturedLog log = new CapturedLog()) {
+            await().atMost(LIMIT)
+                    .untilAsserted(() -> assertThat(log.warnings().toString()).containsPattern(stall));
+        }
+        assertThat(doctor(1)).containsPattern("WARN +replication +" + stall);
         disks.get(2).recover();
         awaitAllInSync();
+    }
+
+    @Tag("process")
+    @Test
+    void aBrokerWithSlowFsyncsIsInNoIsrUnlessItIsNeeded() throws Exception {
+        prepare("commit");
+        start();
+
+        disks.get(2).slowDown(Duration.ofMillis(200));
+        writeUntil(partition -> Set.copyOf(partition.isr()).equals(Set.of(1, 3)));
+
+        assertThat(decided).allMatch(partition -> partition.isr().size() >= 2);
+        assertThat(metrics(cluster.broker(1))).contains("minikafka_disk_slow{broker=\"2\"} 1");
+        assertThat(doctor(3)).containsPattern("WARN +disk +the disk of broker 2 is slow: an fsync takes \\d+ ms");
+
+        cluster.stop(3);
+        writeUntil(partition -> Set.copyOf(partition.isr()).equals(Set.of(1, 2)));
+
+        disks.get(2).recover();
+        cluster.start(3);
+        await().atMost(LIMIT).until(() -> !metrics(cluster.broker(1)).contains("slow{broker=\"2\"} 1"));
+        awaitAllInSync();
+        assertEachRecordIsReadOnce();
+    }
+
+    private void writeUntil(Predicate<PartitionImage> ofAll) {
+        await().atMost(LIMIT).pollInSameThread().until(() -> {
+            awaitAcknowledged(sendToEachPartition());
+            return partitions().stream().allMatch(ofAll);
+        });
+    }
+
+    private String doctor(int broker) {
+        return DamagedTopic.command(TestBroker.addressOf(cluster.broker(broker)), "doctor")
+                .out();
     }
 
     @Tag("process")

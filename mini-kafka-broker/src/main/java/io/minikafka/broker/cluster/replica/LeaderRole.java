@@ -8,6 +8,7 @@ import io.minikafka.broker.topic.PartitionRole;
 import io.minikafka.broker.topic.Waiters;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,6 +20,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.IntPredicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -41,6 +43,7 @@ public final class LeaderRole implements PartitionRole {
     private final Partition partition;
     private final ReplicaContext context;
     private final ReplicaChecks checks;
+    private final StallWatch stalls;
     private final Waiters followers = new Waiters();
     private final Runnable wakeFollowers = followers::wake; // one object, so that a set has it once
     private final Runnable wakeReaders;
@@ -65,6 +68,7 @@ public final class LeaderRole implements PartitionRole {
         this.context = context;
         this.wakeReaders = partition::wakeReaders;
         this.highWatermark = known;
+        this.stalls = new StallWatch(partition.id(), context.brokerId());
     }
 
     /** What the leader of a partition does for its followers; fails if this broker does not lead it any more. */
@@ -182,7 +186,7 @@ public final class LeaderRole implements PartitionRole {
             lock.unlock();
         }
         if (highWatermark.offset() > before) {
-            waker.execute(wakeReaders);
+            waker.execute(before < epochStart ? partition::wakeWaiters : wakeReaders); // all learn the end
         }
         committed.forEach(write -> write.complete(null));
     }
@@ -262,6 +266,33 @@ public final class LeaderRole implements PartitionRole {
         }
     }
 
+    /**
+     * Returns whether a {@link #stall} has begun. On the thread of {@link #check}.
+     *
+     * @param runs whether a broker is known to run
+     */
+    boolean beginsToStall(IntPredicate runs, long nowMs) {
+        Map<Integer, Long> awaited = Map.of();
+        if (image.isr().size() < image.replicas().size()
+                || highWatermark.offset() < partition.log().logEndOffset()) {
+            lock.lock();
+            try {
+                awaited = state.awaitedOffsets();
+            } finally {
+                lock.unlock();
+            }
+            awaited.keySet()
+                    .removeIf(id -> !runs.test(id)
+                            || (throttle.isPresent() && !image.isr().contains(id)));
+        }
+        return stalls.update(awaited, nowMs);
+    }
+
+    @Override
+    public Optional<String> stall() {
+        return stalls.stall();
+    }
+
     /** Whether a replica that this leader waits for may have replaced it. */
     private boolean isCutOff() {
         Set<Integer> brokers = context.cutOffFrom().get();
@@ -280,7 +311,14 @@ public final class LeaderRole implements PartitionRole {
     }
 
     private boolean isAtRest() {
-        return highWatermark.offset() >= partition.log().logEndOffset() && !partition.shouldHandOver();
+        return highWatermark.offset() >= partition.log().logEndOffset()
+                && !partition.shouldHandOver()
+                && Collections.disjoint(image.isr(), slowDisks());
+    }
+
+    /** They delay only the writes that wait for an fsync. */
+    private Set<Integer> slowDisks() {
+        return partition.syncsCommits() ? context.slowDisks().get() : Set.of();
     }
 
     private void propose() {
@@ -288,6 +326,7 @@ public final class LeaderRole implements PartitionRole {
         lock.lock();
         try {
             state.delayed(context.ownDelayMs().getAsLong()); // only now: the lock may have waited for the disk
+            state.avoid(slowDisks());
             proposal = refusal.isPresent() ? Optional.empty() : state.propose(partition.shouldHandOver(), now());
             settledUntilMs = state.settledUntilMs(now());
             waits.removeDone();

@@ -4,6 +4,7 @@ import io.minikafka.broker.log.EpochEnd;
 import io.minikafka.broker.metadata.PartitionImage;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -35,6 +36,7 @@ public final class LeaderState {
     private boolean answerWasLost;
     private long nextProposalMs;
     private long graceMs;
+    private Set<Integer> slowDisks = Set.of();
 
     /** @param highWatermark what this replica knew as a follower */
     public LeaderState(
@@ -154,6 +156,16 @@ public final class LeaderState {
         graceMs = 2 * ownDelayMs;
     }
 
+    /** These replicas sync far more slowly than the others. They stay out of the ISR if that is large enough without them. */
+    void avoid(Set<Integer> brokers) {
+        slowDisks = brokers;
+    }
+
+    /** A move ends only when its new replicas have joined the ISR. */
+    private boolean isAvoided(int replica) {
+        return slowDisks.contains(replica) && !image.adding().contains(replica);
+    }
+
     /** Ends each change of the image, the log or a follower. */
     private void advanceHighWatermark(long nowMs) {
         HighWatermark before = highWatermark;
@@ -170,8 +182,8 @@ public final class LeaderState {
             return; // the eligible leaders need not get what comes now
         }
         for (Map.Entry<Integer, Follower> follower : followers.entrySet()) {
-            boolean counts =
-                    mayBeInIsr(follower.getKey()) || follower.getValue().isAwaited(nowMs);
+            boolean counts = mayBeInIsr(follower.getKey())
+                    || (follower.getValue().isAwaited(nowMs) && !isAvoided(follower.getKey()));
             committed = counts ? Math.min(committed, follower.getValue().position) : committed;
         }
         highWatermark = highWatermark.advance(committed, image.leaderEpoch());
@@ -258,14 +270,44 @@ public final class LeaderState {
     }
 
     private List<Integer> wantedIsr(boolean handsOver, long nowMs) {
-        List<Integer> inSync = image.replicas().stream()
-                .filter(id -> id == image.leader() || isInSync(id, nowMs))
+        List<Integer> inSync = new ArrayList<>(image.replicas());
+        inSync.removeIf(id -> id != image.leader() && !isInSync(id, nowMs));
+        for (Integer replica : followers.keySet()) {
+            if (isAvoided(replica) && membersBesides(replica, inSync).size() >= minInsyncReplicas) {
+                inSync.remove(replica);
+            }
+        }
+        List<Integer> others = membersBesides(image.leader(), inSync);
+        boolean canHandOver = (handsOver || isAvoided(image.leader()))
+                && others.size() >= minInsyncReplicas
+                && others.stream().allMatch(id -> followers.get(id).position == log.endOffset());
+        return canHandOver ? others : inSync;
+    }
+
+    /** Those that are in the ISR already. The controller may refuse the others. */
+    private List<Integer> membersBesides(int replica, List<Integer> inSync) {
+        return inSync.stream()
+                .filter(id -> id != replica && image.isr().contains(id))
                 .toList();
-        List<Integer> others = inSync.stream()
-                .filter(id -> id != image.leader() && image.isr().contains(id))
-                .toList();
-        boolean haveAll = highWatermark.offset() == log.endOffset();
-        return handsOver && haveAll && others.size() >= minInsyncReplicas ? others : inSync;
+    }
+
+    /**
+     * The offsets that should rise, by replica: the position of each follower that is behind or not in the ISR, and for the leader its high
+     * watermark. A new replica is left out, because a rate limit may make it wait.
+     */
+    Map<Integer, Long> awaitedOffsets() {
+        Map<Integer, Long> awaited = new LinkedHashMap<>();
+        followers.forEach((id, follower) -> {
+            boolean shouldJoin = !image.isr().contains(id) && !isAvoided(id);
+            if ((follower.position < log.endOffset() || shouldJoin)
+                    && !image.adding().contains(id)) {
+                awaited.put(id, follower.position);
+            }
+        });
+        if (highWatermark.offset() < log.endOffset() && image.isr().size() >= minInsyncReplicas) {
+            awaited.put(image.leader(), highWatermark.offset());
+        }
+        return awaited;
     }
 
     private boolean isInSync(int replica, long nowMs) {

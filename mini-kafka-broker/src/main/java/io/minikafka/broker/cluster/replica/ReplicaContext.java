@@ -16,6 +16,7 @@ import java.util.function.Supplier;
  * @param hasLease whether the controller has heard of this broker lately, so that no other broker can lead its partitions
  * @param cutOffFrom the brokers that may have taken over from this one, after it has had no lease for a while
  * @param ownDelayMs how long its disk or a pause has lately held up this broker
+ * @param slowDisks the brokers whose fsyncs stay far slower than those of the others
  * @param isr asks the controller for changes
  * @param connections to the leaders
  * @param moves limits what is copied for partitions that move to this broker; on the clock of {@code nowMs}
@@ -28,6 +29,7 @@ public record ReplicaContext(
         BooleanSupplier hasLease,
         Supplier<Set<Integer>> cutOffFrom,
         LongSupplier ownDelayMs,
+        Supplier<Set<Integer>> slowDisks,
         IsrRequests isr,
         BrokerConnections connections,
         TokenBucket moves) {}

@@ -4,6 +4,7 @@ import io.minikafka.broker.log.EpochEnd;
 import io.minikafka.broker.log.LogManager;
 import io.minikafka.broker.log.PartitionLog;
 import io.minikafka.broker.log.RepairedSegment;
+import io.minikafka.broker.log.segment.FlushConfig;
 import io.minikafka.broker.metadata.BrokerImage;
 import io.minikafka.broker.metadata.MetadataImage;
 import io.minikafka.broker.metadata.PartitionImage;
@@ -21,6 +22,7 @@ import io.minikafka.common.error.ErrorCode;
 import io.netty.channel.EventLoopGroup;
 import java.io.IOException;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -32,6 +34,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -43,12 +46,14 @@ import org.slf4j.LoggerFactory;
 public final class ReplicaManager implements ReplicaRoles, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ReplicaManager.class);
     private static final EpochEnd NO_CANDIDATE = new EpochEnd(-1, -1);
+    private static final int MAX_LOGGED_STALLS = 10;
 
     private final ReplicaContext context;
     private final LogManager logs;
     private final ReplicaThreads threads;
     private final EventLoopGroup catchUpLoop = ReplicaThreads.newLoops(1);
     private final HighWatermarks checkpoint;
+    private final UnsyncedTopics unsynced;
     private final Map<Integer, ReplicaFetcher> fetchers = new HashMap<>();
     private final Map<TopicPartition, LeaderRole> leaders = new ConcurrentHashMap<>(); // the metadata thread writes
     private final Map<TopicPartition, FollowerRole> followers = new ConcurrentHashMap<>(); // the same
@@ -58,6 +63,7 @@ public final class ReplicaManager implements ReplicaRoles, AutoCloseable {
     private final ReplicationThrottle followerThrottle;
     private Map<TopicPartition, HighWatermark> stored; // by the last process; for the first image
     private boolean lacksCheckpoints; // the same
+    private boolean isFirstImage = true;
 
     /** The replicas whose last records recovery has removed, and what had been committed. */
     private final Map<TopicPartition, HighWatermark> lostTails = new ConcurrentHashMap<>();
@@ -68,7 +74,13 @@ public final class ReplicaManager implements ReplicaRoles, AutoCloseable {
     private volatile MetadataImage image = MetadataImage.EMPTY;
 
     /** Reads the high watermarks in the data folder. */
-    public ReplicaManager(ReplicaContext context, DataFolder folder, LogManager logs, ReplicaThreads threads) {
+    public ReplicaManager(
+            ReplicaContext context,
+            DataFolder folder,
+            LogManager logs,
+            ReplicaThreads threads,
+            UnsyncedTopics unsynced) {
+        this.unsynced = unsynced;
         this.context = context;
         this.logs = logs;
         this.threads = threads;
@@ -86,9 +98,11 @@ public final class ReplicaManager implements ReplicaRoles, AutoCloseable {
         if (!image.equals(MetadataImage.EMPTY)) {
             stored = Map.of(); // what comes from now on are new replicas
             lacksCheckpoints = false;
+            isFirstImage = false;
         }
         boolean moved = !next.brokers().equals(image.brokers());
         image = next;
+        unsynced.retain(next.topics().keySet());
         leaderThrottle.apply(next.brokerConfigs());
         followerThrottle.apply(next.brokerConfigs());
         BrokerImage self = next.brokers().get(context.brokerId());
@@ -113,6 +127,11 @@ public final class ReplicaManager implements ReplicaRoles, AutoCloseable {
             }
             return outdated;
         });
+    }
+
+    @Override
+    public void configure(String topic, FlushConfig flush) {
+        unsynced.configure(topic, flush.syncsEachCommit());
     }
 
     @Override
@@ -212,7 +231,10 @@ public final class ReplicaManager implements ReplicaRoles, AutoCloseable {
         }
         HighWatermark known = stored.getOrDefault(replica.id(), HighWatermark.NONE);
         boolean cannotTell = lacksCheckpoints && replica.log().damage().isReplicated();
-        if (cannotTell || replica.log().hasLostRecords() || replica.log().logEndOffset() < known.offset()) {
+        if (cannotTell
+                || (isFirstImage && unsynced.mayHaveLost(replica.id().topic()))
+                || replica.log().hasLostRecords()
+                || replica.log().logEndOffset() < known.offset()) {
             LOG.warn("{} may lack committed records, so other replicas should lead it", replica.id());
             reportLostTail(replica.id(), known);
         }
@@ -331,12 +353,30 @@ public final class ReplicaManager implements ReplicaRoles, AutoCloseable {
             leaders.values().forEach(leader -> leader.check(due, nowMs));
         }
         if (due == ReplicaChecks.Due.EVERYTHING) {
+            logStalls(nowMs);
             for (FollowerRole follower : followers.values()) {
                 follower.check();
                 if (follower.takeLoss()) {
                     succeed(follower);
                 }
             }
+        }
+    }
+
+    /** Without a lease, the metadata does not tell which brokers run. */
+    private void logStalls(long nowMs) {
+        Set<Integer> running = image.brokers().values().stream()
+                .filter(broker -> broker.state() == BrokerImage.State.ACTIVE
+                        && context.hasLease().getAsBoolean())
+                .map(BrokerImage::id)
+                .collect(Collectors.toSet());
+        List<String> begun = leaders.values().stream()
+                .filter(leader -> leader.beginsToStall(running::contains, nowMs))
+                .flatMap(leader -> leader.stall().stream())
+                .toList();
+        begun.stream().limit(MAX_LOGGED_STALLS).forEach(stall -> LOG.warn("{}", stall));
+        if (begun.size() > MAX_LOGGED_STALLS) {
+            LOG.warn("{} more partitions have made no progress", begun.size() - MAX_LOGGED_STALLS);
         }
     }
 
@@ -348,6 +388,18 @@ public final class ReplicaManager implements ReplicaRoles, AutoCloseable {
         now.putAll(lostTails); // if the broker stops before the controller knows, the next start has to notice it again
         checkpoint.store(now);
         markedLosses.removeIf(id -> !lostTails.containsKey(id) && isForgotten(id));
+    }
+
+    /** See {@link UnsyncedTopics#shrink}. To be called from time to time, once the controller knows the lost tails of this start. */
+    @SuppressWarnings("FutureReturnValueIgnored") // the next call tries it again
+    public void shrinkUnsynced() {
+        unsynced.shrink(chosen -> CompletableFuture.allOf(image.topics().values().stream()
+                        .filter(topic -> chosen.test(topic.name()))
+                        .flatMap(topic -> topic.partitions().stream())
+                        .flatMap(id -> logs.log(id).stream())
+                        .map(log -> log.durability().syncNow())
+                        .toArray(CompletableFuture<?>[]::new))
+                .thenRunAsync(() -> {}, threads.offload()));
     }
 
     private boolean isForgotten(TopicPartition id) {

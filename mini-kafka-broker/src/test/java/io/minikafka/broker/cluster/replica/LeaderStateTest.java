@@ -4,8 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.minikafka.broker.log.EpochEnd;
 import io.minikafka.broker.metadata.PartitionImage;
+import io.minikafka.common.TopicPartition;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** What the simulation cannot show: how soon something happens. */
@@ -237,6 +240,80 @@ final class LeaderStateTest {
 
         fetchWithStart(leader, 5);
         assertThat(leader.propose(false, nowMs)).isPresent();
+    }
+
+    @Test
+    void aSlowFollowerLeavesTheIsrOnlyIfEnoughMembersStay() {
+        assertThat(wanted(ofThree(3, 1, 2, 3))).contains(Set.of(1, 2));
+        assertThat(wanted(ofThree(3, 1, 2))).isEmpty();
+        assertThat(wanted(ofThree(3, 1, 3)))
+                .as("the controller may refuse broker 2")
+                .contains(Set.of(1, 2, 3));
+    }
+
+    @Test
+    void aSlowFollowerReturnsWhenItIsNeeded() {
+        LeaderState leader = ofThree(3, 1, 2);
+
+        leader.disconnected(2, nowMs);
+        nowMs += Follower.PATIENCE_MS + 1;
+
+        assertThat(wanted(leader)).contains(Set.of(1, 3));
+    }
+
+    @Test
+    void noWriteWaitsForASlowFollowerOutsideTheIsr() {
+        LeaderState leader = ofThree(3, 1, 2);
+        end++;
+        leader.fetched(new FollowerFetch(3, 7, 0, end - 1, 0, end - 1), nowMs);
+
+        leader.fetched(new FollowerFetch(2, 7, 0, end, 0, end), nowMs);
+
+        assertThat(leader.highWatermark().offset()).isEqualTo(end);
+    }
+
+    @Test
+    void aSlowLeaderHandsOverWithoutWaitingForItsOwnFsync() {
+        unsyncedRecords = 3;
+
+        assertThat(wanted(ofThree(1, 1, 2, 3))).contains(Set.of(2, 3));
+        assertThat(wanted(ofThree(1, 1, 2))).contains(Set.of(1, 2, 3));
+    }
+
+    @Test
+    void aStallIsAFollowerOrAHighWatermarkThatShouldMoveAndDoesNot() {
+        LeaderState leader = ofThree(3, 1, 2);
+        StallWatch watch = new StallWatch(new TopicPartition("orders", 0), 1);
+        assertThat(leader.awaitedOffsets()).isEmpty();
+        end += 2;
+        watch.update(leader.awaitedOffsets(), 0);
+        leader.fetched(new FollowerFetch(2, 7, 0, 11, 0, 11), nowMs);
+
+        assertThat(watch.update(leader.awaitedOffsets(), StallWatch.LIMIT_MS - 1))
+                .isFalse();
+        assertThat(watch.update(leader.awaitedOffsets(), StallWatch.LIMIT_MS)).isTrue();
+        assertThat(watch.stall().orElseThrow()).contains("orders-0", "20 s", "broker 3", "offset 10");
+        assertThat(watch.update(leader.awaitedOffsets(), StallWatch.LIMIT_MS + 1))
+                .isFalse();
+
+        leader.fetched(new FollowerFetch(3, 7, 0, 11, 0, 11), nowMs);
+        watch.update(leader.awaitedOffsets(), StallWatch.LIMIT_MS + 2);
+        assertThat(watch.stall()).isEmpty();
+    }
+
+    /** Both followers have all records, and two replicas are needed. */
+    private LeaderState ofThree(int slow, Integer... isr) {
+        List<Integer> none = List.of();
+        PartitionImage image = new PartitionImage(List.of(1, 2, 3), none, none, List.of(isr), none, none, 1, 0, 0, -1);
+        LeaderState leader = new LeaderState(image, 2, log, HighWatermark.NONE, LAG_TIME_MAX_MS, nowMs);
+        leader.avoid(Set.of(slow));
+        leader.fetched(new FollowerFetch(2, 7, 0, end, 0, end), nowMs);
+        leader.fetched(new FollowerFetch(3, 7, 0, end, 0, end), nowMs);
+        return leader;
+    }
+
+    private Optional<Set<Integer>> wanted(LeaderState leader) {
+        return leader.propose(false, nowMs).map(proposal -> proposal.isr().keySet());
     }
 
     private void fetchWithStart(LeaderState leader, long startOffset) {

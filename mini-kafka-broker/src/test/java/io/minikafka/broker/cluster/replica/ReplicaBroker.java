@@ -112,10 +112,12 @@ public final class ReplicaBroker {
                 () -> true,
                 Set::of,
                 () -> 0,
+                Set::of,
                 isr,
                 new BrokerConnections(Optional.empty()),
                 new TokenBucket(Long.MAX_VALUE, System.nanoTime()));
-        replicas = new ReplicaManager(context, folder, logs, new ReplicaThreads(copying, slow, slow));
+        replicas = new ReplicaManager(
+                context, folder, logs, new ReplicaThreads(copying, slow, slow), new UnsyncedTopics(folder));
         registry = new TopicRegistry(
                 logs,
                 new TopicDefaults(id, TopicConfig.defaults(Map.of())),
