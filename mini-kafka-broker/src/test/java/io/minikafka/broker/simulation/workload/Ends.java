@@ -12,6 +12,7 @@ import java.util.Optional;
  */
 final class Ends {
     private static final int POLL_MS = 50;
+    private static final long UNKNOWN = -1;
 
     private final Clients clients;
     private final TopicPartition partition;
@@ -35,19 +36,35 @@ final class Ends {
 
     private void ask(RpcClient client, int epoch) {
         long known = clients.committedEnds().getOrDefault(partition, 0L);
-        String params = "{'isolationLevel':'%s','partitions':[{%s,'timestamp':'latest'}]}";
-        client.call("listOffsets", params.formatted(isolationLevel, Clients.fields(partition)), response -> {
-            if (clients.partitions().apply(partition).orElseThrow().leaderEpoch() != epoch) {
-                client.close();
-                start();
-                return;
-            }
-            if (response.succeeded()) {
-                long end = response.partition().int64("offset");
-                check(end >= known, "a reader of", partition, "is told the end", end, "but it has reached", known);
-                clients.committedUpTo(partition, end);
-            }
-            ask(client, epoch);
-        });
+        boolean fetches = clients.oneIn(2);
+        String params = fetches
+                ? "{'isolationLevel':'%s','maxWaitMs':0,'partitions':[{%s,'offset':0,'maxBytes':1}]}"
+                : "{'isolationLevel':'%s','partitions':[{%s,'timestamp':'latest'}]}";
+        String field =
+                !fetches ? "offset" : isolationLevel.equals("read_committed") ? "lastStableOffset" : "highWatermark";
+        client.call(
+                fetches ? "fetch" : "listOffsets",
+                params.formatted(isolationLevel, Clients.fields(partition)),
+                response -> {
+                    if (clients.partitions().apply(partition).orElseThrow().leaderEpoch() != epoch) {
+                        client.close();
+                        start();
+                        return;
+                    }
+                    if (response.succeeded()) {
+                        long end = response.partition().int64(field);
+                        check(
+                                end >= known || (fetches && end == UNKNOWN),
+                                "a reader of",
+                                partition,
+                                "is told the",
+                                field,
+                                end,
+                                "but it has reached",
+                                known);
+                        clients.committedUpTo(partition, end);
+                    }
+                    ask(client, epoch);
+                });
     }
 }
