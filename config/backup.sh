@@ -122,13 +122,22 @@ mkdir -p "$copy"
 # Checkpoints say up to where logs are on the disk, so they must not be newer than the logs.
 copy -name '*-checkpoint'
 # Nor may the journal. After a power failure, it has records that the logs lack.
-[ ! -d "$data/journal" ] || copy -name journal
+if [ -d "$data/journal" ]; then
+    copy -name journal
+else
+    mkdir -m 700 "$copy/journal" # the broker may begin one before meta.json is copied
+fi
 
 has_transactions || copy_in_order
 if has_transactions; then # also if the first one has begun meanwhile
     find "$copy" -mindepth 1 -maxdepth 1 ! -name '*-checkpoint' ! -name journal -exec rm -rf {} +
     copy_at_one_moment
 fi
+
+# A running broker overwrites and reuses the files of its journal. The logs have all that was in one that has changed.
+for file in "$copy"/journal/*.journal; do
+    cmp -s "$file" "$data/journal/${file##*/}" || rm -f "$file"
+done
 
 # The list of topics comes last: it says which producer ids are taken, and must include all that are in the logs.
 cp -a "$data/topics.json" "$copy"

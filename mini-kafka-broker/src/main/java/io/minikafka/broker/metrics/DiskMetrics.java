@@ -32,7 +32,7 @@ public record DiskMetrics(DataFolder folder, DiskStats stats) implements MetricS
         meters.counter(
                 "minikafka.log.journal.syncs",
                 "",
-                "Syncs of the journal, each of which replaced those of several partitions",
+                "Syncs of the journal, each of which made the waiting writes to all partitions durable",
                 stats::journalSyncs);
         meters.histogram("minikafka_log_flush_duration_seconds", "Duration of log syncs", stats.flushes());
     }
