@@ -36,11 +36,8 @@ public final class LogAppends {
      * What a producer or a follower has to wait for before it appends; see {@link WritePacing}. It never fails.
      */
     public Optional<CompletableFuture<?>> pause(ScheduledExecutorService timers) {
-        // Such a log has little left for a step to sync, so WritePacing would take a slow disk for fast.
-        if (writer.config().flush().syncsCommits()) {
-            return Optional.empty();
-        }
-        Optional<CompletableFuture<?>> step = writer.recent.pause(sync, System::nanoTime);
+        Optional<CompletableFuture<?>> step = writer.recent.pause(
+                sync, System::nanoTime, writer.config().flush().syncsCommits());
         return step.isEmpty() ? step : Optional.of(bounded(step.get(), timers));
     }
 

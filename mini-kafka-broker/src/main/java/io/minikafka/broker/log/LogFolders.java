@@ -1,5 +1,6 @@
 package io.minikafka.broker.log;
 
+import io.minikafka.broker.log.journal.JournalMark;
 import io.minikafka.broker.log.segment.LogErrors;
 import io.minikafka.broker.storage.DataFolder;
 import io.minikafka.broker.storage.FileSystem;
@@ -237,6 +238,7 @@ final class LogFolders {
                 stray);
         files.syncFolder(data.path());
         create(partition);
+        JournalMark.renew(files, of(partition)); // or it would get the entries of the earlier log
         claim(partition, topicId);
     }
 

@@ -348,7 +348,7 @@ public final class LogManager {
             FlushProgress left = kept.upTo(unchangedUpTo);
             FolderListing listing = folders.listing(partition);
             Optional<JournalMark> mark =
-                    folders.topicId(partition, listing).map(id -> markOf(partition, listing, id, true));
+                    folders.topicId(partition, listing).map(id -> markOf(partition, listing, id, false));
             PartitionLog next = open(partition, listing, log.config(), LastStop.UNCLEAN, left, true);
             mark.ifPresent(next.durability()::useJournal);
             return opened(next, kept);
@@ -363,7 +363,7 @@ public final class LogManager {
     private void leaveJournal(PartitionLog log) {
         replay.requireReplayed(log.partition());
         try {
-            log.durability().leaveJournal(Long.MAX_VALUE);
+            log.durability().leaveJournalForGood();
         } catch (IOException e) {
             throw LogErrors.storageError("truncating " + log.partition() + " in " + log.folder(), e);
         }

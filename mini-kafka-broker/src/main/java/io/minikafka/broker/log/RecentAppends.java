@@ -112,7 +112,8 @@ final class RecentAppends {
     }
 
     /** What a producer has to wait for before it appends. It never fails: the append reports a log that is out of service. */
-    Optional<CompletableFuture<?>> pause(Supplier<CompletableFuture<Void>> sync, LongSupplier nanoTime) {
+    Optional<CompletableFuture<?>> pause(
+            Supplier<CompletableFuture<Void>> sync, LongSupplier nanoTime, boolean syncsCommits) {
         CompletableFuture<?> last = step;
         if (last != null && !last.isDone()) {
             return Optional.of(last);
@@ -127,7 +128,8 @@ final class RecentAppends {
         if (!isDue) {
             return Optional.empty();
         }
-        CompletableFuture<?> next = pacing.step(() -> unpacedBytes.getAndSet(0), sync, nanoTime);
+        // The sync of a log that syncs its commits has begun earlier, so its step would take a slow disk for fast.
+        CompletableFuture<?> next = pacing.step(() -> unpacedBytes.getAndSet(0), sync, nanoTime, !syncsCommits);
         step = next;
         return Optional.of(next);
     }

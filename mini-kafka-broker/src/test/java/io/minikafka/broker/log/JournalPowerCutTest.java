@@ -42,6 +42,7 @@ final class JournalPowerCutTest {
         NEW_PARTITIONS,
         SAME_TOPIC_AGAIN,
         SET_ASIDE,
+        REPLACEMENT,
         LARGE_APPEND,
         KILL,
         FULL_DISK,
@@ -156,6 +157,7 @@ final class JournalPowerCutTest {
             case NEW_PARTITIONS -> logs.create(List.of(new TopicPartition("c", 0), new TopicPartition("c", 1)));
             case SAME_TOPIC_AGAIN -> remove(0, 4, () -> logs.manager.createLog(A, logs.specs.get(A)));
             case SET_ASIDE -> remove(0, 4, () -> logs.manager.setAside(A, "first", new CopyGoal(0, -1)));
+            case REPLACEMENT -> remove(0, 4, () -> logs.manager.replaceWithEmpty(logs.log(A), logs.specs.get(A)));
             case LARGE_APPEND -> {
                 logs.append(A, 300_000);
                 logs.append(A, 10);

@@ -23,7 +23,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -128,6 +127,38 @@ final class JournalTest {
         assertThat(logs.acknowledged.values()).noneMatch(Map::isEmpty);
         assertSurvivesAPowerCut();
         assertThat(logs.manager.losses().partitionCount()).isZero();
+    }
+
+    @Test
+    void recordsThatWaitForARoundDoNotReturnAfterTheirTruncation() throws IOException {
+        logs.filled().manager.checkpoint();
+        logs.append(A, 300_000);
+        logs.disk.onForce(file -> {
+            logs.disk.onForce(any -> {});
+            logs.append(A, 10);
+        });
+        logs.threads.runOne(); // syncs the large append, and leaves the small one to the next round
+        logs.disk.onForce(file -> logs.threads.run());
+
+        logs.manager.cutTo(A, 5);
+
+        logs.disk.onForce(file -> {});
+        logs.acknowledged.get(A).remove(5L);
+        logs.write();
+        logs.manager.closeCleanly();
+        assertNoTraceOfAJournal();
+        assertSurvivesAPowerCut();
+    }
+
+    @Test
+    void aRefusedAppendOfARequestDelaysNoLaterOne() {
+        logs.filled().log(A).durability().gatherSyncs(2);
+        logs.log(A).durability().startGatheredSyncs();
+
+        logs.append(A, 10);
+        logs.threads.run();
+
+        assertThat(logs.acknowledged.get(A)).hasSize(5);
     }
 
     @Test
@@ -394,7 +425,6 @@ final class JournalTest {
         logs.filled();
 
         assertThat(logs.log(A).durability().gatherSyncs(2)).isFalse();
-        assertThat(logs.folder.hasJournal()).isFalse();
         assertNoTraceOfAJournal();
     }
 
@@ -406,7 +436,6 @@ final class JournalTest {
 
         logs.manager.closeCleanly();
 
-        assertThat(logs.folder.hasJournal()).isFalse();
         assertThat(logs.data().resolve("clean-shutdown")).exists();
         assertNoTraceOfAJournal();
     }
@@ -560,9 +589,8 @@ final class JournalTest {
     }
 
     private void assertNoTraceOfAJournal() throws IOException {
-        try (Stream<Path> files = Files.walk(logs.data())) {
-            assertThat(files).noneMatch(file -> file.getFileName().toString().contains("journal"));
-        }
+        assertThat(logs.journalFiles()).isEmpty();
+        assertThat(logs.folder.hasJournal()).isFalse();
     }
 
     /** The suffixes of the files, and the names of the folders. */

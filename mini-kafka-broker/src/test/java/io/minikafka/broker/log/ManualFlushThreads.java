@@ -38,6 +38,10 @@ public final class ManualFlushThreads implements FlushThreads {
         return count;
     }
 
+    void runOne() {
+        tasks.remove().run();
+    }
+
     public void pass(long ms) {
         nowMs += ms;
         List<Timer> due = timers.stream().filter(timer -> timer.atMs() <= nowMs).toList();

@@ -83,7 +83,8 @@ final class RecentAppendsTest {
                                 syncs.add(sync);
                                 return sync;
                             },
-                            () -> nowNanos)
+                            () -> nowNanos,
+                            false)
                     .orElseThrow());
         }
         assertThat(syncs).hasSize(1);
@@ -109,11 +110,11 @@ final class RecentAppendsTest {
     void aReplicaThatHasCaughtUpWaitsForNoStep() {
         log.added(0, 2 * MEGABYTE, true, nowNanos, nowNanos);
         log.copied(nowNanos);
-        assertThat(log.pause(CompletableFuture::new, () -> nowNanos)).isPresent();
+        assertThat(log.pause(CompletableFuture::new, () -> nowNanos, false)).isPresent();
 
         log.caughtUp(nowNanos);
 
-        assertThat(log.pause(CompletableFuture::new, () -> nowNanos)).isEmpty();
+        assertThat(log.pause(CompletableFuture::new, () -> nowNanos, false)).isEmpty();
     }
 
     @Test
@@ -137,7 +138,7 @@ final class RecentAppendsTest {
         int unsynced = 0;
         for (int i = 0; i < megabytes; i++) {
             CompletableFuture<Void> sync = new CompletableFuture<>();
-            if (log.pause(() -> sync, () -> nowNanos).isPresent()) {
+            if (log.pause(() -> sync, () -> nowNanos, false).isPresent()) {
                 pauses++;
                 pass(Math.min(unsynced, 17) * syncMsPerMegabyte);
                 unsynced = 0;

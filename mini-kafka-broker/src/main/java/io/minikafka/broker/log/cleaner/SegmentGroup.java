@@ -125,7 +125,6 @@ final class SegmentGroup {
                 lastModifiedMs = Math.max(lastModifiedMs, log.files().lastModifiedMs(segment.path()));
             }
             cleaned.finish(lastModifiedMs, anyAborted);
-            log.durability().leaveJournal(endOffset(log.view()));
             log.whileOpen(this::swap);
             current = decided;
         }
@@ -133,16 +132,14 @@ final class SegmentGroup {
         return current;
     }
 
-    private long endOffset(LogView view) {
-        return view.endOffsetOf(view.indexOf(segments.get(segments.size() - 1).baseOffset()));
-    }
-
     private void swap() throws IOException {
         LogView view = log.view();
         if (!view.contains(segments)) {
             return; // a mirror has begun the log again meanwhile
         }
-        long endOffset = endOffset(view);
+        long endOffset =
+                view.endOffsetOf(view.indexOf(segments.get(segments.size() - 1).baseOffset()));
+        log.durability().leaveJournal(endOffset);
         SegmentSwap swap = new SegmentSwap(log.files(), log.folder(), cleaned.baseOffset(), endOffset);
         decided = true;
         try {

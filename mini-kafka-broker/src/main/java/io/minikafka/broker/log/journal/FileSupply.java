@@ -17,7 +17,7 @@ import java.util.concurrent.locks.ReentrantLock;
  * <p>Threads: any that may wait for the disk. {@code lock} guards the fields after it, and is held during fsyncs.
  */
 public final class FileSupply {
-    /** Zeros are synced in pieces, so that no frame waits long behind them in the queue of the disk. */
+    /** While the journal is in use, zeros are synced in pieces, so that no frame waits long behind them in the queue of the disk. */
     private static final int PIECE_BYTES = 256 << 10;
 
     /**
@@ -34,7 +34,6 @@ public final class FileSupply {
     private final ReentrantLock lock = new ReentrantLock();
     private long nextId = RandomIds.next().getLeastSignificantBits() >>> 1;
     private volatile Blank spare; // null if there is none
-    private boolean hasFolder;
     private boolean isClosed;
 
     /** @param filledBytes the size of a new file */
@@ -60,7 +59,7 @@ public final class FileSupply {
     public void prepare() throws IOException {
         locked(() -> {
             if (spare == null && !isClosed) {
-                spare = create();
+                spare = create(PIECE_BYTES);
             }
         });
     }
@@ -69,7 +68,7 @@ public final class FileSupply {
     public Blank take() throws IOException {
         lock.lock();
         try {
-            Blank next = spare == null ? create() : spare;
+            Blank next = spare == null ? create(filledBytes) : spare;
             spare = null;
             return next;
         } finally {
@@ -77,17 +76,17 @@ public final class FileSupply {
         }
     }
 
-    private Blank create() throws IOException {
-        if (!hasFolder) {
+    /** Takes an fsync for each {@code syncedBytes} of the file. */
+    private Blank create(int syncedBytes) throws IOException {
+        if (!files.exists(folder)) {
             files.createFolders(folder);
             files.syncFolder(data.path());
-            data.setHasJournal(true);
-            hasFolder = true;
         }
+        data.setHasJournal(true);
         JournalFile file = new JournalFile(folder, nextId++);
         files.open(file.path(), StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)
                 .close();
-        return blank(file, filledBytes, filledBytes, 0);
+        return clear(new Blank(file, filledBytes, 0), filledBytes, syncedBytes);
     }
 
     /**
@@ -104,25 +103,29 @@ public final class FileSupply {
             }
             JournalFile file = new JournalFile(folder, nextId++);
             files.rename(used.file().path(), file.path());
+            int staleBytes = Math.min(filledBytes, Math.max(usedBytes, used.staleBytes()));
             spare = usedBytes > filledBytes
-                    ? blank(file, usedBytes, 0, usedBytes)
-                    : blank(file, filledBytes, Math.min(filledBytes, Math.max(usedBytes, used.staleBytes())), 0);
+                    ? clear(new Blank(file, usedBytes, usedBytes), 0, PIECE_BYTES)
+                    : clear(new Blank(file, filledBytes, 0), staleBytes, PIECE_BYTES);
         });
     }
 
-    /** Makes the name durable first: zeros under an earlier name would look like damage. */
-    private Blank blank(JournalFile file, int bytes, int zeros, int staleBytes) throws IOException {
-        try (FileChannel channel = files.open(file.path(), StandardOpenOption.WRITE)) {
+    /** Gives the file its size, and so many zeros. It makes the name durable first: zeros under an earlier name would look like damage. */
+    private Blank clear(Blank blank, int zeros, int syncedBytes) throws IOException {
+        try (FileChannel channel = files.open(blank.file().path(), StandardOpenOption.WRITE)) {
             files.syncFolder(folder);
-            channel.truncate(bytes);
+            channel.truncate(blank.bytes());
             ByteBuffer piece = ByteBuffer.allocate(Math.min(zeros, PIECE_BYTES));
-            for (int at = 0; at < zeros; at += piece.limit()) {
+            for (int at = 0; at < zeros; ) {
                 FileSystem.writeFully(channel, piece.clear().limit(Math.min(piece.capacity(), zeros - at)), at);
-                channel.force(false);
+                at += piece.limit();
+                if (at == zeros || at % syncedBytes == 0) {
+                    channel.force(false);
+                }
             }
-            return new Blank(file, bytes, staleBytes);
+            return blank;
         } catch (IOException e) {
-            files.delete(file.path());
+            files.delete(blank.file().path());
             throw e;
         }
     }
@@ -153,17 +156,17 @@ public final class FileSupply {
         });
     }
 
-    /** Makes the deletions of files durable. If none is left, the data folder has no journal any more. */
-    public static void removeFolder(DataFolder data) throws IOException {
+    /**
+     * Makes the deletions of files durable. If none is left, the data folder has no journal any more. The empty folder stays, because the
+     * previous release takes a {@link JournalMark} without it for a loss.
+     */
+    public static void end(DataFolder data) throws IOException {
         Path folder = data.path().resolve(JournalFile.FOLDER);
         if (data.files().exists(folder)) {
             data.files().syncFolder(folder);
         }
         if (JournalFile.in(data.files(), folder).isEmpty()) {
             data.setHasJournal(false);
-        }
-        if (data.files().list(folder).isEmpty()) {
-            data.files().delete(folder);
         }
     }
 

@@ -14,27 +14,16 @@ public final class Frame {
     static final int LENGTH_AT = 16;
     static final int HEADER_BYTES = 20;
 
-    private ByteBuffer buffer = ByteBuffer.allocateDirect(MAX_BYTES >> 5).position(HEADER_BYTES);
+    private final ByteBuffer buffer = ByteBuffer.allocateDirect(MAX_BYTES).position(HEADER_BYTES);
 
-    /** Returns false if the frame is full, or there is no memory for it. Does not move {@code batches}. */
+    /** Returns false if the frame is full. Does not move {@code batches}. */
     public boolean add(JournalEntry entry, ByteBuffer batches) {
-        int needed = buffer.position() + entry.sizeInBytes();
-        if (needed > MAX_BYTES || (needed > buffer.capacity() && !grow(needed))) {
+        if (entry.sizeInBytes() > buffer.remaining()) {
             return false;
         }
         entry.writeTo(buffer);
         buffer.put(batches.duplicate());
         return true;
-    }
-
-    private boolean grow(int needed) {
-        try {
-            buffer = ByteBuffer.allocateDirect(Integer.highestOneBit(needed - 1) << 1)
-                    .put(buffer.flip());
-            return true;
-        } catch (OutOfMemoryError e) {
-            return false;
-        }
     }
 
     int sizeInBytes() {

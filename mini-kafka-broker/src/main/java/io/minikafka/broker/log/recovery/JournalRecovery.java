@@ -31,15 +31,17 @@ public final class JournalRecovery {
 
     /** Before any log is opened. */
     public void run(Supplier<Set<TopicPartition>> partitions) {
-        if (data.hasJournal() || data.files().exists(data.path().resolve(JournalFile.FOLDER))) {
-            try {
+        try {
+            if (data.hasJournal()
+                    || !JournalFile.in(data.files(), data.path().resolve(JournalFile.FOLDER))
+                            .isEmpty()) {
                 JournalReplay.Result result = new JournalReplay(data, partitions.get(), clock.millis()).run();
                 failures.putAll(result.failures());
                 synced.addAll(result.synced());
                 keepsFiles = !failures.isEmpty();
-            } catch (IOException e) {
-                throw LogErrors.storageError("replaying the journal in " + data.path(), e);
             }
+        } catch (IOException e) {
+            throw LogErrors.storageError("replaying the journal in " + data.path(), e);
         }
     }
 

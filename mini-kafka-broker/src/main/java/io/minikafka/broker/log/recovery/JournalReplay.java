@@ -101,7 +101,7 @@ final class JournalReplay {
         for (FileReplay replay : replays) {
             replay.removeFile();
         }
-        FileSupply.removeFolder(data);
+        FileSupply.end(data);
         if (entries > 0) {
             LOG.info(
                     "Replayed {} entries of the journal; the segments lacked {} bytes",

@@ -66,7 +66,8 @@ final class FlushScheduler implements SyncRequest {
     private final Object joining = new Object(); // guards the writing of the next two
     private JournalMark mark; // null unless the log may use the journal
     private volatile JournaledLog journaled; // null until it syncs its commits
-    private volatile boolean isGathered; // whether the next append leaves the start of its round to its request
+    private volatile int
+            gathering; // during which the next append leaves the start of its round to its request; 0 for none
 
     FlushScheduler(
             TopicPartition partition,
@@ -117,12 +118,12 @@ final class FlushScheduler implements SyncRequest {
     /** See {@link LogDurability#gatherSyncs}. */
     boolean gather(int logs) {
         boolean gathers = logs > 1 && journaled != null && config.syncsEachCommit();
-        isGathered = gathers;
+        gathering = gathers ? journaled.commits().gathering() : 0;
         return gathers;
     }
 
     void endGathering() {
-        journaled.commits().start();
+        journaled.commits().endGathering();
     }
 
     private boolean isInJournal(long offset) {
@@ -146,8 +147,8 @@ final class FlushScheduler implements SyncRequest {
     /** Records up to {@code endOffset} were appended. */
     void appended(long endOffset) {
         if (isInJournal(endOffset)) {
-            if (isGathered) {
-                isGathered = false;
+            if (gathering == journaled.commits().gathering()) {
+                gathering = 0;
                 journaled.commits().startSoon();
             } else {
                 journaled.commits().start();

@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -24,6 +25,7 @@ final class GroupCommit {
 
     private final Journal journal;
     private final FlushThreads thread;
+    private final AtomicInteger gathering = new AtomicInteger(1);
     private Round other = new Round(); // only for the round that runs
     private final Object lock = new Object();
     private Round open = new Round();
@@ -49,8 +51,10 @@ final class GroupCommit {
             if (isDropping || !journal.isUsable() || !open.frame.add(entry, batches)) {
                 return false;
             }
-            open.logs.merge(log, new Round.Part(endOffset, entry.bytes()), Round.Part::followedBy);
-            lastRounds.put(entry.markId(), open.number);
+            Round.Part part = new Round.Part(endOffset, entry.bytes());
+            if (open.logs.merge(log, part, Round.Part::followedBy).bytes() == part.bytes()) { // the log's first entry
+                lastRounds.put(entry.markId(), open.number);
+            }
             return true;
         }
     }
@@ -76,7 +80,17 @@ final class GroupCommit {
         }
     }
 
-    /** For appends whose request will call {@link #start} after its last one, unless it is slow. */
+    /** Changes whenever a request ends its gathering. */
+    int gathering() {
+        return gathering.get();
+    }
+
+    void endGathering() {
+        gathering.incrementAndGet();
+        start();
+    }
+
+    /** For appends whose request will call {@link #endGathering} after its last one, unless it is slow. */
     void startSoon() {
         synchronized (lock) {
             if (isTimed) {

@@ -41,7 +41,7 @@ final class JournaledLog {
     private final String name;
     private final ReentrantLock leaving = new ReentrantLock();
     private final ReentrantLock lock = new ReentrantLock();
-    private JournalMark mark; // null while it is not known which one the disk has
+    private JournalMark mark; // null while no entries may be added
     private volatile LogView added; // the log at its last entry; null if there is none to continue
     private int waitingBytes; // of the entries that are not synced yet
     private long firstOffset = NO_ENTRIES; // of the entries that a replay could find
@@ -211,6 +211,21 @@ final class JournaledLog {
             }
         } finally {
             leaving.unlock();
+        }
+    }
+
+    /** The same for all entries. Afterwards no round takes the tail of the log, which may be about to be cut. */
+    void leaveForGood() throws IOException {
+        boolean hasEntries;
+        lock.lock();
+        try {
+            hasEntries = firstOffset != NO_ENTRIES;
+            mark = null;
+        } finally {
+            lock.unlock();
+        }
+        if (hasEntries) {
+            leave(NO_ENTRIES);
         }
     }
 

@@ -59,7 +59,7 @@ public final class LogDurability {
         }
     }
 
-    /** Lets the log use the journal, under the mark of its folder. The name of that must be durable. Before the first append. */
+    /** Lets the log use the journal, under the mark of its folder. The folder must be durable. Before the first append. */
     public void useJournal(JournalMark mark) {
         scheduler.useJournal(mark);
     }
@@ -163,6 +163,14 @@ public final class LogDurability {
         Optional<JournaledLog> journaled = journaled();
         if (journaled.isPresent()) {
             journaled.get().leave(offset);
+        }
+    }
+
+    /** The same for all records, before the log is closed and its files are changed. Not while anybody appends. */
+    public void leaveJournalForGood() throws IOException {
+        Optional<JournaledLog> journaled = journaled();
+        if (journaled.isPresent()) {
+            journaled.get().leaveForGood();
         }
     }
 

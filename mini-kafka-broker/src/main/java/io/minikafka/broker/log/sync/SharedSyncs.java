@@ -96,7 +96,7 @@ public final class SharedSyncs {
         }
         try {
             boolean isEmpty = journal.removeFiles();
-            FileSupply.removeFolder(data);
+            FileSupply.end(data);
             return isEmpty;
         } catch (IOException | BrokerException e) {
             LOG.warn("The journal in {} could not be removed: {}", data.path(), e.toString());

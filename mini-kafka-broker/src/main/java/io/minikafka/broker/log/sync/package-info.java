@@ -18,8 +18,8 @@
  * the log and opens it again. The start offset has no place in this order, because records can be deleted before they are synced.
  * A checkpoint stores the first two offsets as a {@link io.minikafka.broker.log.sync.FlushProgress}.
  *
- * <p>After an append, {@code FlushScheduler} requests a sync. {@code GroupCommit} gathers the logs that wait. If they are many, it copies
- * their new batches into the {@code Journal} and syncs that; otherwise each {@code SegmentSync} syncs its own segments. A failed fsync
+ * <p>A small append copies its batches into the open {@code Round} of {@code GroupCommit}, whose thread writes one round after the other to the
+ * {@code Journal}. After a large append, {@code FlushScheduler} has {@code SegmentSync} sync the log's own segments. A failed fsync
  * of a segment takes the log {@link io.minikafka.broker.log.sync.OutOfService}.
  *
  * <h2>Locks</h2>
@@ -29,11 +29,14 @@
  * <pre>
  * LogFlusher.flushLock *
  * LogFiles.lock *
- * SegmentSync.syncLock *    Journal.lock *    JournaledLog.lock     (never two of these)
+ * Journal.releasing *    JournaledLog.leaving *
+ * SegmentSync.syncLock *    Journal.lock *     (never both)
+ * FileSupply.lock *
  * LogWriter.appendLock
+ * JournaledLog.lock
  * FlushScheduler.waiting    GroupCommit.lock    SharedSyncs.creating
  * </pre>
  *
- * Futures complete, and listeners run, on the thread that synced, after it has released the locks of this package.
+ * Futures complete, and listeners run, on the thread that synced. It then holds no lock below the third line.
  */
 package io.minikafka.broker.log.sync;
