@@ -128,14 +128,19 @@ final class TransactionsCommandsTest extends CliTestBase {
     @Test
     void theDoctorTakesAnFsyncOfEachRecordForThePolicyCommit() {
         create("synced", 1);
-        ok(run("configs", "set", "synced", "flush.messages=1"));
+        ok(run("configs", "set", "synced", "flush.policy=os", "flush.messages=1"));
+        create("cached", 1);
+        ok(run("configs", "set", "cached", "flush.policy=os"));
         try (MiniKafkaProducer<String, String> producer = producer("careful")) {
             write(producer, "synced", "a");
+            producer.send(new ProducerRecord<>("cached", "b")).join();
 
-            assertThat(run("doctor", "--timeout", "60").out()).contains("than the broker (os): synced (commit)");
+            assertThat(run("doctor", "--timeout", "60").out())
+                    .contains("than the broker (commit): cached (os)")
+                    .doesNotContain("synced (");
             producer.commitTransaction();
         }
-        ok(run("topics", "delete", "synced", "--yes"));
+        ok(run("topics", "delete", "synced", "cached", "--yes"));
     }
 
     @Test

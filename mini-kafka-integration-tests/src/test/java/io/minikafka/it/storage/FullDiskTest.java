@@ -308,17 +308,22 @@ final class FullDiskTest extends BrokerTestBase {
         assertThat(written.at("/partitions/0").has("error")).isFalse();
     }
 
-    @Test
-    void aBrokerStartsOnAFullDiskAndServesWhatIsThere() throws IOException {
+    /** With commit, the start has to write and sync the end of the log again, for which this disk needs the reserve. */
+    @ParameterizedTest
+    @ValueSource(strings = {"commit", "os"})
+    void aBrokerStartsOnAFullDiskAndServesWhatIsThere(String policy) throws IOException {
         FaultyDisk disk = new FaultyDisk();
-        start(disk);
+        start(disk, "log.flush.policy=" + policy);
         client = connect();
         createTopic(client, "orders", 2);
         produce(0, "kept");
         disk.leaveRoomFor(0);
         stop();
+        if (policy.equals("commit")) {
+            disk.shrinkTo(0);
+        }
 
-        start(disk);
+        start(disk, "log.flush.policy=" + policy);
         client = connect();
         assertThat(values(fetchJson(client, "orders", 0, 0))).containsExactly("kept");
         assertStorageError(produce(0, "refused").get("error"));

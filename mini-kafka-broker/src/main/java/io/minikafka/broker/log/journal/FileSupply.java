@@ -162,9 +162,7 @@ public final class FileSupply {
      */
     public static void end(DataFolder data) throws IOException {
         Path folder = data.path().resolve(JournalFile.FOLDER);
-        if (data.files().exists(folder)) {
-            data.files().syncFolder(folder);
-        }
+        data.files().syncFolder(folder);
         if (JournalFile.in(data.files(), folder).isEmpty()) {
             data.setHasJournal(false);
         }

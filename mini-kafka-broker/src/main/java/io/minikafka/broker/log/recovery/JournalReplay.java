@@ -1,6 +1,5 @@
 package io.minikafka.broker.log.recovery;
 
-import io.minikafka.broker.log.journal.FileSupply;
 import io.minikafka.broker.log.journal.JournalEntry;
 import io.minikafka.broker.log.journal.JournalFile;
 import io.minikafka.broker.log.journal.JournalMark;
@@ -101,7 +100,10 @@ final class JournalReplay {
         for (FileReplay replay : replays) {
             replay.removeFile();
         }
-        FileSupply.end(data);
+        if (isMissing) { // the loss is reported once
+            files.createFolders(folder);
+        }
+        files.syncFolder(isMissing ? data.path() : folder);
         if (entries > 0) {
             LOG.info(
                     "Replayed {} entries of the journal; the segments lacked {} bytes",

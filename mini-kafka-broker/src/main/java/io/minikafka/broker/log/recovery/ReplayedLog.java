@@ -65,7 +65,7 @@ final class ReplayedLog {
             for (Copy copy : copies) {
                 ByteBuffer batches = ByteBuffer.allocate(copy.bytes());
                 FileSystem.readFully(journal.get(copy.file()), batches, copy.from());
-                FileSystem.writeFully(segment, batches.flip(), copy.to());
+                files.freeRoom(() -> FileSystem.writeFully(segment, batches.rewind(), copy.to()));
             }
             force(segment, path);
             missingBytes += segment.size() - bytesBefore;

@@ -91,16 +91,17 @@ public final class SharedSyncs {
 
     /** After {@link #close}: removes the journal. Returns false if the next start has to replay it. */
     public boolean removeJournal() {
-        if (journal == null) {
-            return true;
-        }
+        boolean isEmpty = journal == null || journal.removeFiles();
         try {
-            boolean isEmpty = journal.removeFiles();
-            FileSupply.end(data);
-            return isEmpty;
+            if (data.hasJournal()) {
+                FileSupply.end(data);
+            }
         } catch (IOException | BrokerException e) {
-            LOG.warn("The journal in {} could not be removed: {}", data.path(), e.toString());
-            return false;
+            LOG.warn(
+                    "{} still counts as having a journal, so the previous release would refuse it: {}",
+                    data.path(),
+                    e.toString());
         }
+        return isEmpty;
     }
 }
