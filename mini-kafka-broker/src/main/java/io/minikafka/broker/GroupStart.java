@@ -4,7 +4,6 @@ import io.minikafka.broker.coordinator.CoordinatorClock;
 import io.minikafka.broker.coordinator.InternalTopicLogs;
 import io.minikafka.broker.group.GroupConfig;
 import io.minikafka.broker.group.GroupCoordinator;
-import io.minikafka.broker.group.GroupFeatures;
 import io.minikafka.broker.group.GroupLag;
 import io.minikafka.broker.group.LeaderLag;
 import io.minikafka.broker.group.LeaderOffsets;
@@ -20,7 +19,6 @@ import io.minikafka.broker.metrics.Sampler;
 import io.minikafka.broker.records.OffsetLookup;
 import io.minikafka.broker.security.Access;
 import io.minikafka.broker.storage.DataFolder;
-import io.minikafka.broker.storage.FolderFeature;
 import io.minikafka.broker.topic.LostRecords;
 import io.minikafka.broker.topic.OffsetTimestamps;
 import io.minikafka.broker.topic.Partition;
@@ -39,7 +37,6 @@ import java.util.OptionalLong;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
 /**
@@ -96,7 +93,7 @@ final class GroupStart {
 
     /** Returns before the groups are loaded. Until then, requests for groups fail with COORDINATOR_LOAD_IN_PROGRESS. */
     GroupCoordinator coordinator(GroupConfig config, DataFolder folder) {
-        Consumer<FolderFeature> format = folder::require;
+
         EventExecutor owner =
                 context.threads.watch("group coordinator thread", context.threads.start("mini-kafka-groups"));
         if (!metadata.isCluster()) {
@@ -108,16 +105,14 @@ final class GroupStart {
                         metadata,
                         new GroupSettings(metadata, context.config.settings()),
                         context.config.queues().maxMembers(),
-                        context.config.maxStreamsMembers(),
-                        format)),
+                        context.config.maxStreamsMembers())),
                 new InternalTopicLogs(
                         registry,
                         leaders,
                         TopicNames.CONSUMER_OFFSETS,
                         context.clock,
                         "Groups cannot be written. Their members go on reading, but new members and commits of offsets"
-                                + " have to wait",
-                        (key, value) -> GroupFeatures.of(key, value).ifPresent(format)),
+                                + " have to wait"),
                 new Ends(registry, leaders, endsAfterLoss),
                 new CoordinatorClock(context.clock, context.ageClock, owner),
                 owner,

@@ -122,7 +122,7 @@ final class LogsStart {
                     file + " is missing, and there are folders of " + partitions.size() + " partitions, "
                             + partitions.iterator().next() + " first; bring the file back, or move the folders away");
         }
-        local = new LocalMetadata(folder.files(), file, folder::require, owner);
+        local = new LocalMetadata(folder.files(), file, owner);
         local.load();
         return local;
     }

@@ -4,27 +4,19 @@ import io.minikafka.broker.coordinator.NotYetException;
 import io.minikafka.broker.group.LiveSettings;
 import io.minikafka.broker.metadata.BrokerConfigs;
 import io.minikafka.broker.metadata.MetadataCommand;
-import io.minikafka.broker.metadata.MetadataFormat;
 import io.minikafka.broker.metadata.MetadataImage;
 import io.minikafka.broker.metadata.MetadataStore;
 import io.minikafka.broker.metadata.TopicImage;
-import io.minikafka.broker.storage.FolderFeature;
 import io.minikafka.broker.topic.config.GroupSettings;
 import io.minikafka.broker.topic.config.ShareSettings;
 import io.minikafka.broker.topic.config.StreamsSettings;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.function.Consumer;
 
-/** The configs of groups and the formats of brokers, as the group coordinator sees them. */
+/** The configs of groups and brokers, as the group coordinator sees them. */
 record MetadataGroupSettings(
-        int brokerId,
-        MetadataStore metadata,
-        GroupSettings settings,
-        int maxShareMembers,
-        int maxStreamsMembers,
-        Consumer<FolderFeature> folderFormat)
+        int brokerId, MetadataStore metadata, GroupSettings settings, int maxShareMembers, int maxStreamsMembers)
         implements LiveSettings {
     @Override
     public OptionalInt consumerSessionTimeoutMs(String groupId) {
@@ -73,31 +65,12 @@ record MetadataGroupSettings(
     }
 
     @Override
-    public boolean allowsRevocationsInSameEpoch() {
-        return metadata.brokers().values().stream()
-                .allMatch(broker -> broker.format() >= MetadataFormat.REVOCATIONS_IN_SAME_EPOCH);
-    }
-
-    @Override
-    public void requireSettledLists() {
-        NotYetException.unless(
-                metadata.useFormat(MetadataFormat.SETTLED_DEAD_LETTERS),
-                "the cluster has stored that it has lists of settled dead letters");
-        folderFormat.accept(FolderFeature.SETTLED_DEAD_LETTERS);
-    }
-
-    @Override
-    public void requireShareGroups() {
-        NotYetException.unless(
-                metadata.useFormat(MetadataFormat.QUEUES), "the cluster has stored that it has share groups");
-    }
-
-    @Override
     public void requireStreamsGroups() {
         if (!metadata.mayHaveStreamsGroups()) {
-            MetadataCommand command =
-                    MetadataFormat.requireAll(metadata.image().brokers(), new MetadataCommand.UseStreamsGroups());
-            NotYetException.unless(metadata.submit(command), "the cluster has stored that it has streams groups");
+
+            NotYetException.unless(
+                    metadata.submit(new MetadataCommand.UseStreamsGroups()),
+                    "the cluster has stored that it has streams groups");
         }
     }
 }

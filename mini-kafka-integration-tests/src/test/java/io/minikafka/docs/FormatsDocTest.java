@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.minikafka.broker.metadata.MetadataFormat;
 import io.minikafka.broker.storage.FolderFeature;
+import io.minikafka.broker.storage.PreviousRelease;
 import java.io.IOException;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -11,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** The tables of docs/internals/file-formats.md have every format of the data directory and of the metadata. */
+/** The tables of docs/internals/file-formats.md have each new format of the data directory and of the metadata. */
 final class FormatsDocTest {
     private static List<String> rows(String header) throws IOException {
         return Papers.read("docs/internals/file-formats.md")
@@ -34,8 +35,9 @@ final class FormatsDocTest {
         assertThat(rows("metadata format").stream()
                         .map(row -> Integer.valueOf(row.split(" ", 3)[1]))
                         .distinct())
-                .containsExactlyElementsOf(IntStream.rangeClosed(MetadataFormat.FIRST, MetadataFormat.NEWEST)
-                        .boxed()
-                        .toList());
+                .containsExactlyElementsOf(
+                        IntStream.rangeClosed(PreviousRelease.METADATA_FORMAT + 1, MetadataFormat.NEWEST)
+                                .boxed()
+                                .toList());
     }
 }

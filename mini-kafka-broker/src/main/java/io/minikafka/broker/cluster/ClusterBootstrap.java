@@ -89,7 +89,7 @@ final class ClusterBootstrap {
         }
     }
 
-    /** Unlike the name, a tag may be missing: a cluster may be older than its tag, and older releases have none. */
+    /** Unlike the name, a tag may be missing: a cluster may be older than its tag. */
     private static void requireSameTag(DescribeCluster.Self self, DescribeCluster.Self other) {
         if (!self.clusterTag.isEmpty() && !other.clusterTag.isEmpty() && !self.clusterTag.equals(other.clusterTag)) {
             throw new BrokerException(

@@ -2,7 +2,6 @@ package io.minikafka.broker.cluster;
 
 import io.minikafka.broker.cluster.Membership.Standing;
 import io.minikafka.broker.metadata.BrokerImage;
-import io.minikafka.broker.metadata.MetadataFormat;
 import io.minikafka.broker.metadata.MetadataImage;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.api.CheckLink;
@@ -84,7 +83,7 @@ public final class ClusterLinks {
         LinkComparison comparison = new LinkComparison(image, known);
         misfits = comparison.misfits(controller);
         // Without a controller that answers, the others may be down. If they are not, they fence this node.
-        isMisfit = (wasAside || understands(image.brokers().get(controller))) && misfits.contains(self);
+        isMisfit = (wasAside || image.brokers().containsKey(controller)) && misfits.contains(self);
         boolean isAside = damping.update(isMisfit, () -> comparison.waitsFor(self), context.nowMs());
         report(controller, isAside);
         if (image.version() != scannedVersion) {
@@ -131,10 +130,6 @@ public final class ClusterLinks {
     private void report(int controller, boolean isAside) {
         boolean isBusy = context.disk().hasBlockedLoops(Duration.ofMillis(timeoutMs / 2), Duration.ofMillis(timeoutMs));
         reports.setOwn(new LinkReport(context.brokerId(), 0, controller, isAside, isBusy, checks.broken()));
-    }
-
-    private static boolean understands(BrokerImage controller) {
-        return controller != null && controller.format() >= MetadataFormat.STEP_ASIDE;
     }
 
     /** Nothing has to be decided about a node that is fenced already. */

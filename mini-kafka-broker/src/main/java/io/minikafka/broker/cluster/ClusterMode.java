@@ -291,6 +291,9 @@ public final class ClusterMode implements AutoCloseable {
      * @throws BrokerException if only an administrator can help
      */
     public void join(InetSocketAddress address, List<Endpoint> endpoints) throws IOException, InterruptedException {
+        if (folder.isInCluster() && !OlderBrokers.areExcluded(folder)) {
+            OlderBrokers.requireNone(context.config().brokers(), peers, folder.clusterId());
+        }
         String clusterId = search.find(address, beforeFounding);
         beforeRegistering.run();
         BrokerEpochFile lastStart = new BrokerEpochFile(folder);
@@ -308,7 +311,10 @@ public final class ClusterMode implements AutoCloseable {
                 context.config().role(),
                 previousEpoch,
                 RandomIds.next().toString());
-        epoch = new Registration(context, link, peers, metadata::newest, waiting).register(registration).brokerEpoch;
+        epoch = new Registration(context, link, peers, metadata::newest, waiting)
+                .register(registration, OlderBrokers.areExcluded(folder))
+                .brokerEpoch;
+        folder.excludeOlderReleases();
         lastStart.write(epoch);
         unsynced.registered(epoch);
         search.joined(clusterId);

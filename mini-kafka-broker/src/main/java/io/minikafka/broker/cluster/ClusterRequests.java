@@ -9,7 +9,6 @@ import io.minikafka.broker.log.EpochEnd;
 import io.minikafka.broker.metadata.BrokerImage;
 import io.minikafka.broker.metadata.CommandJson;
 import io.minikafka.broker.metadata.MetadataCommand;
-import io.minikafka.broker.metadata.MetadataFormat;
 import io.minikafka.broker.metadata.MetadataImage;
 import io.minikafka.broker.metadata.MetadataJson;
 import io.minikafka.broker.metadata.PartitionImage;
@@ -252,7 +251,7 @@ public final class ClusterRequests {
         requireCluster(request.clusterId);
         MetadataCommand command = withDefaults(CommandJson.read((JsonObject) request.command));
         if (context.key().isEmpty()) {
-            SourceSecrets.requireNone(command); // a broker of an earlier release sends them
+            SourceSecrets.requireNone(command);
         }
         ControllerRequest change = new ControllerRequest.ChangeMetadata(command, request.repeated);
         ControllerService controller = voter.service();
@@ -262,7 +261,8 @@ public final class ClusterRequests {
                     "topic " + deletion.name() + " cannot be deleted, because the controller, node "
                             + context.brokerId() + ", has delete.topic.enable=false");
         }
-        boolean concernsOthers = !(command instanceof MetadataCommand.ReserveProducerIds); // for the sender only
+        boolean concernsOthers = !(command instanceof MetadataCommand.ReserveProducerIds
+                || command instanceof MetadataCommand.UseFormat);
         return (concernsOthers ? controller.askAndSpread(change) : controller.ask(change))
                 .thenApply(decided -> new ChangeMetadata.Result(decided.version(), decided.nextProducerId()));
     }
@@ -293,14 +293,10 @@ public final class ClusterRequests {
         });
     }
 
-    /**
-     * Without a key, anybody may have asked. Brokers of earlier releases give the secrets of mirrors to anybody, too, and need them
-     * until they are upgraded.
-     */
+    /** Without a key, anybody may have asked. */
     private MetadataImage forBrokers(MetadataImage image) {
-        boolean isUpgraded =
-                image.brokers().values().stream().allMatch(broker -> broker.format() >= MetadataFormat.STORED_FORMAT);
-        return context.key().isEmpty() && isUpgraded ? SourceSecrets.removedFrom(image) : image;
+
+        return context.key().isEmpty() ? SourceSecrets.removedFrom(image) : image;
     }
 
     public CompletableFuture<PartitionOutcomes> electLeaders(ElectLeaders.Request request) {

@@ -5,6 +5,7 @@ import io.minikafka.broker.metadata.MetadataFormat;
 import io.minikafka.broker.metadata.MetadataImage;
 import io.minikafka.broker.metadata.PartitionImage;
 import io.minikafka.broker.metadata.TopicImage;
+import io.minikafka.broker.storage.PreviousRelease;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -34,7 +35,11 @@ final class FirstImage {
                 single.brokerConfigs(),
                 single.groupConfigs(),
                 single.mirrors(),
-                Math.max(single.format(), MetadataFormat.ofFolder(folderFormat)),
+                Math.max(
+                        single.format(),
+                        folderFormat > PreviousRelease.FOLDER_FORMAT
+                                ? MetadataFormat.NEWEST
+                                : PreviousRelease.METADATA_FORMAT),
                 single.mayHaveStreamsGroups());
     }
 

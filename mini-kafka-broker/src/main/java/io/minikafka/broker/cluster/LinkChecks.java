@@ -146,7 +146,7 @@ final class LinkChecks {
         return "an answer of " + answerBytes / 1000 + " kB has not arrived within " + timeout.toMillis() + " ms";
     }
 
-    /** Any other error has come through the link, for example from an earlier release that lacks the method. */
+    /** Any other error has come through the link. */
     private static boolean isOfNetwork(BrokerException failure) {
         return failure.code() == ErrorCode.NETWORK_EXCEPTION || failure.code() == ErrorCode.REQUEST_TIMED_OUT;
     }

@@ -2,12 +2,14 @@ package io.minikafka.broker.cluster;
 
 import io.minikafka.broker.cluster.controller.Controller;
 import io.minikafka.broker.metadata.BrokerImage;
+import io.minikafka.broker.metadata.MetadataChange;
 import io.minikafka.broker.metadata.MetadataEntry;
-import io.minikafka.broker.metadata.MetadataFeatures;
+import io.minikafka.broker.metadata.MetadataFormat;
 import io.minikafka.broker.metadata.MetadataImage;
 import io.minikafka.broker.metadata.QuorumLog;
 import io.minikafka.broker.metadata.SourceSecrets;
 import io.minikafka.broker.storage.DataFolder;
+import io.minikafka.broker.storage.FolderFeature;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import java.io.IOException;
@@ -166,14 +168,18 @@ final class MetadataVoter implements QuorumLog.Listener, AutoCloseable {
 
     @Override
     public void storing(MetadataEntry entry) {
-        MetadataFeatures.of(entry).forEach(folder::require);
+        if (entry.changes().contains(new MetadataChange.PutFormat(MetadataFormat.NEWEST))) {
+            folder.require(FolderFeature.METADATA_FORMAT_13);
+        }
     }
 
     @Override
     public void applied(MetadataImage image) {
         applied = image;
         onDecided.accept(image);
-        MetadataFeatures.of(image).forEach(folder::require); // it may come from a snapshot
+        if (image.format() == MetadataFormat.NEWEST) { // it may come from a snapshot
+            folder.require(FolderFeature.METADATA_FORMAT_13);
+        }
     }
 
     @Override

@@ -15,8 +15,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
 /**
- * Tells an operator what stopping or removing a broker would do. It needs only the voters from the controller, which may
- * therefore be of an earlier release.
+ * Tells an operator what stopping or removing a broker would do. It needs only the voters from the controller.
  *
  * <p>Threads: any.
  */

@@ -35,11 +35,7 @@ record OwnAddress(ClusterContext context, String folderId, Peers peers, WaitReas
         long startNanos = context.clock().nanos();
         while (true) {
             Survey survey = Survey.of(peers, list).join();
-            // An older broker would give the address from the list to its clients.
-            if (unlisted.isPresent()
-                    && !survey.answers().values().stream().allMatch(other -> other.self.knowsListeners)) {
-                return unlisted.get();
-            }
+
             Optional<InetSocketAddress> own = list.stream()
                     .filter(address -> isOwn(survey.answers().get(address)))
                     .findFirst();

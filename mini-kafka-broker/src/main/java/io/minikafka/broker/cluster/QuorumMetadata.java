@@ -221,9 +221,8 @@ public final class QuorumMetadata implements MetadataStore {
 
     @Override
     public CompletableFuture<MetadataImage> decide(Function<MetadataImage, MetadataCommand> decision) {
-        // Also here: a controller that is older than the command would not know that it should refuse it.
-        return CompletableFuture.supplyAsync(
-                        () -> MetadataFormat.requireAll(image.brokers(), admitted(decision)), owner)
+
+        return CompletableFuture.supplyAsync(() -> admitted(decision), owner)
                 .thenCompose(cluster::change)
                 .thenCompose(decided ->
                         when(decided.version).thenApply(known -> known.withNextProducerId(decided.nextProducerId)));
@@ -232,9 +231,10 @@ public final class QuorumMetadata implements MetadataStore {
     @Override
     public CompletableFuture<Void> useFormat(int format) {
         MetadataImage known = newest.get();
+        // Also here, because a controller of the previous release cannot read the command.
         MetadataFormat.requireAll(known.brokers(), format);
-        // The second check also covers a controller that does not know the command: see MetadataFormat.inUse.
-        return known.format() >= format || MetadataFormat.inUse(known) >= format
+
+        return known.format() >= format
                 ? CompletableFuture.completedFuture(null)
                 : submit(new MetadataCommand.UseFormat(format)).thenApply(stored -> null);
     }

@@ -17,7 +17,7 @@ final class RegisteredStarts {
 
     private final Map<Integer, Start> byBroker = new HashMap<>();
 
-    /** @param startId empty for a broker of an older release, whose attempts cannot be told from new starts */
+    /** @param startId empty if the request has none; then each attempt is a new start */
     synchronized CompletableFuture<Decided> once(
             int broker, String startId, Supplier<CompletableFuture<Decided>> register) {
         byBroker.values().removeIf(start -> start.answer().isCompletedExceptionally());

@@ -1,6 +1,7 @@
 package io.minikafka.broker.cluster;
 
 import io.minikafka.broker.metadata.MetadataImage;
+import io.minikafka.common.api.ChangeMetadata;
 import io.minikafka.common.api.RegisterBroker;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
@@ -36,6 +37,7 @@ final class Registration {
     private final WaitReason waiting;
     private final long startNanos;
     private String lastFailure = "";
+    private boolean areOlderExcluded;
 
     Registration(
             ClusterContext context,
@@ -52,20 +54,26 @@ final class Registration {
     }
 
     /**
-     * Returns when the controller has registered the broker.
+     * Returns when the controller has registered the broker, and has excluded {@link OlderBrokers}.
      *
      * @throws BrokerException if only an administrator can help
      */
-    RegisterBroker.Result register(RegisterBroker.Request request) throws InterruptedException {
+    RegisterBroker.Result register(RegisterBroker.Request request, boolean wereOlderExcluded)
+            throws InterruptedException {
+        areOlderExcluded = wereOlderExcluded;
+        Optional<RegisterBroker.Result> result = Optional.empty();
         CompletableFuture<Survey> survey = null; // an address that is silent must not hold up the attempts
         for (long attempt = 1; ; attempt++) {
-            Optional<RegisterBroker.Result> result = outcome(link.ask(request, TIMEOUT));
+            excludeOlder(() -> link.ask(OlderBrokers.exclusion(request.clusterId), TIMEOUT));
+            if (areOlderExcluded && result.isEmpty()) {
+                result = outcome(link.ask(request, TIMEOUT));
+            }
             if (result.isEmpty() && survey != null && survey.isDone()) {
                 explain(survey.join());
                 result = tellAll(survey.join(), request);
                 survey = null;
             }
-            if (result.isPresent()) {
+            if (areOlderExcluded && result.isPresent()) {
                 return result.get();
             }
             if (survey == null && attempt % ATTEMPTS_FOR_EACH_SURVEY == 1) {
@@ -90,14 +98,25 @@ final class Registration {
                 members.put(answer.self.id, address);
             }
         });
-        return members.values().stream()
-                .map(address -> outcome(peers.ask(address, request, TIMEOUT)))
-                .filter(Optional::isPresent)
-                .findFirst()
-                .orElse(Optional.empty());
+        for (InetSocketAddress address : members.values()) {
+            excludeOlder(() -> peers.ask(address, OlderBrokers.exclusion(request.clusterId), TIMEOUT));
+            Optional<RegisterBroker.Result> result = outcome(peers.ask(address, request, TIMEOUT));
+            if (result.isPresent()) {
+                return result;
+            }
+        }
+        return Optional.empty();
     }
 
-    private Optional<RegisterBroker.Result> outcome(CompletableFuture<RegisterBroker.Result> answer) {
+    private void excludeOlder(Supplier<CompletableFuture<ChangeMetadata.Result>> ask) {
+        if (!areOlderExcluded) {
+            CompletableFuture<ChangeMetadata.Result> answer = ask.get();
+            OlderBrokers.requireNoRefusal(answer);
+            areOlderExcluded = outcome(answer).isPresent();
+        }
+    }
+
+    private <R> Optional<R> outcome(CompletableFuture<R> answer) {
         try {
             return Optional.of(answer.join());
         } catch (CompletionException e) {

@@ -33,32 +33,18 @@ public final class InternalTopicLogs implements InternalTopic {
     private final String topic;
     private final InstantSource clock;
     private final String refusal;
-    private final BiConsumer<byte[], byte[]> format;
+
     private boolean refused; // the last append, which the broker's log says; written by the coordinator's owner
 
     /** @param refusal tells an operator what it means that the topic cannot be written */
     public InternalTopicLogs(
             TopicRegistry topics, PartitionLeaders leaders, String topic, InstantSource clock, String refusal) {
-        this(topics, leaders, topic, clock, refusal, (key, value) -> {});
-    }
 
-    /**
-     * @param format raises the format of the data folder for a key and a value, or throws. It gets each record but tombstones,
-     *     before the record is appended and when it is replayed
-     */
-    public InternalTopicLogs(
-            TopicRegistry topics,
-            PartitionLeaders leaders,
-            String topic,
-            InstantSource clock,
-            String refusal,
-            BiConsumer<byte[], byte[]> format) {
         this.topics = topics;
         this.leaders = leaders;
         this.topic = topic;
         this.clock = clock;
         this.refusal = refusal;
-        this.format = format;
     }
 
     @Override
@@ -137,12 +123,7 @@ public final class InternalTopicLogs implements InternalTopic {
             lastEpoch = batch.partitionLeaderEpoch();
             try (RecordCursor records = batch.records()) {
                 while (records.next()) {
-                    byte[] key = records.key();
-                    byte[] value = records.value();
-                    if (value != null) {
-                        format.accept(key, value);
-                    }
-                    keyAndValue.accept(key, value);
+                    keyAndValue.accept(records.key(), records.value());
                 }
             }
         }
@@ -158,11 +139,7 @@ public final class InternalTopicLogs implements InternalTopic {
             try {
                 requireEpoch();
                 role.requireWritable(true);
-                for (StateRecord record : records) {
-                    if (record.value().isPresent()) {
-                        format.accept(record.key(), record.value().get());
-                    }
-                }
+
                 partition.append(bytes);
                 refused = false;
             } catch (BrokerException e) {

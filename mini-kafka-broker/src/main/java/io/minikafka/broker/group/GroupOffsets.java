@@ -260,12 +260,6 @@ final class GroupOffsets {
         return records.size();
     }
 
-    private void requireFormat(Collection<CommittedOffset> commits) {
-        if (isOfRedrive() && RedriveCommits.hasList(commits)) {
-            context.config().live().requireSettledLists();
-        }
-    }
-
     private void moveBack(
             Map<TopicPartition, CommittedOffset> commits,
             Map<TopicPartition, Long> ends,
@@ -371,7 +365,7 @@ final class GroupOffsets {
             answers.add(new OffsetCommit.Committed(element.partition, refused));
         }
         if (!accepted.isEmpty()) {
-            requireFormat(accepted.values());
+
             records.addAll(0, first);
             context.write(records);
             known.putAll(accepted);

@@ -256,10 +256,7 @@ public final class GroupRecords {
         out.writeEndArray();
     }
 
-    /**
-     * Older versions expect a new epoch with each revocation, and would take a late heartbeat for the confirmation of one that
-     * has none. They read such partitions as assigned, and revoke them again.
-     */
+    /** A partition that is assigned and revoked within one epoch is stored as assigned, with a mark. */
     private static void writeAssigned(JsonGenerator out, SameOwnership ownership, int epoch) throws IOException {
         boolean revoking = !ownership.assigned() && ownership.sinceEpoch() == epoch;
         out.writeBooleanField("assigned", ownership.assigned() || revoking);

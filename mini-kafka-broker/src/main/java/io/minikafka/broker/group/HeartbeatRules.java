@@ -232,13 +232,10 @@ final class HeartbeatRules {
 
     /**
      * Whether each partition that the member has to revoke has a witness, and came with its current epoch. An older one may have
-     * been revoked and assigned again: then a late heartbeat that omits it confirms only the first revocation. The same can
-     * happen within one epoch if a broker of an earlier release is the coordinator in between, because it forgets the revocation.
+     * been revoked and assigned again: then a late heartbeat that omits it confirms only the first revocation.
      */
     private boolean canConfirmInItsEpoch(Member member) {
-        if (member.hasToRevoke() && !context.config().live().allowsRevocationsInSameEpoch()) {
-            return false;
-        }
+
         Set<TopicPartition> witnessed = member.witnessedBy(member.assigned());
         return member.owned().entrySet().stream()
                 .filter(one -> !one.getValue().assigned())

@@ -52,20 +52,6 @@ public interface LiveSettings {
         return Optional.empty();
     }
 
-    /** Whether each broker that could become the coordinator keeps a revocation that has no new member epoch. */
-    default boolean allowsRevocationsInSameEpoch() {
-        return true;
-    }
-
-    /**
-     * Raises the formats for a list of settled dead letters. Throws UNSUPPORTED_VERSION while a broker that does not protect such
-     * lists could become the coordinator.
-     */
-    default void requireSettledLists() {}
-
-    /** Throws UNSUPPORTED_VERSION while a broker that knows no share groups could become their coordinator */
-    default void requireShareGroups() {}
-
-    /** The same for streams groups. */
+    /** Throws until the metadata says that there may be streams groups. */
     default void requireStreamsGroups() {}
 }

@@ -119,10 +119,6 @@ public final class EntryJson {
             out.writeBooleanField("useStreamsGroups", true);
         } else if (change instanceof MetadataChange.PutFormat put) {
             out.writeNumberField("putFormat", put.format());
-            if (put.format() < MetadataFormat.STORED_FORMAT) {
-                // The cluster still admits releases that do not know this change. They read it as one without effect.
-                out.writeStringField("removeTopic", "");
-            }
         }
     }
 }

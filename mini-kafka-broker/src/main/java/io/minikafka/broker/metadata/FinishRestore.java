@@ -11,10 +11,6 @@ import java.util.TreeMap;
  * @param set configs that change in the same step, so that retention cannot come between
  */
 public record FinishRestore(String name, String topicId, Map<String, String> set) implements MetadataCommand {
-    @Override
-    public int format() {
-        return MetadataFormat.RESTORED_TOPICS;
-    }
 
     @Override
     public MetadataImage applyTo(MetadataImage image) {

@@ -1,7 +1,6 @@
 package io.minikafka.broker.metadata;
 
 import io.minikafka.broker.storage.FileSystem;
-import io.minikafka.broker.storage.FolderFeature;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import io.netty.util.concurrent.EventExecutor;
@@ -18,7 +17,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.BiConsumer;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -44,7 +42,7 @@ public final class LocalMetadata implements MetadataStore {
     private final FileSystem files;
     private final Path file;
     private final Path securityFile;
-    private final Consumer<FolderFeature> format;
+
     private final EventExecutor owner;
     private final List<BiConsumer<MetadataImage, MetadataImage>> listeners = new CopyOnWriteArrayList<>();
     private final Queue<Change> waiting = new ArrayDeque<>(); // for the owner, which alone touches it
@@ -54,12 +52,11 @@ public final class LocalMetadata implements MetadataStore {
     private record Change(
             Function<MetadataImage, MetadataCommand> decision, CompletableFuture<MetadataImage> applied) {}
 
-    /** @param format raises the format of the data folder for a feature, or throws */
-    public LocalMetadata(FileSystem files, Path file, Consumer<FolderFeature> format, EventExecutor owner) {
+    public LocalMetadata(FileSystem files, Path file, EventExecutor owner) {
         this.files = files;
         this.file = file;
         this.securityFile = securityFile(file);
-        this.format = format;
+
         this.owner = owner;
     }
 
@@ -102,7 +99,7 @@ public final class LocalMetadata implements MetadataStore {
     /** Reads the files, if they exist. Called once, before the first command. */
     public MetadataImage load() throws IOException {
         image = read(files, file);
-        MetadataFeatures.of(image).forEach(format);
+
         partitions = image.partitionCount();
         if (files.exists(sourceConfigsFile(file))) {
             dropUnusedSourceConfigs(image); // a crash may have left some
@@ -303,7 +300,7 @@ public final class LocalMetadata implements MetadataStore {
     private void publish(MetadataImage after, Path target) {
         assert owner.inEventLoop();
         MetadataImage before = image;
-        MetadataFeatures.of(after).forEach(format);
+
         boolean mirrorsChange = !after.mirrors().equals(before.mirrors());
         try {
             if (mirrorsChange) { // first, so that no mirror is ever without its config

@@ -40,11 +40,6 @@ public sealed interface MetadataCommand
         return false;
     }
 
-    /** The {@link MetadataFormat} that all brokers must have before the controller decides it. The cluster uses it from then on. */
-    default int format() {
-        return MetadataFormat.FIRST;
-    }
-
     /** The name of the topic that it changes; empty if it changes none. */
     String name();
 
@@ -53,10 +48,6 @@ public sealed interface MetadataCommand
         configs.keySet().removeAll(unset);
         configs.putAll(set);
         return configs;
-    }
-
-    private static int formatOf(Optional<Map<String, String>> expected) {
-        return expected.isPresent() ? MetadataFormat.EXPECTED_CONFIGS : MetadataFormat.FIRST;
     }
 
     /** Refuses to change a config that no longer has its expected value. It may have the new value already, so a repeated command passes. */
@@ -87,7 +78,7 @@ public sealed interface MetadataCommand
     /**
      * Creates a topic. The caller has checked its name and its counts.
      *
-     * @param unset the counts for which the controller's settings apply. A controller of an older release keeps those of the topic
+     * @param unset the counts for which the controller's settings apply
      */
     record CreateTopic(TopicImage topic, Unset unset) implements MetadataCommand {
         /** The counts that neither the client nor the settings of its broker have chosen. */
@@ -108,17 +99,6 @@ public sealed interface MetadataCommand
         @Override
         public String name() {
             return topic.name();
-        }
-
-        @Override
-        public int format() {
-            if (topic.restore().isPresent()) {
-                return MetadataFormat.RESTORED_TOPICS;
-            }
-            if (topic.mirror().isPresent()) {
-                return MetadataFormat.MIRRORS;
-            }
-            return topic.keepsSchemas() ? MetadataFormat.SCHEMAS : MetadataFormat.ofConfigs(topic.configs());
         }
 
         @Override
@@ -154,11 +134,6 @@ public sealed interface MetadataCommand
      * @param replicas the brokers of each new partition in a cluster; empty if the controller chooses them
      */
     record CreatePartitions(String name, int partitions, List<List<Integer>> replicas) implements MetadataCommand {
-
-        @Override
-        public int format() {
-            return replicas.isEmpty() ? MetadataFormat.FIRST : MetadataFormat.CHOSEN_REPLICAS;
-        }
 
         @Override
         public boolean isDone(MetadataImage image) {
@@ -237,11 +212,6 @@ public sealed interface MetadataCommand
         }
 
         @Override
-        public int format() {
-            return Math.max(formatOf(expected), MetadataFormat.ofConfigs(set));
-        }
-
-        @Override
         public MetadataImage applyTo(MetadataImage image) {
             TopicImage topic = image.existing(name);
             Map<String, String> configs = edited(topic.configs(), set, unset);
@@ -296,13 +266,6 @@ public sealed interface MetadataCommand
 
     /** Sets and unsets dynamic configs of a broker, or those of {@link BrokerConfigs#ALL}. The caller has checked them. */
     record AlterBrokerConfigs(int broker, Map<String, String> set, Set<String> unset) implements MetadataCommand {
-        @Override
-        public int format() {
-            if (MetadataFeatures.governsDeletion(set)) {
-                return MetadataFormat.DELETION_SETTINGS;
-            }
-            return MetadataFeatures.hasLocalRetention(set) ? MetadataFormat.BUCKET : MetadataFormat.KAFKA_CONFIGS;
-        }
 
         @Override
         public String name() {
@@ -326,26 +289,6 @@ public sealed interface MetadataCommand
             implements MetadataCommand {
         public AlterGroupConfigs(String group, Map<String, String> set, Set<String> unset) {
             this(group, set, unset, Optional.empty());
-        }
-
-        @Override
-        public int format() {
-            return Math.max(formatOf(expected), formatOfConfigs());
-        }
-
-        private int formatOfConfigs() {
-            if (MetadataFeatures.hasUserWithGroups(set)) {
-                return MetadataFormat.USER_GROUPS;
-            }
-            if (MetadataFeatures.hasKafka44GroupConfig(set)) {
-                return MetadataFormat.KAFKA_4_4_CONFIGS;
-            }
-            if (set.containsKey(GroupConfigs.ACCEPTED_GROWN_TOPICS)) {
-                return MetadataFormat.GROWN_TOPICS;
-            }
-            return set.containsKey(GroupConfigs.DEAD_LETTER_USER)
-                    ? MetadataFormat.DEAD_LETTER_USERS
-                    : MetadataFormat.QUEUES;
         }
 
         @Override
@@ -398,16 +341,6 @@ public sealed interface MetadataCommand
 
     /** Changes users, permissions or quotas. */
     record ChangeSecurity(SecurityChange change) implements MetadataCommand {
-        @Override
-        public int format() {
-            if (change.addsGroupAcls()) {
-                return MetadataFormat.USER_GROUPS;
-            }
-            boolean isNew = change instanceof SecurityChange.ChangeQuotas
-                    || (change instanceof SecurityChange.PutUser put
-                            && !put.acls().isEmpty());
-            return isNew ? MetadataFormat.USERS_WITH_ACLS : MetadataFormat.FIRST;
-        }
 
         @Override
         public String name() {
@@ -435,10 +368,6 @@ public sealed interface MetadataCommand
 
     /** Sets {@link MetadataImage#mayHaveStreamsGroups}. */
     record UseStreamsGroups() implements MetadataCommand {
-        @Override
-        public int format() {
-            return MetadataFormat.STREAMS_GROUPS;
-        }
 
         @Override
         public String name() {

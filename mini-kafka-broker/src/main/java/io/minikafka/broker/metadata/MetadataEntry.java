@@ -34,7 +34,7 @@ public record MetadataEntry(long base, List<MetadataChange> changes) {
         Map<Integer, BrokerImage> brokers = new TreeMap<>(image.brokers());
         Map<String, MirrorImage> mirrors = new TreeMap<>(image.mirrors());
         long nextProducerId = image.nextProducerId();
-        int format = MetadataFormat.inUse(image); // it stays when the entry removes what has needed it
+        int format = image.format();
         boolean mayHaveStreamsGroups = image.mayHaveStreamsGroups();
         SecurityImage security = image.security();
         BrokerConfigs configs = image.brokerConfigs();

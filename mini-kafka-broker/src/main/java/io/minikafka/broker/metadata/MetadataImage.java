@@ -14,7 +14,7 @@ import java.util.TreeMap;
  *
  * @param version how many entries of the metadata log it contains; 0 without a cluster
  * @param brokers those of the cluster; empty without one
- * @param format the highest {@link MetadataFormat} that is known to have been used; see {@link MetadataFormat#inUse}
+ * @param format the highest {@link MetadataFormat} that the cluster has used
  * @param mayHaveStreamsGroups set before the first streams group is stored, and never cleared
  */
 public record MetadataImage(

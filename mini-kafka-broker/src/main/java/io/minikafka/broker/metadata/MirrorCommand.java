@@ -21,11 +21,6 @@ public sealed interface MirrorCommand extends MetadataCommand {
     String mirror();
 
     @Override
-    default int format() {
-        return MetadataFormat.MIRRORS;
-    }
-
-    @Override
     default String name() {
         return "";
     }
@@ -121,11 +116,6 @@ public sealed interface MirrorCommand extends MetadataCommand {
         }
 
         @Override
-        public int format() {
-            return left.isEmpty() ? MetadataFormat.MIRRORS : MetadataFormat.MIRROR_HISTORY;
-        }
-
-        @Override
         public boolean isDone(MetadataImage image) {
             return deleteWhenDone && !image.mirrors().containsKey(mirror);
         }
@@ -195,10 +185,6 @@ public sealed interface MirrorCommand extends MetadataCommand {
 
     /** Replaces the fingerprints of what a mirror has copied. */
     record Remember(String mirror, MirrorHistory.Kind kind, Set<Long> fingerprints) implements MirrorCommand {
-        @Override
-        public int format() {
-            return MetadataFormat.MIRROR_HISTORY;
-        }
 
         @Override
         public MetadataImage applyTo(MetadataImage image) {
@@ -213,10 +199,6 @@ public sealed interface MirrorCommand extends MetadataCommand {
      * @param createdMs of that mirror; a later one of this name is left alone
      */
     record Leave(String mirror, long createdMs, List<String> sentences) implements MirrorCommand {
-        @Override
-        public int format() {
-            return MetadataFormat.MIRROR_HISTORY;
-        }
 
         @Override
         public MetadataImage applyTo(MetadataImage image) {
@@ -233,10 +215,6 @@ public sealed interface MirrorCommand extends MetadataCommand {
      * @param createdMs of that mirror; a later one of this name is left alone
      */
     record ListTopics(String mirror, long createdMs, MirrorTopics topics) implements MirrorCommand {
-        @Override
-        public int format() {
-            return MetadataFormat.MIRROR_HISTORY;
-        }
 
         @Override
         public MetadataImage applyTo(MetadataImage image) {
@@ -290,7 +268,7 @@ public sealed interface MirrorCommand extends MetadataCommand {
     /**
      * Makes an ordinary topic read-only, so that its leaders can say whether it is empty.
      *
-     * @param initialPartitions those of the source's topic; 0 from an earlier release
+     * @param initialPartitions those of the source's topic
      */
     record Mark(String mirror, String name, String topicId, String sourceTopicId, int initialPartitions)
             implements OfTopic {
@@ -360,10 +338,6 @@ public sealed interface MirrorCommand extends MetadataCommand {
     /** Stores the progress of partitions. It takes nothing back. */
     record Advance(String mirror, String name, String topicId, Map<Integer, TopicMirror.Progress> progress)
             implements OfTopic {
-        @Override
-        public int format() {
-            return MetadataFormat.MIRROR_HISTORY;
-        }
 
         @Override
         public TopicImage applyTo(TopicImage topic) {

@@ -93,7 +93,7 @@ public final class StandaloneImage {
                 image.brokerConfigs(),
                 image.groupConfigs(),
                 image.mirrors(),
-                MetadataFormat.inUse(image),
+                image.format(),
                 image.mayHaveStreamsGroups());
     }
 }

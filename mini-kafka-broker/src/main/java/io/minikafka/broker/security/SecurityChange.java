@@ -19,11 +19,6 @@ public sealed interface SecurityChange {
      */
     SecurityImage applyTo(SecurityImage image);
 
-    /** Whether it stores an ACL for a group of users, which older releases would ignore. */
-    default boolean addsGroupAcls() {
-        return this instanceof PutAcls put && put.acls.stream().anyMatch(Acl::isForGroup);
-    }
-
     /**
      * Adds or changes a user.
      *

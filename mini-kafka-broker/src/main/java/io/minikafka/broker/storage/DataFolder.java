@@ -83,6 +83,9 @@ public final class DataFolder implements AutoCloseable {
             DataFolder folder =
                     new DataFolder(path, new ReservingFileSystem(files, path), lock, meta, stoppedCleanly, origin);
             folder.areLostWritesKnown = isNew; // the next start has nothing to tell of a new directory
+            if (!meta.isInCluster()) {
+                folder.excludeOlderReleases();
+            }
             return folder;
         } catch (IOException | RuntimeException e) {
             if (lock != null) {
@@ -205,23 +208,27 @@ public final class DataFolder implements AutoCloseable {
 
     /**
      * Raises the format of the folder if it is older than {@code feature}. The new format is on the disk when this returns. Call
-     * it before the feature stores anything, and when a start finds what an earlier version has stored without it.
+     * it before the feature stores anything.
      *
      * @throws BrokerException KAFKA_STORAGE_ERROR; then the feature must store nothing
      */
     public void require(FolderFeature feature) {
-        if (meta.allows(feature)) {
-            return;
-        }
-        synchronized (metaLock) {
-            if (!meta.allows(feature)) {
-                change(before -> before.with(feature));
-                LOG.info(
-                        "Data folder {} has format version {} from now on, because of {}; older versions refuse it",
-                        path,
-                        meta.formatVersion(),
-                        feature.description());
-            }
+        raise(feature.format(), feature.description());
+    }
+
+    /** Keeps all releases before the previous one out. A node of a cluster calls it when the cluster has done the same. */
+    public void excludeOlderReleases() {
+        raise(PreviousRelease.FOLDER_FORMAT, "an upgrade");
+    }
+
+    private void raise(int format, String reason) {
+        if (format() < format) {
+            change(before -> before.withFormat(format));
+            LOG.info(
+                    "Data folder {} has format version {} from now on, because of {}; older versions refuse it",
+                    path,
+                    format,
+                    reason);
         }
     }
 

@@ -35,23 +35,22 @@ record FolderMeta(
 
     private static final String CHECKSUM = "idChecksum";
     private static final String WITHOUT_JOURNAL = "formatWithoutJournal";
-    private static final int FIRST_FORMAT = 1;
 
     /** Earlier formats have a journal of another layout. */
     private static final int JOURNAL_FORMAT = 8;
 
-    /** The versions that know no later format take this one to mean that the folder is in a cluster. */
+    /** Release 2026-12-25 marked the folder of a cluster only with this format. */
     private static final int CLUSTER_FORMAT = 2;
 
     /** For a new folder, with a cluster id of its own. */
     static FolderMeta create(int brokerId) {
         String id = newId();
-        return new FolderMeta(FIRST_FORMAT, brokerId, id, false, id, "", false);
+        return new FolderMeta(PreviousRelease.FOLDER_FORMAT, brokerId, id, false, id, "", false);
     }
 
     FolderMeta in(String newClusterId, String newClusterName) {
         return new FolderMeta(formatVersion, brokerId, folderId, true, newClusterId, newClusterName, hasJournal)
-                .with(FolderFeature.CLUSTER);
+                .withFormat(PreviousRelease.FOLDER_FORMAT);
     }
 
     /** For a single broker. It gets a new cluster id, since the other brokers may still have the old one. */
@@ -59,30 +58,22 @@ record FolderMeta(
         return create(brokerId).withFormat(formatVersion).withJournal(hasJournal);
     }
 
+    /** Never lowers the format. */
+    FolderMeta withFormat(int least) {
+        return new FolderMeta(
+                Math.max(formatVersion, least), brokerId, folderId, isInCluster, clusterId, clusterName, hasJournal);
+    }
+
     FolderMeta withJournal(boolean has) {
         return new FolderMeta(formatVersion, brokerId, folderId, isInCluster, clusterId, clusterName, has);
-    }
-
-    boolean allows(FolderFeature feature) {
-        return formatVersion >= feature.format();
-    }
-
-    FolderMeta with(FolderFeature feature) {
-        return withFormat(Math.max(formatVersion, feature.format()));
-    }
-
-    /** A single broker skips the format that only clusters can have. */
-    private FolderMeta withFormat(int least) {
-        int format = least == CLUSTER_FORMAT && !isInCluster ? CLUSTER_FORMAT + 1 : least;
-        return new FolderMeta(format, brokerId, folderId, isInCluster, clusterId, clusterName, hasJournal);
     }
 
     /** @throws BrokerException KAFKA_STORAGE_ERROR if the folder belongs to another broker id or a newer version */
     static FolderMeta load(Path folder, int brokerId, byte[] json) throws IOException {
         FolderMeta meta = parse(folder.resolve(FILE), json);
-        if (meta.formatVersion > FolderFeature.newestFormat()) {
+        if (meta.formatVersion > FolderFeature.NEWEST_FORMAT) {
             throw refused("data folder " + folder + " has format version " + meta.formatVersion
-                    + ", this version of Mini Kafka knows up to " + FolderFeature.newestFormat());
+                    + ", this version of Mini Kafka knows up to " + FolderFeature.NEWEST_FORMAT);
         }
         if (meta.brokerId != brokerId) {
             throw refused(

@@ -3,7 +3,6 @@ package io.minikafka.broker.topic;
 import io.minikafka.broker.config.kafka.KafkaTable;
 import io.minikafka.broker.metadata.BrokerConfigs;
 import io.minikafka.broker.metadata.MetadataCommand.AlterBrokerConfigs;
-import io.minikafka.broker.metadata.MetadataFormat;
 import io.minikafka.broker.metadata.MetadataImage;
 import io.minikafka.broker.metadata.MetadataStore;
 import io.minikafka.broker.metadata.TopicImage;
@@ -60,10 +59,7 @@ public final class BrokerChanges {
         } catch (BrokerException e) {
             return CompletableFuture.failedFuture(e);
         }
-        if (set.isEmpty() && !MetadataFormat.tooOld(metadata.brokers(), command).isEmpty()) {
-            return CompletableFuture.completedFuture(
-                    null); // nothing can have been set; tools remove throttles all the same
-        }
+
         return (mode == Mode.VALIDATE
                         ? metadata.check(image -> fitting(command, image))
                         : metadata.decide(image -> fitting(command, image)))

@@ -172,26 +172,6 @@ final class KafkaHeartbeatTest {
     }
 
     @Test
-    void eachRevocationHasANewEpochWhileABrokerOfAnEarlierReleaseCouldBecomeTheCoordinator() {
-        harness = new GroupHarness(harness.config.with(new LiveSettings() {
-            @Override
-            public boolean allowsRevocationsInSameEpoch() {
-                return false;
-            }
-        }));
-        join("a", topics("orders"));
-        join("b", topics("orders"));
-
-        ConsumerGroupHeartbeat.Result revoke = beat("a", 2);
-        owning("a", 2, 0, 1); // a late one
-
-        assertThat(revoke.memberEpoch).isGreaterThan(2);
-        assertThat(harness.owners().values()).hasSize(4).containsOnly("a");
-        owning("a", revoke.memberEpoch, 0, 1);
-        assertThat(harness.owners()).containsOnlyKeys(order(0), order(1));
-    }
-
-    @Test
     void aRevocationWithoutANewEpochIsStoredSoThatOlderReleasesRepeatIt() {
         join("a", topics("orders"));
         join("b", topics("orders"));

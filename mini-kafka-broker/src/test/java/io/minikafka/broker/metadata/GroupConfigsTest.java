@@ -4,11 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.minikafka.broker.metadata.MetadataCommand.AlterGroupConfigs;
-import io.minikafka.broker.storage.FolderFeature;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -33,17 +31,5 @@ final class GroupConfigsTest {
         assertThat(changed.groupConfigs().of("group1")).hasSize(2);
         MetadataImage freed = new AlterGroupConfigs("group0", Map.of(), ORDERED.keySet()).applyTo(full);
         assertThat(further.applyTo(freed).groupConfigs().of("further")).isEqualTo(ORDERED);
-    }
-
-    @Test
-    void olderVersionsNeverGetThem() {
-        MetadataEntry entry = new MetadataEntry(0, List.of(new MetadataChange.PutGroupConfigs("mailers", ORDERED)));
-
-        assertThat(MetadataFeatures.of(entry)).containsExactly(FolderFeature.GROUP_CONFIGS);
-        assertThat(MetadataFeatures.of(entry.applyTo(MetadataImage.EMPTY)))
-                .containsExactly(FolderFeature.GROUP_CONFIGS);
-        assertThat(new AlterGroupConfigs("mailers", ORDERED, Set.of()).format()).isEqualTo(MetadataFormat.QUEUES);
-        assertThat(MetadataFormat.ofConfigs(Map.of(TopicImage.CONSUMED_BY, "mailers")))
-                .isEqualTo(MetadataFormat.QUEUES);
     }
 }

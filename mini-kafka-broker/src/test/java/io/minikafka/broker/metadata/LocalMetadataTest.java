@@ -225,8 +225,7 @@ final class LocalMetadataTest {
     void theConfigsOfManyGroupsAreWrittenTogether() {
         DefaultEventExecutor owner = new DefaultEventExecutor();
         try {
-            LocalMetadata store =
-                    new LocalMetadata(FileSystem.local(), folder.resolve("topics.json"), feature -> {}, owner);
+            LocalMetadata store = new LocalMetadata(FileSystem.local(), folder.resolve("topics.json"), owner);
             List<MetadataImage> published = new CopyOnWriteArrayList<>();
             store.onChange((before, after) -> published.add(after));
             CountDownLatch busy = new CountDownLatch(1);
@@ -250,8 +249,7 @@ final class LocalMetadataTest {
     void manyChangesAreWrittenTogetherAndEachHasItsOwnOutcome() {
         DefaultEventExecutor owner = new DefaultEventExecutor();
         try {
-            LocalMetadata store =
-                    new LocalMetadata(FileSystem.local(), folder.resolve("topics.json"), feature -> {}, owner);
+            LocalMetadata store = new LocalMetadata(FileSystem.local(), folder.resolve("topics.json"), owner);
             List<MetadataImage> published = new CopyOnWriteArrayList<>();
             store.onChange((before, after) -> published.add(after));
             CountDownLatch busy = new CountDownLatch(1);
@@ -277,8 +275,7 @@ final class LocalMetadataTest {
         DefaultEventExecutor owner = new DefaultEventExecutor(
                 null, new DefaultThreadFactory("owner"), 1 << 15, RejectedExecutionHandlers.reject());
         try {
-            LocalMetadata store =
-                    new LocalMetadata(FileSystem.local(), folder.resolve("topics.json"), feature -> {}, owner);
+            LocalMetadata store = new LocalMetadata(FileSystem.local(), folder.resolve("topics.json"), owner);
             CountDownLatch busy = new CountDownLatch(1);
             owner.execute(() -> await(busy));
 
@@ -321,7 +318,6 @@ final class LocalMetadataTest {
     }
 
     private LocalMetadata store() {
-        return new LocalMetadata(
-                FileSystem.local(), folder.resolve("topics.json"), feature -> {}, ImmediateEventExecutor.INSTANCE);
+        return new LocalMetadata(FileSystem.local(), folder.resolve("topics.json"), ImmediateEventExecutor.INSTANCE);
     }
 }

@@ -5,15 +5,12 @@ import static io.minikafka.broker.metadata.TestMirrors.PASSWORD;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.minikafka.broker.storage.FileSystem;
-import io.minikafka.broker.storage.FolderFeature;
 import io.minikafka.common.mirror.MirrorState;
 import io.netty.util.concurrent.ImmediateEventExecutor;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.util.EnumSet;
-import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
@@ -26,7 +23,6 @@ final class SourceConfigsFileTest {
     @TempDir
     Path folder;
 
-    private final Set<FolderFeature> features = EnumSet.noneOf(FolderFeature.class);
     private LocalMetadata store;
     private Path secrets;
 
@@ -39,8 +35,8 @@ final class SourceConfigsFileTest {
     }
 
     private LocalMetadata started() throws IOException {
-        LocalMetadata started = new LocalMetadata(
-                FileSystem.local(), folder.resolve("topics.json"), features::add, ImmediateEventExecutor.INSTANCE);
+        LocalMetadata started =
+                new LocalMetadata(FileSystem.local(), folder.resolve("topics.json"), ImmediateEventExecutor.INSTANCE);
         started.load();
         return started;
     }
@@ -54,7 +50,6 @@ final class SourceConfigsFileTest {
     @Test
     @DisabledOnOs(value = OS.WINDOWS, disabledReason = "Windows has no POSIX permissions")
     void theLoginIsInAFileOfItsOwnThatOnlyTheOwnerReads() throws IOException {
-        assertThat(features).contains(FolderFeature.MIRRORS);
         assertThat(started().image()).isEqualTo(store.image());
         assertThat(store.image().existingMirror("move").sourceConfig()).isEqualTo(LOGIN);
         assertThat(folder.resolve("topics.json")).content().contains("move").doesNotContain(PASSWORD);

@@ -12,10 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 
-/** Commit 7656b216 opens format 1. Commit 26a612fe also opens format 2, and takes it for a folder of a cluster. */
 final class FolderFeatureTest {
     @TempDir
     private Path path;
@@ -30,26 +27,37 @@ final class FolderFeatureTest {
         assertThat(Files.readString(path.resolve("meta.json"))).contains("\"formatVersion\" : " + format + ",");
     }
 
-    @ParameterizedTest
-    @EnumSource
-    void aSingleBrokerGetsAFormatThatNobodyTakesForACluster(FolderFeature feature) throws IOException {
-        String clusterId;
-        try (DataFolder folder = open()) {
-            clusterId = folder.clusterId();
-            folder.require(feature);
-            assertFormat(Math.max(3, feature.format()));
-        }
+    @Test
+    void anOldFolderIsRaisedAtOnceUnlessItsClusterMayStillHaveOlderBrokers() throws IOException {
+        Files.writeString(path.resolve("meta.json"), "{\"formatVersion\" : 1,\"brokerId\":1,\"clusterId\":\"id\"}");
+        open().close();
+        assertFormat(7);
 
+        Files.writeString(path.resolve("meta.json"), "{\"formatVersion\" : 2,\"brokerId\":1,\"clusterId\":\"id\"}");
         try (DataFolder folder = open()) {
-            assertThat(folder.isInCluster()).isFalse();
-            assertThat(folder.clusterId()).isEqualTo(clusterId);
+            assertFormat(2);
+            folder.excludeOlderReleases();
+            assertFormat(7);
+        }
+        try (DataFolder folder = open()) {
+            assertThat(folder.isInCluster()).isTrue();
+        }
+    }
+
+    @Test
+    void neitherLeavingNorJoiningAClusterLowersTheFormat() throws IOException {
+        try (DataFolder folder = open()) {
+            folder.require(FolderFeature.RESTORE);
+            folder.join("first", "");
+            folder.leaveCluster();
+            assertFormat(8);
         }
     }
 
     @Test
     void aJournalRaisesTheFormatOnlyWhileItExists() throws IOException {
         try (DataFolder folder = open()) {
-            folder.require(FolderFeature.USER_GROUPS);
+
             folder.setHasJournal(true);
             assertFormat(8);
         }
@@ -67,52 +75,18 @@ final class FolderFeatureTest {
     }
 
     @Test
-    void aClusterKeepsItsFormatUntilItGetsSomethingNewer() throws IOException {
-        try (DataFolder folder = open()) {
-            folder.join("cluster-id", "shop");
-            folder.require(FolderFeature.TRANSACTIONS);
-            assertFormat(2);
-
-            folder.require(FolderFeature.IMMEDIATE_FLUSH);
-            folder.require(FolderFeature.SECURITY);
-            assertFormat(3);
-        }
-
-        try (DataFolder folder = open()) {
-            assertThat(folder.isInCluster()).isTrue();
-            assertThat(folder.clusterId()).isEqualTo("cluster-id");
-            assertThat(folder.clusterName()).isEqualTo("shop");
-        }
-    }
-
-    @Test
-    void neitherLeavingNorJoiningAClusterLowersTheFormat() throws IOException {
-        try (DataFolder folder = open()) {
-            folder.join("first", "");
-            folder.leaveCluster();
-            assertFormat(3);
-        }
-
-        try (DataFolder folder = open()) {
-            assertThat(folder.isInCluster()).isFalse();
-            folder.join("second", "");
-            assertFormat(3);
-        }
-    }
-
-    @Test
     @DisabledOnOs(value = OS.WINDOWS, disabledReason = "it deletes or replaces a file that is open")
     void aFormatThatCouldNotBeWrittenIsWrittenByTheNextCall() throws IOException {
         try (DataFolder folder = open()) {
             disk.failRename(true);
-            assertThatThrownBy(() -> folder.require(FolderFeature.TRANSACTIONS))
+            assertThatThrownBy(() -> folder.require(FolderFeature.RESTORE))
                     .isInstanceOf(BrokerException.class)
                     .hasMessageContaining("meta.json");
-            assertFormat(1);
+            assertFormat(7);
 
             disk.failRename(false);
-            folder.require(FolderFeature.TRANSACTIONS);
-            assertFormat(3);
+            folder.require(FolderFeature.RESTORE);
+            assertFormat(8);
 
             Files.delete(path.resolve(".lock"));
             assertThatThrownBy(this::open).hasMessageContaining("is in use");

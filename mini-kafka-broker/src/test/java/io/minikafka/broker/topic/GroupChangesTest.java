@@ -36,14 +36,14 @@ final class GroupChangesTest {
 
     /** So any user can delete a queue during a rolling upgrade. */
     @Test
-    void removingTheDeadLetterTopicNeedsNoNewerFormat() {
+    void removingTheDeadLetterTopicStoresNoUser() {
         Access ann = new Access("User:ann", "127.0.0.1", new NoAdmins());
         String copy = GroupConfigKeys.COPY_RECORD.name();
         AlterGroupConfigs both =
                 new AlterGroupConfigs("mailers", Map.of(), Set.of(copy, GroupConfigs.DEAD_LETTER_TOPIC));
         AlterGroupConfigs onlyCopy = new AlterGroupConfigs("mailers", Map.of(), Set.of(copy));
 
-        assertThat(GroupChanges.withUser(ann, both).format()).isEqualTo(both.format());
-        assertThat(GroupChanges.withUser(ann, onlyCopy).format()).isGreaterThan(onlyCopy.format());
+        assertThat(GroupChanges.withUser(ann, both).set()).doesNotContainKey(GroupConfigs.DEAD_LETTER_USER);
+        assertThat(GroupChanges.withUser(ann, onlyCopy).set()).containsKey(GroupConfigs.DEAD_LETTER_USER);
     }
 }

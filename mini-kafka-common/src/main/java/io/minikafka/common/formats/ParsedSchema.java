@@ -125,11 +125,6 @@ public abstract class ParsedSchema {
         return false;
     }
 
-    /** Whether it has a form that release 8d47a080 cannot parse. Its size does not matter here, nor does a reference that has such a form. */
-    public boolean needsNewParser() {
-        return false;
-    }
-
     /**
      * Names a field or enum value of {@code other} that this schema does not have with the same name and type. Compatible schemas may
      * differ so, but a client that uses this one in place of the other would drop or change data.

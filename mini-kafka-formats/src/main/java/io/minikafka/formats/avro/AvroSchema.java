@@ -34,8 +34,8 @@ final class AvroSchema extends ParsedSchema {
     private final String text;
     private final Schema schema;
     private final Collection<Schema> namedTypes;
-    private final boolean hasSeveralVersions; // of a type, in its references
-    private final boolean usesSeveralVersions; // it has them, or a reference uses them
+
+    private final boolean usesSeveralVersions; // of a type, in its references or theirs
 
     private AvroSchema(
             String text,
@@ -47,7 +47,7 @@ final class AvroSchema extends ParsedSchema {
         this.text = text;
         this.schema = schema;
         this.namedTypes = namedTypes;
-        this.hasSeveralVersions = hasSeveralVersions;
+
         this.usesSeveralVersions =
                 hasSeveralVersions || references.values().stream().anyMatch(ParsedSchema::usesSeveralVersions);
     }
@@ -176,11 +176,6 @@ final class AvroSchema extends ParsedSchema {
     @Override
     public boolean usesSeveralVersions() {
         return usesSeveralVersions;
-    }
-
-    @Override
-    public boolean needsNewParser() {
-        return hasSeveralVersions;
     }
 
     /** Also those of its references. */

@@ -42,9 +42,6 @@ final class Documents extends SchemaLoader {
     /** What the library has made of each object that has a keyword. */
     final Map<JsonNode, Schema> compiled = Collections.synchronizedMap(new IdentityHashMap<>());
 
-    /** Whether a {@code $schema} has a spelling that release 8d47a080 does not know. */
-    volatile boolean hasNewDraftAddress;
-
     private final HeapUse heap;
 
     Documents(HeapUse heap) {

@@ -18,7 +18,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicBoolean;
 
 /** A JSON Schema. Any JSON decodes; only encoding and validation ask the schema. */
 final class JsonSchema extends ParsedSchema {
@@ -30,7 +29,7 @@ final class JsonSchema extends ParsedSchema {
             compiled; // null for a reference, whose users compile its text again; a race only makes an equal one
 
     /** @param isRewritten whether the tree differs from the text */
-    private record Compiled(JsonNode tree, Documents documents, boolean isRewritten, boolean hasFragmentInId) {}
+    private record Compiled(JsonNode tree, Documents documents, boolean isRewritten) {}
 
     private JsonSchema(String text, Map<String, ParsedSchema> references, HeapUse heap) {
         super(SchemaType.JSON, references);
@@ -60,21 +59,17 @@ final class JsonSchema extends ParsedSchema {
         Documents documents = new Documents(heap);
         return Validation.counting(new Steps(), () -> {
             documents.weigh(tree);
-            boolean hasFragmentInId = checkKeywords(tree);
+            checkKeywords(tree);
             documents.addReferences(Documents.ROOT, tree, references());
             Schema schema = Validation.registry(documents).getSchema(new SchemaLocation(Documents.ROOT), tree);
             schema.initializeValidators(); // follows each $ref
-            return new Compiled(tree, documents, isRewritten, hasFragmentInId);
+            return new Compiled(tree, documents, isRewritten);
         });
     }
 
-    /**
-     * Empty lists, repeated entries, the form of examples and a fragment in an $id do no harm, and other registries take them.
-     *
-     * @return whether an $id has a fragment that its draft forbids
-     */
-    private static boolean checkKeywords(JsonNode tree) {
-        AtomicBoolean found = new AtomicBoolean();
+    /** Empty lists, repeated entries, the form of examples and a fragment in an $id do no harm, and other registries take them. */
+    private static void checkKeywords(JsonNode tree) {
+
         String draft = META_SCHEMAS
                 .getDialect(tree.path("$schema").asText(Validation.DEFAULT_DRAFT))
                 .getId();
@@ -83,27 +78,16 @@ final class JsonSchema extends ParsedSchema {
                         tree,
                         error -> List.of("minItems", "uniqueItems").contains(error.getKeyword())
                                 || error.getInstanceLocation().toString().endsWith("/examples")
-                                || isFragmentInId(error, found))
+                                || isFragmentInId(error))
                 .ifPresent(error -> {
                     throw new FormatException(
                             "the text is no JSON Schema of " + draft + ": " + Validation.describe(error));
                 });
-        return found.get();
     }
 
-    private static boolean isFragmentInId(Error error, AtomicBoolean found) {
-        if (error.getKeyword().equals("pattern")
-                && error.getInstanceLocation().toString().endsWith("/$id")) {
-            found.set(true);
-            return true;
-        }
-        return false;
-    }
-
-    @Override
-    public boolean needsNewParser() {
-        Compiled own = compiled();
-        return own.isRewritten || own.hasFragmentInId || own.documents.hasNewDraftAddress;
+    private static boolean isFragmentInId(Error error) {
+        return error.getKeyword().equals("pattern")
+                && error.getInstanceLocation().toString().endsWith("/$id");
     }
 
     @Override

@@ -103,7 +103,7 @@ final class Validation {
     static SchemaRegistry registry(Documents documents) {
         return SchemaRegistry.builder()
                 .defaultDialectId(DEFAULT_DRAFT)
-                .dialectRegistry((id, registry) -> dialect(id, documents))
+                .dialectRegistry((id, registry) -> dialect(id))
                 .schemaLoader(documents)
                 .nodeReader(new Reader(documents))
                 .schemaRegistryConfig(CONFIG)
@@ -185,7 +185,7 @@ final class Validation {
         };
     }
 
-    private static Dialect dialect(String id, Documents documents) {
+    private static Dialect dialect(String id) {
         // Many generators write the address without a draft, or that of a newer draft in the style of the older ones.
         String named = id.matches("https?://json-schema\\.org/schema#?")
                 ? DEFAULT_DRAFT
@@ -195,10 +195,7 @@ final class Validation {
         SpecificationVersion draft = SpecificationVersion.fromDialectId(named)
                 .orElseThrow(() -> new SchemaException("the $schema is " + id
                         + "; allowed: the drafts 3, 4, 6, 7, 2019-09 and 2020-12 of json-schema.org"));
-        if (!named.equals(DEFAULT_DRAFT)
-                && SpecificationVersion.fromDialectId(id).isEmpty()) {
-            documents.hasNewDraftAddress = true;
-        }
+
         return DIALECTS.computeIfAbsent(draft, CountedKeyword::dialect);
     }
 }

@@ -81,14 +81,7 @@ public final class ProtobufFormat implements Format {
                         invalid.orElseThrow(),
                         violations.fatal().get())
                 : new ProtobufSchema(
-                        text,
-                        references,
-                        descriptor,
-                        linked.orElseThrow(),
-                        parser.messagesAfterMap(),
-                        mode,
-                        invalid,
-                        text.contains("confluent") && ConfluentOptions.areNewIn(descriptor, linked.orElseThrow()));
+                        text, references, descriptor, linked.orElseThrow(), parser.messagesAfterMap(), mode, invalid);
     }
 
     /** Also refuses a text with a violation. */

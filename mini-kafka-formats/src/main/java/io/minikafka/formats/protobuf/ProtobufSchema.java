@@ -27,14 +27,13 @@ final class ProtobufSchema extends ParsedSchema {
     private final Set<String> afterMap;
     private final ParseMode mode;
     private final Optional<InvalidFile> invalid;
-    private final boolean hasNewOptions;
+
     private volatile ProtobufCodec codec; // made by the first thread that needs it; a race only makes an equal one
 
     /**
      * @param descriptor what protoc would make of the text, but with each message at the place that its index names
      * @param file what the {@link Linker} made of it
      * @param afterMap as {@link ProtoParser#messagesAfterMap} returns them
-     * @param hasNewOptions see {@link ConfluentOptions#areNewIn}
      */
     ProtobufSchema(
             String text,
@@ -43,8 +42,7 @@ final class ProtobufSchema extends ParsedSchema {
             FileDescriptor file,
             Set<String> afterMap,
             ParseMode mode,
-            Optional<InvalidFile> invalid,
-            boolean hasNewOptions) {
+            Optional<InvalidFile> invalid) {
         super(SchemaType.PROTOBUF, references);
         this.text = text;
         this.descriptor = descriptor;
@@ -52,7 +50,6 @@ final class ProtobufSchema extends ParsedSchema {
         this.afterMap = afterMap;
         this.mode = mode;
         this.invalid = invalid;
-        this.hasNewOptions = hasNewOptions;
     }
 
     FileDescriptor file() {
@@ -78,11 +75,6 @@ final class ProtobufSchema extends ParsedSchema {
     @Override
     public List<String> violations() {
         return invalid.stream().map(InvalidFile::violation).toList();
-    }
-
-    @Override
-    public boolean needsNewParser() {
-        return invalid.isPresent() || hasNewOptions;
     }
 
     @Override

@@ -59,11 +59,6 @@ final class UnusableSchema extends ParsedSchema {
     }
 
     @Override
-    public boolean needsNewParser() {
-        return true;
-    }
-
-    @Override
     public String decode(ByteBuffer payload) {
         throw noRecords();
     }

@@ -57,8 +57,8 @@ final class SharedTypesTest {
         assertThatThrownBy(() -> olderFirst.encode(json(withZip), "")).hasMessageContaining("zip");
         assertThat(olderFirst.fingerprint(false)).isNotEqualTo(newerFirst.fingerprint(false));
         assertThat(newerFirst.violations()).isEmpty();
-        assertThat(olderFirst.needsNewParser()).isTrue();
-        assertThat(union("A", a, "B", user("B", CITY)).needsNewParser()).isFalse();
+        assertThat(olderFirst.usesSeveralVersions()).isTrue();
+        assertThat(union("A", a, "B", user("B", CITY)).usesSeveralVersions()).isFalse();
     }
 
     @ParameterizedTest

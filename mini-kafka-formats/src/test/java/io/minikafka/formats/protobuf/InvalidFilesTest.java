@@ -24,7 +24,6 @@ final class InvalidFilesTest {
         String text = "syntax = 'proto3';\n" + declarations;
         ParsedSchema schema = Protos.imported(text, references);
         assertThat(schema.violations()).hasSize(1);
-        assertThat(schema.needsNewParser()).isTrue();
         assertThat(schema.text()).isEqualTo(text);
         return schema;
     }

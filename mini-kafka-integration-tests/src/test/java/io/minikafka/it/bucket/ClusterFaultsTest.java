@@ -105,29 +105,6 @@ final class ClusterFaultsTest {
     }
 
     @Test
-    void theBackupWaitsForABrokerOfAnEarlierRelease() throws IOException {
-        try (ClusterNodes nodes = new ClusterNodes(folder, 1)) {
-            nodes.set(1, "bucket.url", "");
-            nodes.start(1);
-            String clusterId =
-                    nodes.insist(1, "metadata", "{}").get("clusterId").asText();
-            nodes.insist(
-                    1,
-                    "registerBroker",
-                    "{clusterId:'" + clusterId + "',brokerId:0,folderId:'old',host:'127.0.0.1',port:" + nodes.port(1)
-                            + ",format:8}");
-            nodes.stop(1);
-
-            nodes.set(1, "bucket.url", nodes.url());
-            nodes.start(1);
-
-            nodes.awaitFault(1, "the brokers [0] have to be upgraded");
-            assertThat(nodes.describe(1).get("savedUpToMs").asLong()).isEqualTo(-1);
-            assertThat(nodes.call(1, "saveBucket", "{}").has("error")).isTrue();
-        }
-    }
-
-    @Test
     void noReplicaIsCompactedBeyondWhatIsSaved() throws IOException {
         try (ClusterNodes nodes = new ClusterNodes(folder, 2)) {
             nodes.setAll("bucket.interval.ms", "3600000");

@@ -36,7 +36,6 @@ final class RestoredSettingsTest {
             assertThat(broker.restored("new", "--take-over"))
                     .contains("log.retention.ms=-1", "bucket.history.ms=2592000000", "offsets.retention.minutes=99999")
                     .doesNotContain(RESUME);
-            assertThat(folder.resolve("new/meta.json")).content().contains("\"formatVersion\" : 5");
 
             broker.start("new").createTopic("brief", "'retention.ms':'1'");
             broker.produceRecord("brief", "{value:'old',timestamp:1000}");

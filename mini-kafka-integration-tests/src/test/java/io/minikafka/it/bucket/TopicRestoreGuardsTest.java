@@ -71,21 +71,6 @@ final class TopicRestoreGuardsTest {
     }
 
     @Test
-    void aBrokerOfAnEarlierReleaseIsNamed() {
-        try (ClusterNodes nodes = new ClusterNodes(folder, 1)) {
-            nodes.start(1);
-            address = nodes.addresses();
-            nodes.insist(
-                    1,
-                    "registerBroker",
-                    "{clusterId:%s,brokerId:0,folderId:'old',host:'127.0.0.1',port:%d,format:9}"
-                            .formatted(nodes.insist(1, "metadata", "{}").get("clusterId"), nodes.port(1)));
-
-            fails(RESTORE + "copy", "the brokers [0] have to be upgraded");
-        }
-    }
-
-    @Test
     @Tag("slow")
     void aTopicIsDeletedWhileTheStoreIsAway() throws IOException {
         try (BackedUpBroker broker = start()) {

@@ -55,7 +55,6 @@ final class DeadLetterExposureTest {
     @Test
     void theDeadRecordsWaitUntilTheUserMayReadTheirTopic() throws IOException {
         call("ann", "alterConfigs", NAMING);
-        assertThat(folder.resolve("meta.json")).content().contains("\"formatVersion\" : 4,");
         stop();
         start(folder);
 
@@ -105,13 +104,12 @@ final class DeadLetterExposureTest {
     }
 
     @Test
-    void theChoiceOfAnAdministratorNeedsNoNewerFormat() throws IOException {
+    void theChoiceOfAnAdministratorIsObeyed() throws IOException {
         call("admin", "alterConfigs", NAMING);
 
         rejectASecret();
 
         awaitTheDeadLetter();
-        assertThat(folder.resolve("meta.json")).content().contains("\"formatVersion\" : 3,");
     }
 
     @Test

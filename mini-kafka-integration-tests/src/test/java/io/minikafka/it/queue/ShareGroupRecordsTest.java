@@ -6,18 +6,16 @@ import io.minikafka.doubles.RawClient;
 import io.minikafka.it.BrokerTestBase;
 import io.minikafka.it.Dump;
 import java.io.IOException;
-import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 
 /** What a share group leaves in the data folder. */
 final class ShareGroupRecordsTest extends BrokerTestBase {
     @Test
-    void itRaisesTheFormatAndDumpLogShowsItsRecords() throws IOException {
+    void dumpLogShowsItsRecords() throws IOException {
         start();
-        Path meta = folder.resolve("data/meta.json");
+
         RawClient client = connect();
         createTopic(client, "jobs", 1);
-        assertThat(meta).content().contains("\"formatVersion\" : 1,");
 
         client.call(
                         "alterOffsets",
@@ -25,7 +23,6 @@ final class ShareGroupRecordsTest extends BrokerTestBase {
                 .result();
         stop();
 
-        assertThat(meta).content().contains("\"formatVersion\" : 3,");
         Dump dump = Dump.run(folder.resolve("data/__consumer_offsets-0").toString());
         assertThat(dump.status()).as(dump.err()).isZero();
         assertThat(dump.out()).contains("mailers", "createdMs", "unfinished");

@@ -112,18 +112,13 @@ final class MessageIndexesOfIdsTest {
         assertThat(second(ofDescriptor)).isEqualTo("Events.Paid");
         assertThat(second(normalized)).isEqualTo("Events.Refunded");
         assertThat(register("c", TEXT).id).isEqualTo(normalized);
-        assertThat(folder.resolve("meta.json"))
-                .as("release 8d47a080 reads these two texts alike")
-                .content()
-                .contains("\"formatVersion\" : 3,");
     }
 
     @Test
-    void aMessageAfterAMapFieldRaisesTheFormatAndIsNotFoundByAClientThatCountsTheEntry() throws IOException {
+    void aMessageAfterAMapFieldIsNotFoundByAClientThatCountsTheEntry() throws IOException {
         int id = register("a", TEXT).id;
 
         assertThat(second(id)).isEqualTo("Events.Refunded");
-        assertThat(folder.resolve("meta.json")).content().contains("\"formatVersion\" : 4,");
         assertThat(admin.schemas()
                         .findSchema("a", descriptor, SchemaOption.NORMALIZE)
                         .join()

@@ -134,15 +134,13 @@ final class RegistryFieldsTest {
     }
 
     @Test
-    void normalizeIsStoredAloneOrBesideALevelAndRaisesTheFormat() throws IOException {
+    void normalizeIsStoredAloneOrBesideALevel() throws IOException {
         registry.run("PUT /config/b {compatibility:'FULL',normalize:false} => {compatibility:'FULL',normalize:false}");
-        assertThat(folder.resolve("meta.json")).content().contains("\"formatVersion\" : 3,");
 
         registry.run("""
                 PUT /config/a {normalize:true} => {normalize:true,compatibility:null}
                 PUT /config {normalize:true} => {normalize:true}
                 """);
-        assertThat(folder.resolve("meta.json")).content().contains("\"formatVersion\" : 4,");
 
         stop();
         start();

@@ -36,7 +36,6 @@ final class SchemasTopicTest extends BrokerTestBase {
         start();
         RawClient client = connect();
         client.call("listSchemas", "{}").result();
-        assertThat(folder.resolve("data/meta.json")).content().contains("\"formatVersion\" : 1,");
         register(client, "kept", "int").result();
         register(client, "gone", "long").result();
         client.call("deleteSchemas", "{subject:'gone'}").result();
@@ -44,7 +43,6 @@ final class SchemasTopicTest extends BrokerTestBase {
         assertThat(broker().metrics().scrape().get()).containsPattern("minikafka_registry_held_bytes\\S* 261");
 
         stop();
-        assertThat(folder.resolve("data/meta.json")).content().contains("\"formatVersion\" : 3,");
         List<JsonNode> records =
                 Dump.run(folder.resolve("data/__schemas-0").toString()).lines("record");
         assertThat(records.subList(0, 3))
@@ -60,36 +58,20 @@ final class SchemasTopicTest extends BrokerTestBase {
     }
 
     @Test
-    void aSchemaAbove512KiBRaisesTheFormatAndOutlivesARestart() throws Exception {
+    void aSchemaAbove512KiBOutlivesARestart() throws Exception {
         String register = "{subject:'s%d',schemaType:'JSON',schema:'{\\\"title\\\":\\\"%s\\\"}'}";
         start();
         RawClient client = connect();
         client.call("registerSchema", register.formatted(1, "x".repeat((512 << 10) - 12)))
                 .result();
-        assertThat(folder.resolve("data/meta.json")).content().contains("\"formatVersion\" : 3,");
 
         client.call("registerSchema", register.formatted(2, "x".repeat((1 << 20) - 12)))
                 .result();
 
-        assertThat(folder.resolve("data/meta.json")).content().contains("\"formatVersion\" : 4,");
         stop();
         start();
         assertThat(connect().call("getSchema", "{id:2}").result().get("schema").asText())
                 .hasSize(1 << 20);
-    }
-
-    @Test
-    void aSchemaOfDraft3RaisesTheFormat() throws Exception {
-        String register =
-                "{subject:'s%1$d',schemaType:'JSON',schema:'{\\\"$schema\\\":\\\"http://json-schema.org/draft-0%1$d/schema#\\\"}'}";
-        start();
-        RawClient client = connect();
-        client.call("registerSchema", register.formatted(4)).result();
-        assertThat(folder.resolve("data/meta.json")).content().contains("\"formatVersion\" : 3,");
-
-        client.call("registerSchema", register.formatted(3)).result();
-
-        assertThat(folder.resolve("data/meta.json")).content().contains("\"formatVersion\" : 4,");
     }
 
     @Test

@@ -121,9 +121,7 @@ final class UserGroupsTest {
                 RawClient ann = connect(broker, "ann", "payments");
                 RawClient namesake = connect(broker, "Group:payments")) {
             add(root, "ALLOW", "User:ann", "DESCRIBE", "TOPIC", "pay");
-            assertThat(folder.resolve("data/meta.json")).content().doesNotContain("\"formatVersion\" : 7,");
             letPaymentsButNoTempsUsePay(root);
-            assertThat(folder.resolve("data/meta.json")).content().contains("\"formatVersion\" : 7,");
 
             assertThat(answer(ann, "createTopics", "{topics:[{name:'pay',partitions:1}]}"))
                     .doesNotContain("error");

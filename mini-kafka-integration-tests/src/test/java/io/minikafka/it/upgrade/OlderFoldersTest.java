@@ -1,11 +1,9 @@
 package io.minikafka.it.upgrade;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.minikafka.broker.Broker;
 import io.minikafka.doubles.RawClient;
 import io.minikafka.it.BrokerTestBase;
 import io.minikafka.it.QueueCalls;
@@ -14,8 +12,6 @@ import io.minikafka.it.TestBroker;
 import io.minikafka.testing.FreePorts;
 import java.io.IOException;
 import java.io.InputStream;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -32,8 +28,6 @@ import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.errors.GroupAuthorizationException;
-import org.apache.kafka.common.security.scram.ScramLoginModule;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.Tag;
@@ -41,7 +35,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledIf;
 
-/** An upgrade: data folders that earlier versions have written, among the resources of this class. */
+/** Data folders of earlier versions with what the archives of {@link EveryReleaseTest} lack. */
 @Timeout(180)
 @Tag("quick")
 final class OlderFoldersTest extends BrokerTestBase {
@@ -56,28 +50,6 @@ final class OlderFoldersTest extends BrokerTestBase {
     private static final String SOURCE_PASSWORD = "source-secret-1";
 
     private static final Path BOOT_ID = Path.of("/proc/sys/kernel/random/boot_id");
-
-    /** The metadata of the cluster has them. No other test takes these ports. */
-    private static final List<Integer> CLUSTER_PORTS = List.of(11391, 11392, 11393);
-
-    /** Written by commit 7656b216, whose broker was stopped. */
-    @Test
-    void topicsGroupsAndCompactedLogsAreAsTheyWere() throws IOException {
-        unpack("before-transactions.zip");
-        startWithoutRetention();
-        RawClient client = connect();
-
-        JsonNode orders = fetchJson(client, "orders", 2, 0);
-        assertThat(values(orders)).containsExactly("one none", "one gzip", "one snappy", "one lz4", "one zstd");
-        assertThat(values(fetchJson(client, "prices", 0, 0))).containsExactly("2.60", "3.50"); // the compacted segment
-        assertThat(values(fetchJson(client, "prices", 0, 4))).containsExactly("4.00");
-        assertThat(committed(client, "orders", 2)).isEqualTo(3);
-        assertThat(configs(client, "prices")).contains("\"compact\"");
-
-        produceJson(client, "orders", 2, "one more");
-        assertThat(values(fetchJson(client, "orders", 2, 5))).containsExactly("one more");
-        assertFormat(folder.resolve("data"), 1);
-    }
 
     static boolean hasBootId() {
         return Files.isReadable(BOOT_ID);
@@ -108,49 +80,6 @@ final class OlderFoldersTest extends BrokerTestBase {
                 .hasSize(4));
     }
 
-    /** Written by commit 26a612fe, whose broker was stopped. It left format 1, so commit 7656b216 would open the folder. */
-    @Test
-    void usersPermissionsAndTransactionsAreAsTheyWereAndRaiseTheFormat() throws Exception {
-        unpack("with-transactions-and-users.zip");
-        Path data = folder.resolve("data");
-        assertFormat(data, 1);
-
-        String[] secure = Stream.concat(
-                        Stream.of(WITHOUT_RETENTION), Stream.of("authentication=required", "authorization=acl"))
-                .toArray(String[]::new);
-        try (Broker broker = TestBroker.start(data, secure)) {
-            assertFormat(data, 3);
-            Map<String, Object> ann = login(broker, "ann", "ann-secret-12");
-            assertThat(readBills(ann, 2)).containsExactly("paid", "paid too");
-            assertThatThrownBy(() -> committed(ann)).hasCauseInstanceOf(GroupAuthorizationException.class);
-            assertBillsGoOn(login(broker, "admin", "admin-secret-1"));
-        }
-        startWithoutRetention();
-    }
-
-    /** Written by commit 26a612fe, whose brokers were stopped one after the other. */
-    @Test
-    @Tag("slow")
-    void aClusterGoesOnAndKeepsItsFormatUntilItStoresSomethingNewer() throws Exception {
-        unpack("cluster-of-three.zip");
-        await().atMost(LIMIT).ignoreExceptions().untilAsserted(OlderFoldersTest::requireFreePorts); // of another build
-
-        try (RatisCluster cluster = new RatisCluster(folder.resolve("data"), CLUSTER_PORTS, WITHOUT_RETENTION)) {
-            cluster.start(1, 2, 3);
-
-            assertBillsGoOn(Map.of("bootstrap.servers", cluster.address(3)));
-            IntStream.of(1, 2, 3).forEach(id -> assertFormat(cluster.dataFolder(id), 2));
-
-            try (RawClient client = cluster.connect(2)) {
-                createTopic(client, "audit", 1, "{'flush.ms':'0'}");
-            }
-            await().atMost(LIMIT)
-                    .untilAsserted(() -> IntStream.of(1, 2, 3).forEach(id -> assertFormat(cluster.dataFolder(id), 3)));
-        }
-        Files.move(folder.resolve("data"), folder.resolve("cluster"));
-        start(); // each test of the base class ends with a broker
-    }
-
     /**
      * Written by commit 64e12db1c, whose broker was killed twice. Each partition has twelve transactions of two records, of which every
      * third is aborted, and three more records. The last two of these are only in the journal, as after a power cut.
@@ -177,7 +106,6 @@ final class OlderFoldersTest extends BrokerTestBase {
                     .containsExactlyElementsOf(Stream.concat(committed, Stream.of("last 0", "last 1", "last 2"))
                             .toList());
         }
-        assertFormat(folder.resolve("data"), 5);
     }
 
     /** Reads a partition of that folder with Kafka's consumer. The broker has begun leader epoch 1 at offset 18. */
@@ -210,7 +138,6 @@ final class OlderFoldersTest extends BrokerTestBase {
     void queuesSchemasAndAMirrorAreAsTheyWere() throws Exception {
         unpack("with-queues-schemas-and-a-mirror.zip");
         startWithoutRetention();
-        assertFormat(folder.resolve("data"), 3);
 
         assertAllFeaturesGoOn(connect(), TestBroker.addressOf(broker()));
 
@@ -226,7 +153,6 @@ final class OlderFoldersTest extends BrokerTestBase {
 
         try (RatisCluster cluster = new RatisCluster(folder, FreePorts.choose(1), WITHOUT_RETENTION)) {
             cluster.start(1);
-            assertFormat(cluster.dataFolder(1), 3);
 
             try (RawClient client = cluster.connect(1)) {
                 assertAllFeaturesGoOn(client, cluster.address(1));
@@ -238,12 +164,6 @@ final class OlderFoldersTest extends BrokerTestBase {
                                 .toString())
                         .contains("SASL_PLAINTEXT")
                         .doesNotContain(SOURCE_PASSWORD);
-                assertThat(client.call(
-                                        "registerBroker",
-                                        "{" + id + ",brokerId:2,folderId:'new',host:'127.0.0.1',port:"
-                                                + CLUSTER_PORTS.get(0) + ",format:3}")
-                                .message())
-                        .contains("upgrade the broker");
             }
         }
         start(); // each test of the base class ends with a broker
@@ -279,12 +199,6 @@ final class OlderFoldersTest extends BrokerTestBase {
                         .toString())
                 .as("the topic is still read-only")
                 .contains("mirror move");
-    }
-
-    private static void requireFreePorts() throws IOException {
-        for (int port : CLUSTER_PORTS) {
-            new ServerSocket(port, 1, InetAddress.getLoopbackAddress()).close();
-        }
     }
 
     /** Producer copier has committed, aborted and committed a record, and the classic group billing has read the first. */
@@ -329,23 +243,6 @@ final class OlderFoldersTest extends BrokerTestBase {
         }
     }
 
-    private static Map<String, Object> login(Broker broker, String user, String password) {
-        return Map.of(
-                "bootstrap.servers",
-                TestBroker.addressOf(broker),
-                "security.protocol",
-                "SASL_PLAINTEXT",
-                "sasl.mechanism",
-                "SCRAM-SHA-256",
-                "sasl.jaas.config",
-                ScramLoginModule.class.getName() + " required username=\"" + user + "\" password=\"" + password
-                        + "\";");
-    }
-
-    private static void assertFormat(Path data, int format) {
-        assertThat(data.resolve("meta.json")).content().contains("\"formatVersion\" : " + format + ",");
-    }
-
     private void unpack(String resource) throws IOException {
         Path data = Files.createDirectory(folder.resolve("data"));
         try (InputStream archive = OlderFoldersTest.class.getResourceAsStream("folders/" + resource);
@@ -371,12 +268,6 @@ final class OlderFoldersTest extends BrokerTestBase {
             }
         }
         return -1;
-    }
-
-    private static String configs(RawClient client, String topic) throws IOException {
-        return client.call("describeConfigs", "{topics:['" + topic + "']}")
-                .result()
-                .toString();
     }
 
     private static List<String> readCommitted(RawClient client) throws IOException {

@@ -5,7 +5,7 @@ import io.minikafka.broker.cluster.controller.ControllerRequest.Heartbeat;
 import io.minikafka.broker.cluster.controller.ControllerRequest.RegisterBroker;
 import io.minikafka.broker.metadata.BrokerImage;
 import io.minikafka.broker.metadata.BrokerImage.State;
-import io.minikafka.broker.metadata.MetadataFormat;
+import io.minikafka.broker.storage.PreviousRelease;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
@@ -19,6 +19,9 @@ import java.util.function.Predicate;
 
 /** Which brokers are registered and alive. */
 final class BrokerTable {
+    /** The first metadata format whose brokers store the epoch of their last start. */
+    private static final int STORES_EPOCH = 9;
+
     private final LongSupplier sessionTimeoutMs;
     private final Map<Integer, Long> heardMs = new TreeMap<>();
     private final Map<Integer, Set<TopicPartition>> offline = new TreeMap<>(); // as in the last heartbeats
@@ -73,29 +76,29 @@ final class BrokerTable {
 
     /**
      * Whether the broker has run with a later state of its data directory. That is not so if it only repeats its registration, and
-     * not known if one of the two starts was that of a release which does not store its epoch.
+     * not known if its last start was that of a release which does not store its epoch.
      */
     private boolean isOldCopy(RegisterBroker request, BrokerImage before) {
         return before.epoch() > 0 // otherwise it has just founded the cluster
-                && before.format() >= MetadataFormat.STORED_FORMAT
-                && request.format() >= MetadataFormat.STORED_FORMAT
+                && before.format() >= STORES_EPOCH
                 && request.previousEpoch() != before.epoch()
                 && !Long.valueOf(request.previousEpoch()).equals(starting.get(request.id()));
     }
 
-    /** An older broker would skip what it does not know, such as a retention for all brokers, and act on the rest. */
+    /** An older broker would skip what it does not know, and act on the rest. */
     private static void requireFormat(int id, int format, ErrorCode refusal, Draft draft) {
-        if (format < MetadataFormat.NEWEST && format < draft.formatInUse()) {
+        if (format < draft.formatInUse()) {
             throw new BrokerException(
                     refusal,
                     "broker " + id + " is of an older release, which knows metadata formats up to " + format
-                            + ", and the cluster uses format " + draft.formatInUse() + "; upgrade the broker");
+                            + ", and the cluster uses format " + draft.formatInUse() + "; upgrade the broker"
+                            + (format < PreviousRelease.METADATA_FORMAT ? ". " + PreviousRelease.HOW_TO_UPGRADE : ""));
         }
     }
 
     void heartbeat(Heartbeat request, Draft draft) {
         BrokerImage broker = requireEpoch(draft, request.id(), request.epoch());
-        // A controller of an earlier release may have admitted it. All releases end their process at this error.
+        // It may have been running since before the upgrade. All releases end their process at this error.
         requireFormat(broker.id(), broker.format(), ErrorCode.STALE_BROKER_EPOCH, draft);
         heardMs.put(request.id(), draft.nowMs);
         starting.remove(request.id());

@@ -12,12 +12,14 @@ final class Commands {
     private Commands() {}
 
     static void apply(MetadataCommand command, Draft draft) {
-        MetadataFormat.requireAll(draft.brokers(), command);
-        change(command, draft);
-        draft.useFormat(command.format()); // only now, because the command may have been refused
-    }
-
-    private static void change(MetadataCommand command, Draft draft) {
+        if (command instanceof MetadataCommand.UseFormat use) {
+            if (use.format()
+                    > draft.formatInUse()) { // after a full stop, brokers are still registered with their old formats
+                MetadataFormat.requireAll(draft.brokers(), use.format());
+            }
+            draft.useFormat(use.format());
+            return;
+        }
         if (command instanceof MetadataCommand.ChangeSecurity security) {
             draft.change(security.change());
             return;
@@ -40,7 +42,7 @@ final class Commands {
                             .equals(draft.topics().get(other.name()).mirror()))
                     .forEach(draft::put);
         } else if (topic.isPresent()) {
-            draft.put(Placement.place(inCommonFormat(topic.get(), draft), draft));
+            draft.put(Placement.place(topic.get(), draft));
             leaveOutInactive(command.name(), draft);
             reviewEligible(command.name()::equals, draft);
         } else {
@@ -51,18 +53,6 @@ final class Commands {
                 }
             });
         }
-    }
-
-    /** A topic can grow during a rolling upgrade. That is not recorded, because the older brokers would drop the record. */
-    private static TopicImage inCommonFormat(TopicImage topic, Draft draft) {
-        if (topic.initialPartitions() == 0) {
-            return topic;
-        }
-        if (!MetadataFormat.tooOld(draft.brokers(), MetadataFormat.GROWN_TOPICS).isEmpty()) {
-            return topic.withInitialPartitions(0);
-        }
-        draft.useFormat(MetadataFormat.GROWN_TOPICS);
-        return topic;
     }
 
     /** New partitions may have replicas on brokers that do not run now. */

@@ -5,13 +5,13 @@ import io.minikafka.broker.metadata.BrokerImage;
 import io.minikafka.broker.metadata.BrokerImage.State;
 import io.minikafka.broker.metadata.GroupConfigs;
 import io.minikafka.broker.metadata.MetadataChange;
-import io.minikafka.broker.metadata.MetadataFormat;
 import io.minikafka.broker.metadata.MetadataImage;
 import io.minikafka.broker.metadata.MirrorImage;
 import io.minikafka.broker.metadata.PartitionImage;
 import io.minikafka.broker.metadata.TopicImage;
 import io.minikafka.broker.security.SecurityChange;
 import io.minikafka.broker.security.SecurityImage;
+import io.minikafka.broker.storage.PreviousRelease;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
@@ -132,9 +132,9 @@ final class Draft {
         mirrors = all;
     }
 
-    /** See {@link MetadataFormat#inUse}. */
+    /** The format that a broker needs. It counts even before the first broker of this release has had it stored. */
     int formatInUse() {
-        return Math.max(format, MetadataFormat.inUse(first));
+        return Math.max(format, PreviousRelease.METADATA_FORMAT);
     }
 
     void useFormat(int used) {

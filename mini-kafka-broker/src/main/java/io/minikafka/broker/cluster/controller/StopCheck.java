@@ -1,6 +1,5 @@
 package io.minikafka.broker.cluster.controller;
 
-import io.minikafka.broker.metadata.MetadataFormat;
 import io.minikafka.broker.metadata.MetadataImage;
 import io.minikafka.broker.metadata.PartitionImage;
 import io.minikafka.broker.metadata.TopicImage;
@@ -97,10 +96,9 @@ public final class StopCheck {
         }
     }
 
-    /** An older broker cannot serve a repair, so waiting would only hold up its upgrade. */
     private void checkRepairs(ReportedDamage damage) {
         List<TopicPartition> depending = damage.dependingOn(broker, draft);
-        if (!depending.isEmpty() && draft.brokers().get(broker).format() >= MetadataFormat.REPAIRS) {
+        if (!depending.isEmpty()) {
             avoidable.add(PartitionNames.of(depending)
                     + " would refuse reads, because the other in-sync replicas wait for a repair");
         }

@@ -211,9 +211,4 @@ public record Brokers(
         metadata.image().topics().forEach((name, topic) -> names.put(topic.topicId(), name));
         return names;
     }
-
-    /** Whether a broker of the cluster does not support this metadata format yet. */
-    public boolean isAnyOlderThan(int format) {
-        return metadata.image().brokers().values().stream().anyMatch(broker -> broker.format() < format);
-    }
 }

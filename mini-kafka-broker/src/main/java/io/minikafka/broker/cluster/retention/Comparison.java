@@ -3,7 +3,6 @@ package io.minikafka.broker.cluster.retention;
 import io.minikafka.broker.clock.Lifetime;
 import io.minikafka.broker.metadata.BrokerConfigs;
 import io.minikafka.broker.metadata.BrokerImage;
-import io.minikafka.broker.metadata.MetadataFormat;
 import io.minikafka.broker.topic.config.SharedRetention;
 import io.minikafka.common.api.DescribeRetention.Difference;
 import java.time.Duration;
@@ -40,8 +39,8 @@ final class Comparison {
             long nowNanos) {
         this.self = self;
         this.nowNanos = nowNanos;
-        this.brokers = reporting(nodes, node -> node.role().hasPartitions());
-        List<Integer> members = reporting(nodes, node -> true);
+        this.brokers = idsOf(nodes, node -> node.role().hasPartitions());
+        List<Integer> members = idsOf(nodes, node -> true);
         List<NodeReport> known = reports.stream()
                 .filter(report -> report.id() == self || members.contains(report.id()))
                 .toList();
@@ -52,12 +51,8 @@ final class Comparison {
         ofBrokers(counted).forEach(report -> settings.put(report.id(), report.settingsWith(dynamic)));
     }
 
-    /** The ids of the wanted nodes, without those whose release makes no reports. */
-    static List<Integer> reporting(Collection<BrokerImage> nodes, Predicate<BrokerImage> wanted) {
-        return nodes.stream()
-                .filter(node -> node.format() >= MetadataFormat.COMPARED_RETENTION && wanted.test(node))
-                .map(BrokerImage::id)
-                .toList();
+    static List<Integer> idsOf(Collection<BrokerImage> nodes, Predicate<BrokerImage> wanted) {
+        return nodes.stream().filter(wanted).map(BrokerImage::id).toList();
     }
 
     /** Whether this broker lacks the report of a second one, which would show that its own values are wrong. */

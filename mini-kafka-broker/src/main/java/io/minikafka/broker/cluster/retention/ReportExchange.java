@@ -67,7 +67,7 @@ public final class ReportExchange {
         }
         MetadataImage image = metadata.get();
         CompletableFuture<?>[] answers =
-                Comparison.reporting(image.brokers().values(), node -> node.id() != self.id).stream()
+                Comparison.idsOf(image.brokers().values(), node -> node.id() != self.id).stream()
                         .map(id -> ask(id).thenRun(() -> endFirstEarly(image)))
                         .toArray(CompletableFuture<?>[]::new);
         round = CompletableFuture.allOf(answers).thenRun(() -> endRound(image)).whenComplete((done, failure) -> {

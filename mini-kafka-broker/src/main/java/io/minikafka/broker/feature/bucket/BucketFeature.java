@@ -12,7 +12,6 @@ import io.minikafka.broker.feature.bucket.tier.UnknownLog;
 import io.minikafka.broker.feature.bucket.topic.TopicRestores;
 import io.minikafka.broker.metadata.TopicImage;
 import io.minikafka.broker.storage.FileSystem;
-import io.minikafka.broker.storage.FolderFeature;
 import io.minikafka.broker.topic.Partition;
 import io.minikafka.broker.topic.RemoteLog;
 import io.minikafka.broker.topic.Tier;
@@ -84,7 +83,7 @@ public final class BucketFeature implements Feature, Tier {
     @Override
     public void start(FeatureContext broker) {
         if (hasBucket) {
-            broker.folder().require(FolderFeature.BUCKET);
+
             backup = new Backup(broker, owner);
             backup.tiered().start();
             broker.metrics().with(new BucketMetrics(backup));

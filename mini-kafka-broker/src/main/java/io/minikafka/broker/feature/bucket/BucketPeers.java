@@ -7,7 +7,6 @@ import io.minikafka.broker.config.BucketConfig;
 import io.minikafka.broker.feature.FeatureContext;
 import io.minikafka.broker.feature.bucket.core.Failures;
 import io.minikafka.broker.metadata.BrokerImage;
-import io.minikafka.broker.metadata.MetadataFormat;
 import io.minikafka.broker.metadata.MetadataStore;
 import io.minikafka.broker.request.Forwarding.Forwarded;
 import io.minikafka.common.api.ApiMethod;
@@ -69,23 +68,17 @@ public final class BucketPeers {
         if (target.isEmpty() || target.getAsInt() == brokers.self()) {
             return Optional.empty();
         }
-        boolean isRestore = method == ApiMethod.RESTORE_TOPIC || method == ApiMethod.DESCRIBE_TOPIC_RESTORE;
-        if (isRestore
-                && brokers.metadata().brokers().values().stream()
-                        .anyMatch(broker -> broker.format() < MetadataFormat.RESTORED_TOPICS)) {
-            return Optional.empty(); // the driver may not know the method, and this broker says what to upgrade
-        }
+
         int waitMs = method == ApiMethod.SAVE_BUCKET ? params.int32("timeoutMs", 1, MAX_SAVE_MS, DEFAULT_SAVE_MS) : 0;
         return Optional.of((client, waits) ->
                 brokers.ask(client, target.getAsInt(), method, params, waitMs).thenApply(JsonResult::new));
     }
 
-    /** A broker that stops leads nothing any more, and one of an earlier release knows no bucket. */
+    /** A broker that stops leads nothing any more. */
     private static SortedSet<Integer> participantsOf(MetadataStore metadata) {
         Set<Integer> running = metadata.running();
         return metadata.brokers().values().stream()
-                .filter(broker ->
-                        broker.state() == BrokerImage.State.ACTIVE && broker.format() >= MetadataFormat.BUCKET)
+                .filter(broker -> broker.state() == BrokerImage.State.ACTIVE)
                 .map(BrokerImage::id)
                 .filter(running::contains)
                 .collect(Collectors.toCollection(TreeSet::new));
@@ -116,17 +109,6 @@ public final class BucketPeers {
         return metadata.controller().isPresent()
                 && metadata.image().brokers().values().stream()
                         .allMatch(node -> node.state() == BrokerImage.State.ACTIVE);
-    }
-
-    /** Throws a {@link BrokerException} while the cluster has a broker of an earlier release. Otherwise it admits none any more. */
-    void requireFormat() {
-        try {
-            Failures.await(metadata.useFormat(MetadataFormat.BUCKET));
-        } catch (BrokerException e) {
-            throw e.code() == ErrorCode.UNSUPPORTED_VERSION
-                    ? Failures.lasting("the backup waits for an upgrade: " + e.getMessage())
-                    : e;
-        }
     }
 
     /** Refuses the request of a broker that has another bucket, or that has none while this one has. */

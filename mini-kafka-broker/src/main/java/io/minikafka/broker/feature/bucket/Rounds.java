@@ -195,7 +195,7 @@ final class Rounds {
             return interval;
         }
         status.driving();
-        peers.requireFormat();
+
         if (waitsForLeaders(earlier)) {
             driver.requireLeaders();
         }

@@ -36,9 +36,9 @@ public final class SavedMetadata {
     public static MetadataImage read(String json) {
         JsonObject in = parse(json);
         int dataFormat = in.int32("dataFormat");
-        if (dataFormat > FolderFeature.newestFormat()) {
+        if (dataFormat > FolderFeature.NEWEST_FORMAT) {
             throw Failures.lasting("the backup is of a data directory of format " + dataFormat
-                    + ", and this release knows up to " + FolderFeature.newestFormat() + "; use a later release");
+                    + ", and this release knows up to " + FolderFeature.NEWEST_FORMAT + "; use a later release");
         }
         return MetadataJson.readImage(in.object("image"));
     }

@@ -1,6 +1,5 @@
 package io.minikafka.broker.feature.mirror;
 
-import io.minikafka.broker.metadata.MetadataFormat;
 import io.minikafka.broker.metadata.MetadataStore;
 import io.minikafka.broker.metadata.MirrorCommand;
 import io.minikafka.broker.metadata.MirrorImage;
@@ -37,15 +36,6 @@ final class Bookkeeping {
         this.metadata = metadata;
         this.loop = loop;
         this.again = again;
-    }
-
-    /** Stores a part of a mirror's history, unless a broker of an earlier release could not read the command. */
-    static CompletableFuture<?> storeIfPossible(MetadataStore metadata, MirrorCommand command) {
-        return isPossible(metadata, command) ? metadata.submit(command) : CompletableFuture.completedFuture(null);
-    }
-
-    private static boolean isPossible(MetadataStore metadata, MirrorCommand command) {
-        return MetadataFormat.tooOld(metadata.image().brokers(), command).isEmpty();
     }
 
     /** Logs what a mirror leaves behind, because the metadata may keep only a part of the messages. */
@@ -106,7 +96,7 @@ final class Bookkeeping {
                 aborting.stream().map(copy -> copy.partition.id()).toList());
         MirrorImage mirror = aborting.get(0).mirror;
         logLeftovers(mirror, messages);
-        return storeIfPossible(metadata, new MirrorCommand.Leave(mirror.name(), mirror.createdMs(), messages))
+        return metadata.submit(new MirrorCommand.Leave(mirror.name(), mirror.createdMs(), messages))
                 .thenRunAsync(() -> aborting.forEach(copy -> copy.isAbortStored = true), loop);
     }
 
@@ -131,7 +121,6 @@ final class Bookkeeping {
                 .collect(Collectors.toMap(
                         copy -> copy.partition.id().partition(),
                         copy -> copy.unstoredProgress().orElseThrow()));
-        MirrorCommand advance = new MirrorCommand.Advance(mirror, topic, topicId, progress);
-        return isPossible(metadata, advance) ? Optional.of(metadata.submit(advance)) : Optional.empty();
+        return Optional.of(metadata.submit(new MirrorCommand.Advance(mirror, topic, topicId, progress)));
     }
 }

@@ -39,7 +39,7 @@ record Fingerprints(TargetCluster cluster, MirrorImage mirror, MirrorHistory.Kin
         }
         return fingerprints.equals(stored())
                 ? CompletableFuture.completedFuture(null)
-                : cluster.onLoop(Bookkeeping.storeIfPossible(
-                        cluster.metadata(), new MirrorCommand.Remember(mirror.name(), kind, fingerprints)));
+                : cluster.onLoop(
+                        cluster.metadata().submit(new MirrorCommand.Remember(mirror.name(), kind, fingerprints)));
     }
 }

@@ -12,8 +12,6 @@ import io.minikafka.broker.metadata.TopicImage;
 import io.minikafka.broker.metadata.TopicNames;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.api.MirrorOffsets;
-import io.minikafka.common.api.OffsetCommit;
-import io.minikafka.common.api.OffsetFetch;
 import io.minikafka.common.api.TopicIdPartition;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
@@ -30,8 +28,7 @@ import java.util.function.Predicate;
 
 /**
  * Lets the mirror controller read and write the groups of the target cluster. This class both sends and serves
- * {@code mirrorOffsets}. A coordinator of an earlier release gets ordinary client requests instead, so its consumer groups still
- * advance during a rolling upgrade.
+ * {@code mirrorOffsets}.
  *
  * <p>Threads: any for {@link #serve}; the mirror thread for the rest.
  */
@@ -46,11 +43,9 @@ record LocalGroups(TargetCluster cluster) {
     CompletableFuture<Set<String>> list(MirrorImage mirror, SyncProblems problems) {
         Set<String> groups = new HashSet<>();
         Set<Integer> loaded = new HashSet<>();
-        List<Integer> upgraded = cluster.brokers().stream()
-                .filter(id -> !cluster.outdated().contains(id))
-                .toList();
+
         return cluster.forEach(
-                        upgraded,
+                        cluster.brokers(),
                         broker -> ask(OptionalInt.of(broker), params(Action.LIST, mirror))
                                 .thenAccept(result -> result.list("partitions", one -> one)
                                         .forEach(one -> {
@@ -59,8 +54,7 @@ record LocalGroups(TargetCluster cluster) {
                                         }))
                                 .exceptionally(failure -> null))
                 .thenApply(done -> {
-                    if (cluster.outdated().isEmpty()
-                            && loaded.size() < cluster.leaders().partitionCount(TopicNames.CONSUMER_OFFSETS)) {
+                    if (loaded.size() < cluster.leaders().partitionCount(TopicNames.CONSUMER_OFFSETS)) {
                         problems.delays.add("some groups here have no coordinator now");
                     }
                     return groups;
@@ -68,12 +62,7 @@ record LocalGroups(TargetCluster cluster) {
     }
 
     CompletableFuture<State> read(MirrorImage mirror, String group) {
-        OptionalInt coordinator = coordinator(group);
-        if (isOutdated(coordinator)) {
-            return cluster.askPeer(coordinator.getAsInt(), new OffsetFetch.Request(group, Optional.empty()))
-                    .thenApply(LocalGroups::state);
-        }
-        return ask(coordinator, params(Action.READ, mirror).with("groupId", group))
+        return ask(coordinator(group), params(Action.READ, mirror).with("groupId", group))
                 .thenApply(LocalGroups::state);
     }
 
@@ -84,10 +73,7 @@ record LocalGroups(TargetCluster cluster) {
 
     /** The first offset that the group has not finished, or {@link Long#MAX_VALUE} if no client works with the group here. */
     CompletableFuture<Long> neededFrom(MirrorImage mirror, String group, TopicPartition partition) {
-        OptionalInt coordinator = coordinator(group);
-        if (isOutdated(coordinator)) { // it cannot tell whether a queue is used
-            return CompletableFuture.failedFuture(notUpgraded(coordinator.getAsInt()));
-        }
+
         return read(mirror, group)
                 .thenApply(state -> isUsed(state)
                         ? Optional.ofNullable(state.offsets().get(partition))
@@ -103,14 +89,9 @@ record LocalGroups(TargetCluster cluster) {
                 || state.offsets().values().stream().anyMatch(one -> one.origin() == OffsetOrigin.LOCAL);
     }
 
-    CompletableFuture<?> write(
-            MirrorImage mirror, String group, State seen, boolean isShare, List<OffsetChange> changes) {
-        OptionalInt coordinator = coordinator(group);
-        if (isOutdated(coordinator)) {
-            return commitAsClient(coordinator.getAsInt(), group, seen, isShare, changes);
-        }
+    CompletableFuture<?> write(MirrorImage mirror, String group, boolean isShare, List<OffsetChange> changes) {
         return ask(
-                coordinator,
+                coordinator(group),
                 params(Action.WRITE, mirror)
                         .with("changedMs", mirror.changedMs())
                         .with("brokerId", (long) cluster.brokerId())
@@ -121,40 +102,8 @@ record LocalGroups(TargetCluster cluster) {
                                 changes.stream().map(LocalGroups::json).toList()));
     }
 
-    private CompletableFuture<?> commitAsClient(
-            int broker, String group, State seen, boolean isShare, List<OffsetChange> changes) {
-        if (isShare) {
-            throw notUpgraded(broker);
-        }
-        List<OffsetCommit.Partition> commits = changes.stream()
-                .filter(change -> {
-                    GroupOffset old = seen.offsets().get(change.partition().partition);
-                    return old == null || change.offset() > old.offset();
-                })
-                .map(change -> new OffsetCommit.Partition(
-                        change.partition().partition, Optional.empty(), change.offset(), change.metadata()))
-                .toList();
-        return commits.isEmpty()
-                ? CompletableFuture.completedFuture(null)
-                : cluster.askPeer(broker, new OffsetCommit.Request(group, "", -1, commits))
-                        .thenAccept(result -> result.partitions.forEach(one -> one.error.ifPresent(error -> {
-                            throw error.exception();
-                        })));
-    }
-
-    private static BrokerException notUpgraded(int broker) {
-        return BrokerException.ofElement(
-                ErrorCode.UNSUPPORTED_VERSION, "broker " + broker + " has to be upgraded first");
-    }
-
     private OptionalInt coordinator(String group) {
         return CoordinatorFinder.coordinator(cluster.leaders(), TopicNames.CONSUMER_OFFSETS, group);
-    }
-
-    private boolean isOutdated(OptionalInt broker) {
-        return broker.isPresent()
-                && broker.getAsInt() != cluster.brokerId()
-                && cluster.outdated().contains(broker.getAsInt());
     }
 
     private static JsonObject params(Action action, MirrorImage mirror) {
@@ -239,15 +188,6 @@ record LocalGroups(TargetCluster cluster) {
                 in.bool("inUse", false),
                 in.bool("hadMembers", false),
                 offsets);
-    }
-
-    private static State state(OffsetFetch.Result fetched) {
-        Map<TopicPartition, GroupOffset> offsets = new HashMap<>();
-        fetched.partitions.stream()
-                .filter(one -> one.offset >= 0)
-                .forEach(one ->
-                        offsets.put(one.partition, new GroupOffset(one.offset, one.metadata, OffsetOrigin.UNKNOWN)));
-        return new State(!offsets.isEmpty(), false, false, false, offsets);
     }
 
     private static JsonObject json(OffsetChange change) {

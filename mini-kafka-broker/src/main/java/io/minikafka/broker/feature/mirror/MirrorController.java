@@ -194,12 +194,7 @@ final class MirrorController {
             if (run != this || (!isPromoting && problems.repeats.isEmpty())) {
                 return CompletableFuture.completedFuture(null);
             }
-            if (isPromoting && !cluster.outdated().isEmpty()) {
-                problems.obstacle(
-                        "the brokers " + cluster.outdated()
-                                + " are of an earlier release, which cannot tell all that would stay behind",
-                        "finish the upgrade first");
-            }
+
             long askedMs = nowMs();
             long epochMs = System.currentTimeMillis();
             return round.ends().thenAccept(ends -> {
@@ -268,9 +263,8 @@ final class MirrorController {
                 }
                 CompletableFuture<?> listed = mirror.deleteWhenDone()
                         ? CompletableFuture.completedFuture(null)
-                        : Bookkeeping.storeIfPossible(
-                                cluster.metadata(),
-                                new MirrorCommand.ListTopics(
+                        : cluster.metadata()
+                                .submit(new MirrorCommand.ListTopics(
                                         mirror.name(),
                                         mirror.createdMs(),
                                         all.offsets(topics).toStore()));

@@ -137,7 +137,7 @@ record OffsetCopy(
         noteUnread(id, theirs, wanted);
         CompletableFuture<?> written = changes.isEmpty()
                 ? CompletableFuture.completedFuture(null)
-                : here.write(mirror, id, ours, ours.exists() ? ours.isShare() : theirs.isShare(), changes);
+                : here.write(mirror, id, ours.exists() ? ours.isShare() : theirs.isShare(), changes);
         // The source reports no type for a queue that it has deleted.
         boolean isQueue =
                 theirs.isShare() || (ours.isShare() && theirs.offsets().isEmpty());

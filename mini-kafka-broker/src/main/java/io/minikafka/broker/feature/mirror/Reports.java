@@ -84,7 +84,6 @@ record Reports(Map<TopicPartition, CopyStatus> logs, Map<String, JsonObject> con
                 .with("sealed", log.sealed());
     }
 
-    /** A broker of an earlier release sends only the numbers in the row. */
     private static CopyStatus status(JsonObject in) {
         long[] n = in.int64Rows("numbers", 11).get(0);
         TopicPartition partition = new TopicPartition(in.string("topic"), (int) n[0]);
@@ -94,15 +93,13 @@ record Reports(Map<TopicPartition, CopyStatus> logs, Map<String, JsonObject> con
                 n[1],
                 n[2],
                 n[3],
-                in.int64("stableOffset", 0, Long.MAX_VALUE, n[3]),
-                in.int64("sourceStartOffset", CopyStatus.UNKNOWN, Long.MAX_VALUE, CopyStatus.UNKNOWN),
+                in.int64("stableOffset"),
+                in.int64("sourceStartOffset"),
                 n[4],
                 n[5],
                 n[6],
                 n[7],
-                new WriteTimes(
-                        in.int64("lastWriteSecond", 0, Long.MAX_VALUE, 0),
-                        in.int64("writeSeconds", Long.MIN_VALUE, Long.MAX_VALUE, 0)),
+                new WriteTimes(in.int64("lastWriteSecond"), in.int64("writeSeconds")),
                 n[8],
                 n[9],
                 n[10],
@@ -199,7 +196,7 @@ record Reports(Map<TopicPartition, CopyStatus> logs, Map<String, JsonObject> con
                 : withCopied(description, offsets(topics), controllerReport);
     }
 
-    /** Adds the copied topics and groups. A mirror controller of an earlier release does not report the groups. */
+    /** Adds the copied topics and groups.  */
     private static JsonObject withCopied(JsonObject description, MirrorTopics topics, JsonObject controllerReport) {
         return topics.addTo(description)
                 .with("groupCount", controllerReport.int64("groupCount", -1, Long.MAX_VALUE, -1))

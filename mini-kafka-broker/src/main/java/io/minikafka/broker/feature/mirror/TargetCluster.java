@@ -2,9 +2,7 @@ package io.minikafka.broker.feature.mirror;
 
 import io.minikafka.broker.cluster.Peers;
 import io.minikafka.broker.group.GroupCoordinator;
-import io.minikafka.broker.metadata.BrokerImage;
 import io.minikafka.broker.metadata.MetadataCommand;
-import io.minikafka.broker.metadata.MetadataFormat;
 import io.minikafka.broker.metadata.MetadataImage;
 import io.minikafka.broker.metadata.MetadataStore;
 import io.minikafka.broker.metadata.PartitionLeaders;
@@ -77,14 +75,6 @@ record TargetCluster(
         return brokers().indexOf(broker) == 0;
     }
 
-    /** The brokers of a release that neither stores the history of mirrors nor reports all that a promotion checks. */
-    List<Integer> outdated() {
-        return metadata.image().brokers().values().stream()
-                .filter(broker -> broker.format() < MetadataFormat.MIRROR_HISTORY)
-                .map(BrokerImage::id)
-                .toList();
-    }
-
     PartitionLeaders leaders() {
         return new PartitionLeaders(brokerId, metadata);
     }
@@ -114,10 +104,6 @@ record TargetCluster(
                     });
                     return result.partitions.get(0).offset;
                 }));
-    }
-
-    <R extends ApiMessage> CompletableFuture<R> askPeer(int broker, ApiRequest<R> request) {
-        return onLoop(peers.ask(broker, request, TIMEOUT));
     }
 
     /** @param own serves the request if it is for this broker */

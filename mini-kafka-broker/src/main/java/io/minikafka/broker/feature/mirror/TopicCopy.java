@@ -3,7 +3,6 @@ package io.minikafka.broker.feature.mirror;
 import com.google.re2j.Pattern;
 import io.minikafka.broker.feature.mirror.source.Source;
 import io.minikafka.broker.group.ClientRegex;
-import io.minikafka.broker.metadata.MetadataFormat;
 import io.minikafka.broker.metadata.MetadataImage;
 import io.minikafka.broker.metadata.MirrorCommand;
 import io.minikafka.broker.metadata.MirrorHistory;
@@ -224,11 +223,8 @@ final class TopicCopy {
                     "change cleanup.policy at the source, or delete the topic here to have it copied again");
         }
         Map<String, String> followed = followed(name, configs, ours.configs(), problems);
-        // A copy that began under an earlier release lacks the growth, and can store it once all brokers are upgraded.
-        boolean lacksGrowth = initial > 0
-                && !ours.hasGrown()
-                && MetadataFormat.tooOld(cluster.metadata().image().brokers(), MetadataFormat.GROWN_TOPICS)
-                        .isEmpty();
+        // A copy that began under an earlier release lacks the growth.
+        boolean lacksGrowth = initial > 0 && !ours.hasGrown();
         boolean differs = lacksGrowth
                 || partitions > ours.partitionCount()
                 || !followed.equals(TopicMirror.followed(ours.configs()));

@@ -2,20 +2,15 @@ package io.minikafka.broker.feature.queue;
 
 import io.minikafka.broker.cluster.Peers;
 import io.minikafka.broker.connection.Peer;
-import io.minikafka.broker.metadata.BrokerImage;
-import io.minikafka.broker.metadata.MetadataFormat;
 import io.minikafka.broker.metadata.MetadataStore;
 import io.minikafka.broker.metadata.PartitionLeaders;
 import io.minikafka.common.api.ApiMethod;
-import io.minikafka.common.api.Produce;
 import io.minikafka.common.api.QueueState;
 import io.minikafka.common.api.TopicIdPartition;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import java.nio.ByteBuffer;
 import java.time.Duration;
-import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -35,34 +30,16 @@ record ClusterAppender(PartitionLeaders leaders, MetadataStore metadata, Peers p
         if (leader == leaders.brokerId()) {
             return own.append(id, batch);
         }
-        BrokerImage image = metadata.image().brokers().get(leader);
-        boolean isOlder = image != null && image.format() < MetadataFormat.QUEUE_PEERS;
-        long maxBytes = (long) maxRequestBytes - ENVELOPE_BYTES + (isOlder ? 0 : Peer.EXTRA_BYTES_OF_BROKERS);
+
+        long maxBytes = (long) maxRequestBytes - ENVELOPE_BYTES + Peer.EXTRA_BYTES_OF_BROKERS;
         if (batch.remaining() > maxBytes) { // the leader would only close the connection
             throw BrokerException.ofElement(
                     ErrorCode.MESSAGE_TOO_LARGE,
                     "a dead letter of " + batch.remaining() + " bytes has to be sent to the leader of " + id.partition
                             + "; allowed: " + maxBytes + " (socket.request.max.bytes)");
         }
-        if (isOlder) {
-            return produce(leader, id, batch);
-        }
+
         QueueState.Request request = new QueueState.Request(ApiMethod.WRITE_DEAD_LETTER, new QueueState.Fields(id));
         return peers.ask(leader, request, batch, TIMEOUT).thenAccept(written -> {});
-    }
-
-    /** A leader of an older release lacks {@code writeDeadLetter}, so it gets an ordinary produce request. */
-    private CompletableFuture<Void> produce(int leader, TopicIdPartition id, ByteBuffer batch) {
-        Produce.Partition element = new Produce.Partition(
-                id.partition.topic(),
-                id.partition.partition(),
-                Optional.of(id.topicId),
-                batch.remaining(),
-                Optional.empty());
-        Produce.Request request = new Produce.Request(Produce.ACKS_ALL, TIMEOUT_MS, List.of(element));
-        return peers.ask(leader, request, batch, TIMEOUT)
-                .thenAccept(result -> result.partitions.get(0).error.ifPresent(error -> {
-                    throw error.exception();
-                }));
     }
 }

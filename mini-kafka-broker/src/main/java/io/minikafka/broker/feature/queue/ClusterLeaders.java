@@ -2,7 +2,6 @@ package io.minikafka.broker.feature.queue;
 
 import io.minikafka.broker.cluster.Peers;
 import io.minikafka.broker.metadata.BrokerImage;
-import io.minikafka.broker.metadata.MetadataFormat;
 import io.minikafka.broker.metadata.MetadataStore;
 import io.minikafka.common.api.ApiMethod;
 import io.minikafka.common.api.QueueState;
@@ -45,16 +44,12 @@ record ClusterLeaders(int brokerId, MetadataStore metadata, Peers peers) impleme
         return peers.ask(other.id(), request, TIMEOUT).thenApply(result -> result.json.bool("free", false));
     }
 
-    /**
-     * Returns the brokers to ask, or none while one of them is too old for {@code reserveWorker}. Fenced brokers are left out,
-     * because they deliver no records.
-     */
+    /** Returns the brokers to ask. Fenced brokers are left out, because they deliver no records. */
     private List<BrokerImage> others() {
-        List<BrokerImage> others = metadata.image().brokers().values().stream()
+        return metadata.image().brokers().values().stream()
                 .filter(broker -> broker.id() != brokerId
                         && broker.role().hasPartitions()
                         && broker.state() != BrokerImage.State.FENCED)
                 .toList();
-        return others.stream().allMatch(broker -> broker.format() >= MetadataFormat.QUEUE_PEERS) ? others : List.of();
     }
 }

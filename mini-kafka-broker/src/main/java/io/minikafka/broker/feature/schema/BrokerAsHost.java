@@ -1,10 +1,8 @@
 package io.minikafka.broker.feature.schema;
 
-import io.minikafka.broker.metadata.MetadataFormat;
 import io.minikafka.broker.metadata.MetadataStore;
 import io.minikafka.broker.metadata.TopicNames;
 import io.minikafka.broker.storage.DataFolder;
-import io.minikafka.broker.storage.FolderFeature;
 import io.minikafka.broker.storage.FolderOrigin;
 import io.netty.util.concurrent.EventExecutor;
 import java.time.Duration;
@@ -47,29 +45,5 @@ record BrokerAsHost(DataFolder folder, MetadataStore metadata, EventExecutor tim
     @Override
     public boolean hasMirror() {
         return !metadata.image().mirrors().isEmpty();
-    }
-
-    @Override
-    public boolean isUpgraded() {
-        return metadata.image().brokers().values().stream()
-                .allMatch(broker -> broker.format() >= MetadataFormat.DECLARED_INDEXES);
-    }
-
-    @Override
-    public void useDeclaredIndexes() {
-        metadata.useFormat(MetadataFormat.DECLARED_INDEXES).join();
-        folder.require(FolderFeature.DECLARED_INDEXES);
-    }
-
-    @Override
-    public void useNormalize() {
-        metadata.useFormat(MetadataFormat.REGISTRY_FIELDS).join();
-        folder.require(FolderFeature.NORMALIZE_CONFIG);
-    }
-
-    @Override
-    public void useNewParser() {
-        metadata.useFormat(MetadataFormat.NEW_SCHEMA_FORMS).join();
-        folder.require(FolderFeature.NEW_SCHEMA_FORMS);
     }
 }

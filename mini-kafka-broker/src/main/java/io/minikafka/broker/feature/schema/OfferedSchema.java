@@ -19,7 +19,6 @@ import java.util.stream.Stream;
  * So a stored schema is only the same if it has each message at the place that the client is going to write.
  */
 final class OfferedSchema {
-    private static final int MAX_BYTES_OF_OLD_SCHEMAS = 512 << 10;
 
     private final SchemaReads reads;
     private final SchemaParser parser;
@@ -154,16 +153,6 @@ final class OfferedSchema {
     /** The schema as it would be stored, but without an id. */
     StoredSchema stored() {
         return stored;
-    }
-
-    /** Whether release 8d47a080 would misread its records. */
-    boolean needsDeclaredIndexes() {
-        return stored.declaredIndexes() && parsed.hasMessageAfterMap();
-    }
-
-    /** Whether release 8d47a080 cannot parse it. If it cannot parse a reference, storing that one has raised the format already. */
-    boolean needsNewParser() {
-        return parsed.needsNewParser() || StoredSchema.utf8Bytes(stored.schema().text) > MAX_BYTES_OF_OLD_SCHEMAS;
     }
 
     /** Whether some subject has this schema. Its references may differ, unless its fingerprint does not show all of them. */

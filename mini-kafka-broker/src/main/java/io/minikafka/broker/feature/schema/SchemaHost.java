@@ -15,16 +15,4 @@ interface SchemaHost {
 
     /** Whether records may come from another cluster, and so have the ids of another registry. */
     boolean hasMirror();
-
-    /** Whether all brokers know the rule of {@code declaredIndexes}. */
-    boolean isUpgraded();
-
-    /** Returns when no older release can open the data any more. Throws UNSUPPORTED_VERSION unless {@link #isUpgraded}. */
-    void useDeclaredIndexes();
-
-    /** The same for the setting {@code normalize}. */
-    void useNormalize();
-
-    /** The same for a schema that release 8d47a080 cannot parse. */
-    void useNewParser();
 }

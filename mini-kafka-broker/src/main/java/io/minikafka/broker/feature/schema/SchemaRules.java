@@ -108,7 +108,6 @@ final class SchemaRules {
                 && mode(subject) == SchemaMode.READWRITE
                 && Subjects.may(state, access, AclOperation.WRITE, subject)
                 && !host.hasMirror()
-                && (host.isUpgraded() || !offered.needsDeclaredIndexes())
                 && reasons(offered, level(subject), reads.live(subject)).isEmpty();
     }
 
@@ -183,7 +182,7 @@ final class SchemaRules {
         String subject = request.subject;
         new SubjectRules(state, access, maxBytes)
                 .alter(new AlterSubjects.Request(subject, request.settings, SchemaOption.FORCE, SchemaOption.IMPORT));
-        requireUpgraded(request.settings.normalize.orElse(false));
+
         CheckSchemaImport.Result result =
                 request.versions.isEmpty() ? CheckSchemaImport.Result.NONE : checkLastVersion(request);
         if (request.addedEntries > 0) {
@@ -219,21 +218,13 @@ final class SchemaRules {
                         subject, one.schema, OptionalInt.of(one.id), OptionalInt.of(one.version), options),
                 one.id,
                 offered);
-        requireUpgraded(change.needsDeclaredIndexes() || change.needsNewParser());
+
         return new CheckSchemaImport.Result(
                 change.result().guid,
                 state.schema(one.id).isPresent()
                         ? 0
                         : StoredSchema.bytesOf(offered.stored().schema()),
                 validityOf(offered.parsed()));
-    }
-
-    private void requireUpgraded(boolean isNeeded) {
-        if (isNeeded && !host.isUpgraded()) {
-            throw BrokerException.ofElement(
-                    ErrorCode.UNSUPPORTED_VERSION,
-                    "all brokers have to be upgraded before the registry can store this");
-        }
     }
 
     private void requireMayImport(String subject, int id) {
@@ -294,11 +285,7 @@ final class SchemaRules {
         requireRoom(state, bytes, maxBytes);
         Version version = new Version(subject, number, stored.id(), false);
         records.add(SchemaRecords.of(version));
-        return new Change<>(
-                stored.describe(version).withoutText(),
-                records,
-                isNew && offered.needsDeclaredIndexes(),
-                isNew && offered.needsNewParser());
+        return new Change<>(stored.describe(version).withoutText(), records);
     }
 
     static void requireRoom(SchemaState state, long addedBytes, long maxBytes) {

@@ -189,13 +189,7 @@ public final class Schemas {
     }
 
     public CompletableFuture<SubjectSettings> alter(Access access, AlterSubjects.Request request) {
-        return change(access, request.subject, rules -> {
-            Change<SubjectSettings> change = rules.alter(request);
-            if (request.settings.normalize.orElse(false)) { // older releases behave as with false
-                host.useNormalize();
-            }
-            return change;
-        });
+        return change(access, request.subject, rules -> rules.alter(request));
     }
 
     private static long charsOf(SchemaRequest<?> request, Schema schema) {
@@ -275,15 +269,7 @@ public final class Schemas {
         if (isBehind && request.turn.isNeededFor(decided)) {
             return Optional.empty();
         }
-        return Optional.of(write(shard, outcome(() -> {
-            if (decided.get().needsDeclaredIndexes()) {
-                host.useDeclaredIndexes();
-            }
-            if (decided.get().needsNewParser()) {
-                host.useNewParser();
-            }
-            return decided.get();
-        })));
+        return Optional.of(write(shard, decided));
     }
 
     /** Puts the request in the queue of the slow checks. Later changes of its subject follow it there, which keeps their order. */

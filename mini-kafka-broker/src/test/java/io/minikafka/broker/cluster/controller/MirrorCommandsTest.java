@@ -17,8 +17,6 @@ import io.minikafka.broker.metadata.BrokerImage;
 import io.minikafka.broker.metadata.MetadataCommand;
 import io.minikafka.broker.metadata.MetadataCommand.AlterConfigs;
 import io.minikafka.broker.metadata.MetadataEntry;
-import io.minikafka.broker.metadata.MetadataFeatures;
-import io.minikafka.broker.metadata.MetadataFormat;
 import io.minikafka.broker.metadata.MetadataImage;
 import io.minikafka.broker.metadata.MirrorCommand;
 import io.minikafka.broker.metadata.MirrorCommand.ChangeState;
@@ -27,7 +25,6 @@ import io.minikafka.broker.metadata.MirrorImage;
 import io.minikafka.broker.metadata.TopicImage;
 import io.minikafka.broker.metadata.TopicMirror;
 import io.minikafka.broker.security.SecurityImage;
-import io.minikafka.broker.storage.FolderFeature;
 import io.minikafka.common.mirror.MirrorState;
 import java.util.ArrayList;
 import java.util.List;
@@ -47,10 +44,10 @@ final class MirrorCommandsTest {
             new MetadataCommand.CreateTopic(new TopicImage("ours", "id", 1, 1, Map.of(), 0));
 
     private final List<MetadataImage> history = new ArrayList<>();
-    private MetadataImage image = cluster(MetadataFormat.NEWEST, 0);
+    private MetadataImage image = cluster(0);
 
-    private static MetadataImage cluster(int format, long nextProducerId) {
-        BrokerImage broker = new BrokerImage(1, "folder", 1, "host", 9092, "", format, BrokerImage.State.ACTIVE, false);
+    private static MetadataImage cluster(long nextProducerId) {
+        BrokerImage broker = new BrokerImage(1, "folder", 1, "host", 9092, BrokerImage.State.ACTIVE, false);
         return new MetadataImage(1, Map.of(), Map.of(1, broker), nextProducerId, SecurityImage.EMPTY);
     }
 
@@ -108,7 +105,7 @@ final class MirrorCommandsTest {
 
     @Test
     void aClusterThatHasGivenOutProducerIdsMayShareThem() {
-        image = cluster(MetadataFormat.NEWEST, 1000);
+        image = cluster(1000);
 
         apply(createMirror("move"));
 
@@ -141,20 +138,6 @@ final class MirrorCommandsTest {
                 .contains("allowed: 262144");
         IntStream.range(1, 100).forEach(i -> apply(createMirror("m" + i)));
         assertThat(refusal(createMirror("more"))).contains("101 mirrors; allowed: 100");
-    }
-
-    @Test
-    void mirrorsAndOlderBrokersAreNeverInOneCluster() {
-        image = cluster(MetadataFormat.SCHEMAS, 0);
-        assertThat(refusal(createMirror("move"))).contains("[1] have to be upgraded");
-
-        image = cluster(MetadataFormat.NEWEST, 0);
-        assertThat(decide(new ControllerRequest.ChangeMetadata(createMirror("move"), false))
-                        .entries(1))
-                .anyMatch(entry -> MetadataFeatures.of(entry).contains(FolderFeature.MIRRORS));
-        apply(createMirror("move"));
-        assertThat(refusal(TestRegistrations.of(2, "other", "host", 9093, "", MetadataFormat.SCHEMAS, false)))
-                .contains("broker 2 is of an older release");
     }
 
     @Test
@@ -250,14 +233,6 @@ final class MirrorCommandsTest {
         assertThat(setIfAbsent("2")).map(this::refusal).allMatch(why -> why.contains("was changed by another request"));
     }
 
-    @Test
-    void expectedConfigsAreRefusedWhileAControllerCouldIgnoreThem() {
-        image = cluster(MetadataFormat.MIRRORS, 0);
-        apply(CREATE_OURS);
-
-        assertThat(setIfAbsent("1")).map(this::refusal).allMatch(why -> why.contains("have to be upgraded"));
-    }
-
     private static List<MetadataCommand> setIfAbsent(String value) {
         Optional<Map<String, String>> none = Optional.of(Map.of());
         return List.of(
@@ -306,17 +281,14 @@ final class MirrorCommandsTest {
     }
 
     @Test
-    void theHistoryIsBoundedRaisesTheFormatAndKeepsOnlyWhatWasLeftAfterTheEnd() {
+    void theHistoryIsBoundedAndKeepsOnlyWhatWasLeftAfterTheEnd() {
         apply(createMirror("move"), createTopic("move", "orders", 1));
-        assertThat(MetadataFeatures.of(image)).doesNotContain(FolderFeature.MIRROR_HISTORY);
 
         apply(
                 new MirrorCommand.Remember("move", MirrorHistory.Kind.ACLS, Set.of(7L)),
                 new MirrorCommand.Advance("move", "orders", "orders-id", Map.of(0, new TopicMirror.Progress(4, 1, 7))),
                 new MirrorCommand.Advance("move", "orders", "orders-id", Map.of(0, new TopicMirror.Progress(3, 9, 8))));
 
-        assertThat(MetadataFeatures.of(image)).contains(FolderFeature.MIRROR_HISTORY);
-        assertThat(image.format()).isEqualTo(MetadataFormat.MIRROR_HISTORY);
         assertThat(image.existing("orders").mirror().orElseThrow().progressOf(0))
                 .isEqualTo(new TopicMirror.Progress(4, 9, TopicMirror.Progress.SEVERAL_BROKERS));
 
@@ -356,16 +328,6 @@ final class MirrorCommandsTest {
                 .filteredOn(mirror -> mirror.state() == SEALING)
                 .isNotEmpty()
                 .allSatisfy(mirror -> assertThat(mirror.history().left()).containsExactly("three jobs"));
-        assertThat(image.format()).isEqualTo(MetadataFormat.MIRROR_HISTORY);
-    }
-
-    @Test
-    void whatIsLeftIsRefusedWhileAControllerCouldIgnoreIt() {
-        image = cluster(MetadataFormat.MIRRORS, 0);
-        apply(createMirror("move"));
-
-        assertThat(refusal(to(SEALING).leaving(List.of("three jobs")))).contains("have to be upgraded");
-        apply(to(SEALING));
     }
 
     @Test

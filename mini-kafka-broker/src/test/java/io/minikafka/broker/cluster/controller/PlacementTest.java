@@ -4,15 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.minikafka.broker.metadata.BrokerImage;
-import io.minikafka.broker.metadata.MetadataCommand;
 import io.minikafka.broker.metadata.MetadataCommand.CreatePartitions;
 import io.minikafka.broker.metadata.MetadataCommand.CreateTopic;
 import io.minikafka.broker.metadata.MetadataFormat;
 import io.minikafka.broker.metadata.MetadataImage;
 import io.minikafka.broker.metadata.PartitionImage;
 import io.minikafka.broker.metadata.TopicImage;
-import io.minikafka.broker.security.QuotaEntity;
-import io.minikafka.broker.security.SecurityChange;
 import io.minikafka.broker.security.SecurityImage;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.error.BrokerException;
@@ -20,7 +17,6 @@ import io.minikafka.common.error.ErrorCode;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
@@ -139,33 +135,6 @@ final class PlacementTest {
                     .extracting(refusal -> ((BrokerException) refusal).code())
                     .isEqualTo(ErrorCode.INVALID_REPLICA_ASSIGNMENT);
         }
-    }
-
-    /** It would create the partition, and ignore which brokers the client wants; or remove the other quotas of a user. */
-    @Test
-    void aCommandThatAnOlderBrokerDoesNotUnderstandIsRefused() {
-        MetadataImage image = withOrders(2, 1, 1);
-        Map<Integer, BrokerImage> upgrading = new TreeMap<>(image.brokers());
-        upgrading.put(
-                2,
-                new BrokerImage(
-                        2, "folder", 1, "host", 9092, "", MetadataFormat.FIRST, BrokerImage.State.ACTIVE, false));
-        MetadataImage older = new MetadataImage(1, image.topics(), upgrading, 0, SecurityImage.EMPTY);
-
-        SecurityChange quota = new SecurityChange.ChangeQuotas(
-                new QuotaEntity("ann", null), Map.of(QuotaEntity.PRODUCER_BYTE_RATE, Optional.of(5.0)));
-
-        for (MetadataCommand command : List.of(
-                new CreatePartitions("orders", 2, List.of(List.of(1))), new MetadataCommand.ChangeSecurity(quota))) {
-            assertThatThrownBy(() -> Controller.preview(older, command))
-                    .hasMessageContaining("[2]")
-                    .extracting(refusal -> ((BrokerException) refusal).code())
-                    .isEqualTo(ErrorCode.UNSUPPORTED_VERSION);
-        }
-        assertThat(Controller.preview(older, new CreatePartitions("orders", 2, List.of()))
-                        .existing("orders")
-                        .partitionCount())
-                .isEqualTo(2);
     }
 
     /** In the old epoch, a broker that has not heard of it yet could join the ISR again, and then delete what it has. */

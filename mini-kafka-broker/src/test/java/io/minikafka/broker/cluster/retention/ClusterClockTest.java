@@ -6,7 +6,6 @@ import io.minikafka.broker.clock.Lifetime;
 import io.minikafka.broker.clock.TestClock;
 import io.minikafka.broker.log.SteadyClock;
 import io.minikafka.broker.metadata.BrokerConfigs;
-import io.minikafka.broker.metadata.MetadataFormat;
 import io.minikafka.broker.storage.FileSystem;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -112,10 +111,7 @@ final class ClusterClockTest {
         for (long otherMs : othersMs) {
             reports.add(new NodeReport(reports.size() + 1, nanos, otherMs, Map.of()));
         }
-        agreement.apply(
-                new Comparison(
-                        1, ComparisonTest.brokers(3, MetadataFormat.NEWEST), BrokerConfigs.EMPTY, reports, nanos),
-                nanos);
+        agreement.apply(new Comparison(1, ComparisonTest.brokers(3), BrokerConfigs.EMPTY, reports, nanos), nanos);
         behind.store();
     }
 }

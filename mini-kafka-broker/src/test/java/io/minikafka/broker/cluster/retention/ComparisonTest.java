@@ -7,7 +7,6 @@ import io.minikafka.broker.log.segment.CompactionConfig;
 import io.minikafka.broker.log.segment.RetentionConfig;
 import io.minikafka.broker.metadata.BrokerConfigs;
 import io.minikafka.broker.metadata.BrokerImage;
-import io.minikafka.broker.metadata.MetadataFormat;
 import io.minikafka.broker.topic.config.DeletionKeys;
 import io.minikafka.broker.topic.config.SharedRetention;
 import io.minikafka.broker.topic.config.TopicConfig;
@@ -26,22 +25,13 @@ final class ComparisonTest {
     private static final String MS = "log.retention.ms";
 
     private final Map<Integer, NodeReport> reports = new TreeMap<>();
-    private List<BrokerImage> brokers = brokers(3, MetadataFormat.NEWEST);
+    private List<BrokerImage> brokers = brokers(3);
     private BrokerConfigs dynamic = BrokerConfigs.EMPTY;
     private Duration now = Duration.ZERO;
 
-    static List<BrokerImage> brokers(int count, int formatOfOthers) {
+    static List<BrokerImage> brokers(int count) {
         return IntStream.rangeClosed(1, count)
-                .mapToObj(id -> new BrokerImage(
-                        id,
-                        "f",
-                        1,
-                        "h",
-                        id,
-                        "",
-                        id == 1 ? MetadataFormat.NEWEST : formatOfOthers,
-                        BrokerImage.State.ACTIVE,
-                        false))
+                .mapToObj(id -> new BrokerImage(id, "f", 1, "h", id, BrokerImage.State.ACTIVE, false))
                 .toList();
     }
 
@@ -91,10 +81,9 @@ final class ComparisonTest {
         assertThat(compare().differences()).extracting(found -> found.name).containsExactly(Comparison.UNCONFIRMED);
     }
 
-    @ParameterizedTest
-    @CsvSource({"3, 9", "2, 10"})
-    void olderReleasesAndTheOtherOfTwoBrokersAreNotAwaited(int count, int format) {
-        brokers = brokers(count, format);
+    @Test
+    void theOtherOfTwoBrokersIsNotAwaited() {
+        brokers = brokers(2);
 
         report(Map.of(MS, "5"), 1);
 

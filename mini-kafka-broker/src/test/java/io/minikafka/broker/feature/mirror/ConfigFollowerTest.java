@@ -43,8 +43,7 @@ final class ConfigFollowerTest {
 
     @BeforeEach
     void create(@TempDir Path folder) {
-        metadata =
-                new LocalMetadata(FileSystem.local(), folder.resolve("topics.json"), feature -> {}, tasks.eventLoop());
+        metadata = new LocalMetadata(FileSystem.local(), folder.resolve("topics.json"), tasks.eventLoop());
         complete(metadata.submit(TestMirrors.createMirror("move")));
     }
 

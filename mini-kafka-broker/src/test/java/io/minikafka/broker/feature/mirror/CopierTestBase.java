@@ -88,7 +88,7 @@ abstract class CopierTestBase {
                 roles,
                 new BucketFeature());
         registry.open(MetadataImage.EMPTY);
-        metadata = new LocalMetadata(files, path.resolve("topics.json"), feature -> {}, owner);
+        metadata = new LocalMetadata(files, path.resolve("topics.json"), owner);
         copier = newCopier();
         metadata.onChange(registry::apply);
         metadata.onChange((before, after) -> copier.apply(after));

@@ -146,20 +146,6 @@ final class SchemaLookupTest extends TestRegistry {
         refused(ErrorCode.VERSION_NOT_FOUND, () -> encode(user("DESCRIBE pay"), missing, "7"));
     }
 
-    /** The registry of release 8d47a080 names no topics, and protects only {@code X-key} and {@code X-value}. */
-    @Test
-    void theRuleOfAnOlderRegistryAppliesWhileItLeads() {
-        SchemaLookup mixed = new SchemaLookup(
-                request -> ask(request).thenApply(got -> new GetSchema.Result(got.found, got.referenced, got.subjects)),
-                formats,
-                () -> nanos);
-        register("pay-Salary", "{\"name\":\"Salary\"}");
-        register("pay-value", "x");
-
-        assertThat(now(mixed.known(user(), FIRST))).isPresent();
-        assertThat(now(mixed.known(user(), SchemaId.of(2)))).isEmpty();
-    }
-
     @Test
     void largeSchemasPushOthersOut() {
         for (int i = 1; i <= 5; i++) {

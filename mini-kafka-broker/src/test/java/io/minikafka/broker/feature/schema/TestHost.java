@@ -29,18 +29,4 @@ final class TestHost implements SchemaHost {
     public boolean hasMirror() {
         return hasMirror;
     }
-
-    @Override
-    public boolean isUpgraded() {
-        return true;
-    }
-
-    @Override
-    public void useDeclaredIndexes() {}
-
-    @Override
-    public void useNormalize() {}
-
-    @Override
-    public void useNewParser() {}
 }

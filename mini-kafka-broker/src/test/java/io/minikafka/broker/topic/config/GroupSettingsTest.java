@@ -23,8 +23,8 @@ final class GroupSettingsTest {
 
     @BeforeEach
     void create(@TempDir Path folder) {
-        metadata = new LocalMetadata(
-                FileSystem.local(), folder.resolve("topics.json"), feature -> {}, ImmediateEventExecutor.INSTANCE);
+        metadata =
+                new LocalMetadata(FileSystem.local(), folder.resolve("topics.json"), ImmediateEventExecutor.INSTANCE);
         settings = new GroupSettings(
                 metadata,
                 BrokerConfig.of(Map.of("broker.id", "1", "group.share.delivery.count.limit", "7"))

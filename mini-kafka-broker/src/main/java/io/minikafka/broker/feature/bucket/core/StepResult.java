@@ -13,7 +13,7 @@ import java.util.Set;
  * A broker's response to a {@link Step}. Each kind of step fills only its own fields.
  *
  * @param leaderEpochs of the partitions whose snapshot offsets the broker has noted
- * @param startOffsets of those partitions, see {@link NotedStart#firstNeeded}. An earlier release sends none
+ * @param startOffsets of those partitions, see {@link NotedStart#firstNeeded}
  * @param unsaved why a partition could not be noted, or was not saved up to its snapshot offset
  * @param cutBack the partitions whose log lacks records that the bucket had
  * @param unreadable see {@link LocalBroker#unreadableSegments}

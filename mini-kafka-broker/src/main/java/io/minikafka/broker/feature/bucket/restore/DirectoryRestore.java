@@ -12,7 +12,6 @@ import io.minikafka.broker.feature.bucket.restore.RestoreOptions.Flag;
 import io.minikafka.broker.metadata.BrokerConfigs;
 import io.minikafka.broker.metadata.LocalMetadata;
 import io.minikafka.broker.metadata.MetadataCommand.AlterBrokerConfigs;
-import io.minikafka.broker.metadata.MetadataFeatures;
 import io.minikafka.broker.metadata.MetadataImage;
 import io.minikafka.broker.metadata.StandaloneImage;
 import io.minikafka.broker.metadata.TopicImage;
@@ -92,7 +91,7 @@ final class DirectoryRestore {
             if (hasData()) {
                 throw new IOException("a broker has started on " + config.dataDir() + " meanwhile");
             }
-            folder.require(FolderFeature.BUCKET);
+            folder.require(FolderFeature.RESTORE);
             if (options.has(Flag.TAKE_OVER)) {
                 takeOver(folder, plan, newest, any -> {});
             } else {
@@ -121,7 +120,7 @@ final class DirectoryRestore {
         }
         guard.accept(TakeOver.idOf(bucket, newest));
         RestorePlan plan = planUpTo(newest);
-        folder.require(FolderFeature.BUCKET);
+        folder.require(FolderFeature.RESTORE);
         takeOver(folder, plan, newest, guard);
     }
 
@@ -228,7 +227,7 @@ final class DirectoryRestore {
                 && !plan.chain().isWhole()) {
             acceptEmptyLogs(plan);
         }
-        MetadataFeatures.of(image).forEach(folder::require);
+
         LocalMetadata.write(files, folder.path().resolve(TOPICS_FILE), image);
         folder.markAsAfterPowerCut();
         marker.remove();

@@ -8,7 +8,6 @@ import io.minikafka.broker.feature.bucket.core.RemoteSegment;
 import io.minikafka.broker.feature.bucket.core.SavedPartition;
 import io.minikafka.broker.group.OffsetsOfTopic;
 import io.minikafka.broker.metadata.FinishRestore;
-import io.minikafka.broker.metadata.MetadataFormat;
 import io.minikafka.broker.metadata.MetadataStore;
 import io.minikafka.broker.metadata.TopicImage;
 import io.minikafka.broker.metadata.TopicRestore;
@@ -87,7 +86,7 @@ final class RestoreRun {
     }
 
     private void restore() {
-        MetadataFormat.requireAll(metadata.image().brokers(), MetadataFormat.RESTORED_TOPICS);
+
         Bucket bucket = waiting.patient(parts.backup.bucket());
         Optional<TopicImage> existing = metadata.image().topic(order.name);
         TopicRestore from = existing.isPresent() ? toRepeat(existing.get(), bucket) : choose(bucket);

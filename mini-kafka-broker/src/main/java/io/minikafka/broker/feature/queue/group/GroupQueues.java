@@ -63,7 +63,7 @@ final class GroupQueues implements StartOffsets {
     /** Stores a new share group, whose memory counts for {@code host}. */
     static GroupQueues create(GroupParts group, String host) {
         GroupContext context = group.context();
-        context.config().live().requireShareGroups();
+
         GroupQueues created = new GroupQueues(group, new HashMap<>());
         created.memory.usedBy(host);
         created.memory.checkWithoutMembers(GROUP_BYTES, ErrorCode.GROUP_MAX_SIZE_REACHED);

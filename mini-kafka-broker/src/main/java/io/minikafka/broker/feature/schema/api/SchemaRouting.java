@@ -2,7 +2,6 @@ package io.minikafka.broker.feature.schema.api;
 
 import io.minikafka.broker.cluster.forward.Brokers;
 import io.minikafka.broker.cluster.forward.JsonResult;
-import io.minikafka.broker.metadata.MetadataFormat;
 import io.minikafka.broker.metadata.PartitionLeaders;
 import io.minikafka.broker.metadata.TopicNames;
 import io.minikafka.broker.request.Client;
@@ -29,22 +28,10 @@ public record SchemaRouting(PartitionLeaders leaders, Brokers brokers, ApiMethod
 
     public Forwarded route() {
         return (client, waits) -> {
-            if (isNewerThanSomeBrokers()) {
-                return CompletableFuture.failedFuture(
-                        BrokerException.ofElement(
-                                ErrorCode.UNSUPPORTED_VERSION,
-                                "all brokers have to be upgraded before the schema registry can store normalize or resolve references"));
-            }
             CompletableFuture<JsonResult> result = new CompletableFuture<>();
             ask(client, System.nanoTime() + MAX_WAIT.toNanos(), result);
             return result;
         };
-    }
-
-    /** A leader of an older release would ignore these params. */
-    private boolean isNewerThanSomeBrokers() {
-        boolean isNew = params.bool(method == ApiMethod.ALTER_SUBJECTS ? "normalize" : "resolved", false);
-        return isNew && brokers.isAnyOlderThan(MetadataFormat.REGISTRY_FIELDS);
     }
 
     private void ask(Client client, long deadlineNanos, CompletableFuture<JsonResult> result) {

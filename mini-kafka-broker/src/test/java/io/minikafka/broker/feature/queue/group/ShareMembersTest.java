@@ -36,7 +36,6 @@ import org.junit.jupiter.api.Test;
 
 /** The members of share groups, and what the requests of consumer groups get for one. */
 final class ShareMembersTest {
-    private boolean hasOldBroker;
 
     private final LiveSettings live = new LiveSettings() {
         @Override
@@ -52,13 +51,6 @@ final class ShareMembersTest {
         @Override
         public ShareMembership share(String groupId) {
             return new ShareMembership(9_000, 2_000, 2);
-        }
-
-        @Override
-        public void requireShareGroups() {
-            if (hasOldBroker) {
-                throw new BrokerException(ErrorCode.UNSUPPORTED_VERSION, "a broker is too old");
-            }
         }
     };
 
@@ -277,16 +269,6 @@ final class ShareMembersTest {
                 groups, (partition, offset) -> OptionalLong.empty(), () -> 0, Runnable::run, LeaderLag.NONE);
         assertThat(outcome(lag.observe())).isEmpty();
         assertThat(outcome(groups.idsOf(GroupType.SHARE))).containsExactly(GROUP);
-    }
-
-    @Test
-    void noShareGroupBeginsWhileABrokerIsTooOld() {
-        beatIn("earlier", "a", 0, "orders");
-        hasOldBroker = true;
-
-        assertFails(ErrorCode.UNSUPPORTED_VERSION, () -> beat("a", 0, "orders"));
-        beatIn("earlier", "b", 0, "orders");
-        assertThat(harness.store.lines()).hasSize(1);
     }
 
     @Test
