@@ -308,7 +308,7 @@ final class FullDiskTest extends BrokerTestBase {
         assertThat(written.at("/partitions/0").has("error")).isFalse();
     }
 
-    /** With commit, the start has to write and sync the end of the log again, for which this disk needs the reserve. */
+    /** After a crash, the start writes the end of the log again and stores new leader epochs, for which it needs the reserve. */
     @ParameterizedTest
     @ValueSource(strings = {"commit", "os"})
     void aBrokerStartsOnAFullDiskAndServesWhatIsThere(String policy) throws IOException {
@@ -317,15 +317,14 @@ final class FullDiskTest extends BrokerTestBase {
         client = connect();
         createTopic(client, "orders", 2);
         produce(0, "kept");
-        disk.leaveRoomFor(0);
+        disk.shrinkTo(0);
         stop();
-        if (policy.equals("commit")) {
-            disk.shrinkTo(0);
-        }
+        Files.deleteIfExists(folder.resolve("data/clean-shutdown"));
 
         start(disk, "log.flush.policy=" + policy);
         client = connect();
         assertThat(values(fetchJson(client, "orders", 0, 0))).containsExactly("kept");
+        disk.shrinkTo(0); // the start has deleted the journal
         assertStorageError(produce(0, "refused").get("error"));
         disk.makeRoom();
 
