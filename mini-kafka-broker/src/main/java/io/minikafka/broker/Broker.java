@@ -8,6 +8,12 @@ import io.minikafka.broker.metadata.QuorumLog;
 import io.minikafka.broker.metrics.BrokerMetrics;
 import io.minikafka.broker.request.RequestHook;
 import io.minikafka.broker.security.LoginPolicy;
+import io.minikafka.broker.start.BrokerStart;
+import io.minikafka.broker.start.BrokerState;
+import io.minikafka.broker.start.BudgetStart;
+import io.minikafka.broker.start.DirectoryRestoredException;
+import io.minikafka.broker.start.StartContext;
+import io.minikafka.broker.start.Teardown;
 import io.minikafka.broker.storage.FileSystem;
 import io.minikafka.common.error.BrokerException;
 import java.io.IOException;
@@ -28,17 +34,12 @@ public final class Broker implements AutoCloseable {
     private final InetSocketAddress address;
     private final StartContext context;
 
-    Broker(
-            String clusterId,
-            BrokerState state,
-            MetadataStore metadata,
-            InetSocketAddress address,
-            StartContext context) {
-        this.clusterId = clusterId;
-        this.state = state;
-        this.metadata = metadata;
-        this.address = address;
-        this.context = context;
+    private Broker(BrokerStart.Started started) {
+        this.clusterId = started.clusterId();
+        this.state = started.state();
+        this.metadata = started.metadata();
+        this.address = started.address();
+        this.context = started.context();
     }
 
     /** Starts with the local file system and clock. Returns when the port is bound. */
@@ -86,7 +87,7 @@ public final class Broker implements AutoCloseable {
             throws IOException {
         Teardown teardown = new Teardown();
         try {
-            return new BrokerStart(config, files, clock, hook, logins, teardown).run(opener);
+            return new Broker(new BrokerStart(config, files, clock, hook, logins, teardown).run(opener));
         } catch (DirectoryRestoredException e) {
             teardown.close();
             return start(config, files, clock, hook, logins, opener);

@@ -58,7 +58,7 @@ final class ArchitectureTest {
 
     private static final String FEATURES = "io.minikafka.broker.feature.(*)..";
 
-    /** The class that builds a feature may use all packages of that feature, as the root may use those of the core. */
+    /** The class that builds a feature may use all packages of that feature, as {@code start} may use those of the core. */
     private static final DescribedPredicate<JavaClass> ENTRY =
             JavaClass.Predicates.belongTo(JavaClass.Predicates.implement(Feature.class));
 
@@ -118,6 +118,7 @@ final class ArchitectureTest {
                     "feature.bucket.api",
                     "feature.bucket.restore",
                     "feature.streams.api"),
+            List.of("start"),
             List.of(""));
 
     private static final Set<Class<?>> DOORS = Set.of(
@@ -189,10 +190,10 @@ final class ArchitectureTest {
     }
 
     @Test
-    void onlyTheRootNamesAFeature() {
+    void onlyTheRootAndTheStartNameAFeature() {
         noClasses()
                 .that()
-                .resideOutsideOfPackages("io.minikafka.broker", FEATURES)
+                .resideOutsideOfPackages("io.minikafka.broker", "io.minikafka.broker.start", FEATURES)
                 .should()
                 .dependOnClassesThat()
                 .resideInAPackage(FEATURES)
@@ -211,7 +212,7 @@ final class ArchitectureTest {
     }
 
     @Test
-    void onlyTheRootUsesTheRootAndTheEntriesOfFeatures() {
+    void featuresUseNeitherTheStartNorTheEntriesOfFeatures() {
         noClasses()
                 .that(DescribedPredicate.not(ENTRY))
                 .and()
@@ -223,7 +224,7 @@ final class ArchitectureTest {
                 .that(ENTRY)
                 .should()
                 .dependOnClassesThat()
-                .resideInAPackage("io.minikafka.broker")
+                .resideInAnyPackage("io.minikafka.broker", "io.minikafka.broker.start")
                 .check(CLASSES);
     }
 

@@ -3,6 +3,7 @@ package io.minikafka.broker;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.minikafka.broker.config.BrokerConfig;
+import io.minikafka.broker.start.SecurityStart;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -4,8 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.minikafka.broker.Broker;
-import io.minikafka.broker.BrokerState;
-import io.minikafka.broker.Features;
 import io.minikafka.broker.clock.BrokerClock;
 import io.minikafka.broker.config.BrokerConfig;
 import io.minikafka.broker.http.HttpConfig;
@@ -15,6 +13,8 @@ import io.minikafka.broker.request.Dispatcher;
 import io.minikafka.broker.rpc.JsonRpc;
 import io.minikafka.broker.security.Access;
 import io.minikafka.broker.security.LoginPolicy;
+import io.minikafka.broker.start.BrokerState;
+import io.minikafka.broker.start.Features;
 import io.minikafka.broker.storage.FileSystem;
 import io.minikafka.common.api.ApiMethod;
 import io.minikafka.common.api.OffsetFetch;

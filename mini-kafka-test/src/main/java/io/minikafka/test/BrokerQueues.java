@@ -1,10 +1,10 @@
 package io.minikafka.test;
 
-import io.minikafka.broker.BrokerState;
 import io.minikafka.broker.feature.queue.group.ShareGroups;
 import io.minikafka.broker.group.GroupLag;
 import io.minikafka.broker.group.LeaderLag;
 import io.minikafka.broker.security.Access;
+import io.minikafka.broker.start.BrokerState;
 import io.minikafka.common.api.DescribeQueues;
 import java.time.InstantSource;
 import java.util.List;

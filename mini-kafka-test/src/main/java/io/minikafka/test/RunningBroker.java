@@ -1,12 +1,12 @@
 package io.minikafka.test;
 
 import io.minikafka.broker.Broker;
-import io.minikafka.broker.BrokerState;
 import io.minikafka.broker.clock.TestClock;
 import io.minikafka.broker.config.BrokerConfig;
 import io.minikafka.broker.disk.FaultyDisk;
 import io.minikafka.broker.feature.schema.SchemaLookup;
 import io.minikafka.broker.group.GroupCoordinator;
+import io.minikafka.broker.start.BrokerState;
 import io.minikafka.broker.topic.GroupChanges;
 import io.minikafka.broker.topic.TopicRegistry;
 import io.minikafka.broker.topic.Topics;

@@ -98,7 +98,7 @@ final class BrokerMutantsTest {
                         15),
                 new Mutant(
                         "a new leader does not load its groups",
-                        "CoordinatorElections.java",
+                        "start/CoordinatorElections.java",
                         "groups.elected(id.partition(), leaderEpoch, new SubscribedTopics(metadata.image()));",
                         "",
                         0));

@@ -1,6 +1,0 @@
-package io.minikafka.broker;
-
-/** Ends a start that has restored its data directory. Its parts have read the empty directory, so the broker is built again. */
-final class DirectoryRestoredException extends RuntimeException {
-    private static final long serialVersionUID = 1;
-}
