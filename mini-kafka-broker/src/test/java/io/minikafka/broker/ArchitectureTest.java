@@ -23,7 +23,7 @@ import io.minikafka.broker.feature.schema.Schemas;
 import io.minikafka.broker.group.GroupCoordinator;
 import io.minikafka.broker.group.GroupLag;
 import io.minikafka.broker.group.GroupsOfKind;
-import io.minikafka.broker.group.MemberConnection;
+import io.minikafka.broker.group.model.MemberConnection;
 import io.minikafka.broker.log.recovery.Damage;
 import io.minikafka.broker.log.recovery.EmptyLogGuard;
 import io.minikafka.broker.log.recovery.Gap;
@@ -88,6 +88,10 @@ final class ArchitectureTest {
             List.of("topic.config"),
             List.of("topic", "tool.dump"),
             List.of("coordinator", "cluster.replica"),
+            List.of("group.model"),
+            List.of("group.store"),
+            List.of("group.members"),
+            List.of("group.offsets"),
             List.of("group", "cluster.controller"),
             List.of("request", "transaction", "filter"),
             List.of("records"),

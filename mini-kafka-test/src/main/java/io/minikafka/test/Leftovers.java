@@ -1,9 +1,9 @@
 package io.minikafka.test;
 
 import io.minikafka.broker.group.GroupCoordinator;
-import io.minikafka.broker.group.GroupDescription;
-import io.minikafka.broker.group.GroupType;
 import io.minikafka.broker.group.classic.LeavingMember;
+import io.minikafka.broker.group.model.GroupDescription;
+import io.minikafka.broker.group.model.GroupType;
 import io.minikafka.broker.security.Access;
 import io.minikafka.broker.start.BrokerState;
 import io.minikafka.broker.topic.Partition;

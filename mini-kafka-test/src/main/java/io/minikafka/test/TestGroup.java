@@ -1,8 +1,8 @@
 package io.minikafka.test;
 
-import io.minikafka.broker.group.GroupDescription;
 import io.minikafka.broker.group.classic.LeavingMember;
 import io.minikafka.broker.group.classic.MemberIdentity;
+import io.minikafka.broker.group.model.GroupDescription;
 import io.minikafka.broker.security.Access;
 import io.minikafka.broker.topic.Partition;
 import io.minikafka.common.acl.AclOperation;

@@ -1,7 +1,7 @@
 package io.minikafka.broker.cluster;
 
-import io.minikafka.broker.group.LeaderOffsets;
-import io.minikafka.broker.group.OffsetMove;
+import io.minikafka.broker.group.offsets.LeaderOffsets;
+import io.minikafka.broker.group.offsets.OffsetMove;
 import io.minikafka.broker.metadata.PartitionLeaders;
 import io.minikafka.common.IsolationLevel;
 import io.minikafka.common.TopicPartition;

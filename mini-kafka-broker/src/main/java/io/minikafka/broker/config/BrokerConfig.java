@@ -3,7 +3,7 @@ package io.minikafka.broker.config;
 import io.minikafka.broker.cluster.ClusterConfig;
 import io.minikafka.broker.config.kafka.Translation;
 import io.minikafka.broker.connection.AdvertisedAddress;
-import io.minikafka.broker.group.GroupConfig;
+import io.minikafka.broker.group.model.GroupConfig;
 import io.minikafka.broker.http.HttpConfig;
 import io.minikafka.broker.log.cleaner.CheckConfig;
 import io.minikafka.broker.log.cleaner.CleanerConfig;

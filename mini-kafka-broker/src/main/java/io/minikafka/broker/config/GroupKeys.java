@@ -1,7 +1,7 @@
 package io.minikafka.broker.config;
 
-import io.minikafka.broker.group.GroupConfig;
-import io.minikafka.broker.group.MigrationPolicy;
+import io.minikafka.broker.group.model.GroupConfig;
+import io.minikafka.broker.group.model.MigrationPolicy;
 import io.minikafka.broker.overload.HeapBudgets;
 import io.minikafka.broker.topic.config.DeletionKeys;
 import io.minikafka.common.config.ConfigException;

@@ -1,5 +1,7 @@
 package io.minikafka.broker.group;
 
+import io.minikafka.broker.group.model.Cause;
+import io.minikafka.broker.group.store.Rebalance;
 import io.minikafka.broker.group.verdict.Departure;
 import io.minikafka.common.TopicPartition;
 import java.util.ArrayList;

@@ -1,5 +1,8 @@
 package io.minikafka.broker.group;
 
+import io.minikafka.broker.group.model.GroupDescription;
+import io.minikafka.broker.group.model.GroupType;
+import io.minikafka.broker.group.model.RequestChecks;
 import io.minikafka.broker.security.Access;
 import io.minikafka.common.acl.AclOperation;
 import io.minikafka.common.acl.ResourceType;

@@ -5,6 +5,29 @@ import io.minikafka.broker.group.classic.ClassicMembers;
 import io.minikafka.broker.group.classic.ConsumerProtocol;
 import io.minikafka.broker.group.classic.JoinGroup;
 import io.minikafka.broker.group.classic.JoinedGroup;
+import io.minikafka.broker.group.members.AssignmentPolicy;
+import io.minikafka.broker.group.members.ClassicDowngrade;
+import io.minikafka.broker.group.members.ClassicGroupMembers;
+import io.minikafka.broker.group.members.ConsumerGroupMembers;
+import io.minikafka.broker.group.members.GroupParts;
+import io.minikafka.broker.group.members.IdleMembers;
+import io.minikafka.broker.group.members.KindTakeover;
+import io.minikafka.broker.group.members.Members;
+import io.minikafka.broker.group.model.Cause;
+import io.minikafka.broker.group.model.GroupTopics;
+import io.minikafka.broker.group.model.GroupType;
+import io.minikafka.broker.group.model.Member;
+import io.minikafka.broker.group.model.MemberConnection;
+import io.minikafka.broker.group.model.MemberHeartbeat;
+import io.minikafka.broker.group.model.OffsetOrigin;
+import io.minikafka.broker.group.model.RequestChecks;
+import io.minikafka.broker.group.offsets.GroupOffsets;
+import io.minikafka.broker.group.offsets.OffsetDeletion;
+import io.minikafka.broker.group.offsets.RedriveCommits;
+import io.minikafka.broker.group.store.GroupContext;
+import io.minikafka.broker.group.store.GroupJournal;
+import io.minikafka.broker.group.store.GroupMetadata;
+import io.minikafka.broker.group.store.GroupRecords;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.api.ConsumerGroupHeartbeat;
 import io.minikafka.common.api.OffsetCommit;
@@ -88,7 +111,7 @@ public final class Group {
         }
     }
 
-    /** Frees what only members and requests need. The group must be {@linkplain Members#isUnused unused}. */
+    /** Frees what only members and requests need. The group must be unused. */
     void deactivate() {
         if (kind.isEmpty()) {
             closeMembers(BrokerException.ofElement(ErrorCode.REBALANCE_IN_PROGRESS, "the group has no members"));
@@ -279,7 +302,7 @@ public final class Group {
         otherwise.filter(error -> commit.memberEpoch >= 0).ifPresent(this::requireExists);
     }
 
-    /** Answers a heartbeat. {@link Members#notifyMembers} is to follow when the answer is on its way. */
+    /** Answers a heartbeat. {@code Members.notifyMembers} is to follow when the answer is on its way. */
     ConsumerGroupHeartbeat.Result heartbeat(MemberHeartbeat heartbeat, MemberConnection from) {
         RequestChecks.heartbeat(heartbeat, context.config());
         Optional<StateRecord> tombstone = tombstoneOfEmptyKind();
@@ -417,7 +440,7 @@ public final class Group {
             endWithOffsets("deleted with all that it had stored");
             return;
         }
-        RedriveCommits.requireNoPosition(this);
+        RedriveCommits.requireNoPosition(id(), offsets(), context().config().live());
         endWithOffsets("deleted with " + offsets.size() + " offsets");
     }
 

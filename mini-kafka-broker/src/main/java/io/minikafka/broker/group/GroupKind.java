@@ -1,6 +1,10 @@
 package io.minikafka.broker.group;
 
 import io.minikafka.broker.coordinator.StateRecord;
+import io.minikafka.broker.group.members.GroupParts;
+import io.minikafka.broker.group.members.Members;
+import io.minikafka.broker.group.model.GroupType;
+import io.minikafka.broker.group.model.MemberDetails;
 import io.minikafka.common.api.AlterOffsets;
 import io.minikafka.common.rpc.JsonObject;
 import java.util.List;
@@ -36,7 +40,7 @@ public interface GroupKind<M extends Members> {
     /** Called at the first record of a group that has one of the {@link #recordTypes}. */
     Replay<M> newReplay();
 
-    /** A kind whose groups have {@link StartOffsets} in place of committed offsets. They keep it until they are deleted. */
+    /** A kind whose groups have {@code StartOffsets} in place of committed offsets. They keep it until they are deleted. */
     interface WithStartOffsets<M extends Members> extends GroupKind<M> {
 
         /** Stores a new group. Its memory is charged to the client at {@code host}. */
@@ -52,7 +56,7 @@ public interface GroupKind<M extends Members> {
         /** The one of its {@link #recordTypes} that stores a member. The core reads these records. */
         String memberRecordType();
 
-        /** Reads what {@link MemberDetails#writeFields} has added to such a record. */
+        /** Reads what {@code MemberDetails.writeFields} has added to such a record. */
         MemberDetails readDetails(JsonObject value);
 
         /** The tombstone that takes this kind from an empty group. */

@@ -1,6 +1,7 @@
 package io.minikafka.broker.group;
 
 import io.minikafka.broker.coordinator.CoordinatorRuntime;
+import io.minikafka.broker.group.model.RequestChecks;
 import io.minikafka.broker.security.Access;
 import io.minikafka.common.api.DeleteGroups;
 import io.minikafka.common.error.BrokerException;

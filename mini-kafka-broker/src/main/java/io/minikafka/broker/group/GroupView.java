@@ -1,5 +1,14 @@
 package io.minikafka.broker.group;
 
+import io.minikafka.broker.group.members.Members;
+import io.minikafka.broker.group.model.GroupDescription;
+import io.minikafka.broker.group.model.GroupListing;
+import io.minikafka.broker.group.model.GroupState;
+import io.minikafka.broker.group.model.GroupTopic;
+import io.minikafka.broker.group.model.GroupTopics;
+import io.minikafka.broker.group.model.GroupType;
+import io.minikafka.broker.group.model.LogEnds;
+import io.minikafka.broker.group.store.Rebalance;
 import io.minikafka.broker.group.verdict.Departure;
 import io.minikafka.broker.group.verdict.GroupActivity;
 import io.minikafka.common.TopicPartition;

@@ -1,5 +1,7 @@
 package io.minikafka.broker.group;
 
+import io.minikafka.broker.group.model.GroupType;
+import io.minikafka.broker.group.model.RequestChecks;
 import io.minikafka.broker.security.Access;
 import io.minikafka.broker.security.Permitted;
 import io.minikafka.common.acl.AclOperation;

@@ -2,6 +2,14 @@ package io.minikafka.broker.group;
 
 import io.minikafka.broker.coordinator.StateRecord;
 import io.minikafka.broker.group.classic.ClassicMembers;
+import io.minikafka.broker.group.model.CommittedOffset;
+import io.minikafka.broker.group.model.Member;
+import io.minikafka.broker.group.model.MemberDetails;
+import io.minikafka.broker.group.model.Subscriptions;
+import io.minikafka.broker.group.offsets.PendingOffsets;
+import io.minikafka.broker.group.store.GroupMemory;
+import io.minikafka.broker.group.store.GroupMetadata;
+import io.minikafka.broker.group.store.GroupRecords;
 import io.minikafka.common.TopicPartition;
 import java.util.ArrayList;
 import java.util.Collection;

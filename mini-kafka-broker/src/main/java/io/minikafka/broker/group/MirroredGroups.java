@@ -1,6 +1,12 @@
 package io.minikafka.broker.group;
 
 import io.minikafka.broker.coordinator.CoordinatorRuntime;
+import io.minikafka.broker.group.model.CommittedOffset;
+import io.minikafka.broker.group.model.GroupOffset;
+import io.minikafka.broker.group.model.GroupType;
+import io.minikafka.broker.group.model.OffsetChange;
+import io.minikafka.broker.group.model.OffsetOrigin;
+import io.minikafka.broker.group.model.StartOffsets;
 import io.minikafka.broker.security.Access;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.api.OffsetCommit;

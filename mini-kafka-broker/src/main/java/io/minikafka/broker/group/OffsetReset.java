@@ -1,5 +1,6 @@
 package io.minikafka.broker.group;
 
+import io.minikafka.broker.group.offsets.OffsetMove;
 import io.minikafka.common.api.AlterOffsets;
 import io.minikafka.common.api.OffsetCommit;
 import java.util.ArrayList;

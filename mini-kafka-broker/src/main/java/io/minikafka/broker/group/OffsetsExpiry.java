@@ -3,6 +3,8 @@ package io.minikafka.broker.group;
 import io.minikafka.broker.clock.Lifetime;
 import io.minikafka.broker.coordinator.CoordinatorClock;
 import io.minikafka.broker.coordinator.DeadlineTimer;
+import io.minikafka.broker.group.offsets.GroupOffsets;
+import io.minikafka.broker.group.store.GroupContext;
 import io.minikafka.common.CopyGroup;
 import io.minikafka.common.Redrive;
 import io.minikafka.common.TopicPartition;

@@ -2,11 +2,11 @@ package io.minikafka.broker.handler;
 
 import io.minikafka.broker.connection.Cost;
 import io.minikafka.broker.group.GroupCoordinator;
-import io.minikafka.broker.group.GroupType;
 import io.minikafka.broker.group.GroupsOfKind;
-import io.minikafka.broker.group.LeaderOffsets;
-import io.minikafka.broker.group.OffsetMove;
 import io.minikafka.broker.group.OffsetReset;
+import io.minikafka.broker.group.model.GroupType;
+import io.minikafka.broker.group.offsets.LeaderOffsets;
+import io.minikafka.broker.group.offsets.OffsetMove;
 import io.minikafka.broker.log.segment.TimestampOffset;
 import io.minikafka.broker.records.OffsetLookup;
 import io.minikafka.broker.records.OffsetSearch;

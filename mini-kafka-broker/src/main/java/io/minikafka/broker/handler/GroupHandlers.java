@@ -2,8 +2,8 @@ package io.minikafka.broker.handler;
 
 import io.minikafka.broker.group.GroupCoordinator;
 import io.minikafka.broker.group.GroupLag;
-import io.minikafka.broker.group.LeaderOffsets;
-import io.minikafka.broker.group.RedriveCommits;
+import io.minikafka.broker.group.offsets.LeaderOffsets;
+import io.minikafka.broker.group.offsets.RedriveCommits;
 import io.minikafka.broker.records.OffsetLookup;
 import io.minikafka.broker.request.Dispatcher;
 import io.minikafka.broker.request.Handler;

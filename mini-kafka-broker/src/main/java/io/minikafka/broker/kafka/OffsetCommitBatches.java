@@ -2,7 +2,7 @@ package io.minikafka.broker.kafka;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.minikafka.broker.group.OffsetRecord;
+import io.minikafka.broker.group.store.OffsetRecord;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import io.minikafka.common.record.Compression;

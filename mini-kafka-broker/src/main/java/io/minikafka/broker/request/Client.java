@@ -5,7 +5,7 @@ import io.minikafka.broker.connection.ListenerPolicy;
 import io.minikafka.broker.connection.ListenerScope;
 import io.minikafka.broker.connection.LoopShare;
 import io.minikafka.broker.connection.Peer;
-import io.minikafka.broker.group.MemberConnection;
+import io.minikafka.broker.group.model.MemberConnection;
 import io.minikafka.broker.overload.ClientKey;
 import io.minikafka.broker.security.Access;
 import io.minikafka.broker.security.Quotas;

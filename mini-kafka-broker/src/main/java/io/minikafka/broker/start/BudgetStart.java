@@ -2,7 +2,7 @@ package io.minikafka.broker.start;
 
 import io.minikafka.broker.feature.Feature;
 import io.minikafka.broker.feature.FeatureContext;
-import io.minikafka.broker.group.GroupMemory;
+import io.minikafka.broker.group.store.GroupMemory;
 import io.minikafka.broker.kafka.KafkaHandlers;
 import io.minikafka.broker.metadata.GroupConfigs;
 import io.minikafka.broker.metadata.MetadataBytes;

@@ -25,7 +25,7 @@ import io.minikafka.broker.connection.ProtocolService;
 import io.minikafka.broker.feature.FeatureContext;
 import io.minikafka.broker.feature.bucket.restore.StartRestore;
 import io.minikafka.broker.group.LeaderLag;
-import io.minikafka.broker.group.LeaderOffsets;
+import io.minikafka.broker.group.offsets.LeaderOffsets;
 import io.minikafka.broker.handler.ControllerHandlers;
 import io.minikafka.broker.health.PeriodicTasks;
 import io.minikafka.broker.log.cleaner.OtherReplicas;

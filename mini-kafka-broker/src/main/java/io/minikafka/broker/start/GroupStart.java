@@ -2,13 +2,13 @@ package io.minikafka.broker.start;
 
 import io.minikafka.broker.coordinator.CoordinatorClock;
 import io.minikafka.broker.coordinator.InternalTopicLogs;
-import io.minikafka.broker.group.GroupConfig;
 import io.minikafka.broker.group.GroupCoordinator;
 import io.minikafka.broker.group.GroupLag;
 import io.minikafka.broker.group.LeaderLag;
-import io.minikafka.broker.group.LeaderOffsets;
-import io.minikafka.broker.group.LogEnds;
 import io.minikafka.broker.group.RecordTimes;
+import io.minikafka.broker.group.model.GroupConfig;
+import io.minikafka.broker.group.model.LogEnds;
+import io.minikafka.broker.group.offsets.LeaderOffsets;
 import io.minikafka.broker.handler.GroupHandlers;
 import io.minikafka.broker.handler.HistoryHandler;
 import io.minikafka.broker.metadata.MetadataStore;

@@ -1,7 +1,7 @@
 package io.minikafka.broker.start;
 
 import io.minikafka.broker.coordinator.NotYetException;
-import io.minikafka.broker.group.LiveSettings;
+import io.minikafka.broker.group.model.LiveSettings;
 import io.minikafka.broker.metadata.BrokerConfigs;
 import io.minikafka.broker.metadata.MetadataCommand;
 import io.minikafka.broker.metadata.MetadataImage;

@@ -1,7 +1,7 @@
 package io.minikafka.broker.start;
 
-import io.minikafka.broker.group.GroupTopic;
-import io.minikafka.broker.group.GroupTopics;
+import io.minikafka.broker.group.model.GroupTopic;
+import io.minikafka.broker.group.model.GroupTopics;
 import io.minikafka.broker.metadata.MetadataImage;
 import java.util.Optional;
 import java.util.Set;

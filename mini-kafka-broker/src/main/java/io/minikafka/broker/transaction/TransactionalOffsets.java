@@ -1,7 +1,7 @@
 package io.minikafka.broker.transaction;
 
 import io.minikafka.broker.group.GroupCoordinator;
-import io.minikafka.broker.group.PermittedCommits;
+import io.minikafka.broker.group.offsets.PermittedCommits;
 import io.minikafka.broker.security.Access;
 import io.minikafka.common.acl.AclOperation;
 import io.minikafka.common.acl.ResourceType;

@@ -3,6 +3,7 @@ package io.minikafka.broker.group;
 import static io.minikafka.broker.group.GroupHarness.GROUP;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.minikafka.broker.group.model.GroupConfig;
 import io.minikafka.broker.security.Access;
 import io.minikafka.common.api.DeleteGroups;
 import io.minikafka.common.error.ErrorCode;

@@ -5,6 +5,7 @@ import static io.minikafka.broker.group.GroupHarness.order;
 import static io.minikafka.broker.group.GroupMembershipTest.assertRefused;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.minikafka.broker.group.model.RequestChecks;
 import io.minikafka.broker.security.Access;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.api.ConsumerGroupHeartbeat;

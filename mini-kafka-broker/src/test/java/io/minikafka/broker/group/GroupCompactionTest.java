@@ -3,6 +3,8 @@ package io.minikafka.broker.group;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.minikafka.broker.coordinator.StateRecord;
+import io.minikafka.broker.group.model.GroupTopics;
+import io.minikafka.broker.group.store.GroupMemory;
 import io.minikafka.testing.Seeds;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

@@ -7,6 +7,12 @@ import io.minikafka.broker.coordinator.CoordinatorClock;
 import io.minikafka.broker.coordinator.MemoryTopic;
 import io.minikafka.broker.feature.queue.group.ShareKind;
 import io.minikafka.broker.feature.streams.StreamsKind;
+import io.minikafka.broker.group.model.GroupConfig;
+import io.minikafka.broker.group.model.GroupTopic;
+import io.minikafka.broker.group.model.GroupTopics;
+import io.minikafka.broker.group.model.LiveSettings;
+import io.minikafka.broker.group.model.LogEnds;
+import io.minikafka.broker.group.model.MemberConnection;
 import io.minikafka.broker.log.SteadyClock;
 import io.minikafka.broker.security.Access;
 import io.minikafka.common.TopicPartition;
@@ -147,7 +153,7 @@ public final class GroupHarness {
         store.put(GROUP, key, value);
     }
 
-    TestMember member(String id) {
+    public TestMember member(String id) {
         return new TestMember(this, id);
     }
 
@@ -205,7 +211,7 @@ public final class GroupHarness {
                 .map(error -> error.code);
     }
 
-    ConsumerGroupHeartbeat.Result send(ConsumerGroupHeartbeat.Request request, MemberConnection from) {
+    public ConsumerGroupHeartbeat.Result send(ConsumerGroupHeartbeat.Request request, MemberConnection from) {
         return outcome(coordinator.heartbeat(request, from));
     }
 

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.minikafka.broker.group.classic.MemberIdentity;
+import io.minikafka.broker.group.model.GroupConfig;
+import io.minikafka.broker.group.model.MemberHeartbeat;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import java.time.Duration;

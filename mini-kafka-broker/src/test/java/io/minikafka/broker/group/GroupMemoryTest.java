@@ -4,6 +4,7 @@ import static io.minikafka.broker.group.GroupHarness.order;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.minikafka.broker.group.model.GroupConfig;
 import io.minikafka.broker.log.CapturedLog;
 import io.minikafka.broker.security.Access;
 import io.minikafka.broker.security.Authorizer;

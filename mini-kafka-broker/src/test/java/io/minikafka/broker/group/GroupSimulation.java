@@ -1,6 +1,8 @@
 package io.minikafka.broker.group;
 
 import io.minikafka.broker.coordinator.StateRecord;
+import io.minikafka.broker.group.model.GroupTopic;
+import io.minikafka.broker.group.model.GroupTopics;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.api.ConsumerGroupHeartbeat;
 import io.minikafka.common.api.DescribeGroups;

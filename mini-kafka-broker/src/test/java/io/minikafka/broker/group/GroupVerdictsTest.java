@@ -2,6 +2,8 @@ package io.minikafka.broker.group;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.minikafka.broker.group.model.Cause;
+import io.minikafka.broker.group.store.Rebalance;
 import io.minikafka.broker.group.verdict.GroupActivity;
 import io.minikafka.broker.group.verdict.GroupVerdicts;
 import io.minikafka.common.TopicPartition;

@@ -6,6 +6,8 @@ import static io.minikafka.broker.group.GroupHarness.order;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.minikafka.broker.group.model.GroupType;
+import io.minikafka.broker.group.store.GroupMemory;
 import io.minikafka.broker.security.Access;
 import io.minikafka.broker.security.Authorizer;
 import io.minikafka.common.TopicPartition;

@@ -6,9 +6,11 @@ import static io.minikafka.broker.group.GroupHarness.orders;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.minikafka.broker.group.MemberHeartbeat.Subscription;
 import io.minikafka.broker.group.classic.LeavingMember;
 import io.minikafka.broker.group.classic.MemberIdentity;
+import io.minikafka.broker.group.model.LiveSettings;
+import io.minikafka.broker.group.model.MemberHeartbeat;
+import io.minikafka.broker.group.model.MemberHeartbeat.Subscription;
 import io.minikafka.broker.security.Access;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.api.ConsumerGroupHeartbeat;

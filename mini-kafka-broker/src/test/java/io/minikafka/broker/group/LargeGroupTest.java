@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.minikafka.broker.feature.queue.group.ShareGroups;
 import io.minikafka.broker.feature.queue.group.ShareHeartbeat;
 import io.minikafka.broker.group.classic.MemberIdentity;
+import io.minikafka.broker.group.model.MemberHeartbeat;
 import io.minikafka.broker.security.Access;
 import io.minikafka.common.api.ConsumerGroupHeartbeat;
 import io.minikafka.common.api.ShareGroupHeartbeat;

@@ -4,6 +4,10 @@ import static io.minikafka.broker.group.GroupHarness.GROUP;
 import static io.minikafka.broker.group.GroupHarness.order;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.minikafka.broker.group.model.GroupConfig;
+import io.minikafka.broker.group.model.GroupTopic;
+import io.minikafka.broker.group.model.LiveSettings;
+import io.minikafka.broker.group.model.OffsetChange;
 import io.minikafka.broker.health.PeriodicTasks;
 import io.minikafka.broker.security.Access;
 import io.minikafka.common.TopicPartition;

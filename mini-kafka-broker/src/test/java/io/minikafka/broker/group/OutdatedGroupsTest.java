@@ -3,6 +3,7 @@ package io.minikafka.broker.group;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.minikafka.broker.group.classic.MemberIdentity;
+import io.minikafka.broker.group.model.MemberHeartbeat;
 import io.minikafka.broker.security.Access;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.api.ConsumerGroupHeartbeat;

@@ -1,5 +1,8 @@
 package io.minikafka.broker.group;
 
+import io.minikafka.broker.group.model.Cause;
+import io.minikafka.broker.group.store.Rebalance;
+import io.minikafka.broker.group.store.RebalanceHistory;
 import io.minikafka.broker.group.verdict.GroupActivity;
 import io.minikafka.broker.group.verdict.GroupVerdicts;
 import io.minikafka.common.TopicPartition;

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.minikafka.broker.group.classic.Bytes;
 import io.minikafka.broker.group.classic.JoinedGroup;
 import io.minikafka.broker.group.classic.SyncGroup;
+import io.minikafka.broker.group.model.MigrationPolicy;
 import io.minikafka.broker.security.Access;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.error.ErrorCode;

@@ -3,6 +3,7 @@ package io.minikafka.broker.group;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.management.ThreadMXBean;
+import io.minikafka.broker.group.model.GroupTopic;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.api.ConsumerGroupHeartbeat;
 import java.lang.management.ManagementFactory;

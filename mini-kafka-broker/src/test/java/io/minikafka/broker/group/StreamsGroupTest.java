@@ -14,6 +14,8 @@ import io.minikafka.broker.feature.streams.core.ManagedTopic;
 import io.minikafka.broker.feature.streams.core.Status;
 import io.minikafka.broker.feature.streams.core.Subtopology;
 import io.minikafka.broker.feature.streams.core.Topology;
+import io.minikafka.broker.group.model.GroupState;
+import io.minikafka.broker.group.store.GroupMemory;
 import io.minikafka.common.api.DescribeGroups;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;

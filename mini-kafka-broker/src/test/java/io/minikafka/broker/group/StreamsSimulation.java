@@ -7,6 +7,7 @@ import io.minikafka.broker.feature.streams.core.Task;
 import io.minikafka.broker.feature.streams.core.TaskRoles;
 import io.minikafka.broker.feature.streams.core.TestTopologies;
 import io.minikafka.broker.feature.streams.core.Topology;
+import io.minikafka.broker.group.model.MemberHeartbeat;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;

@@ -9,6 +9,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.minikafka.broker.feature.streams.StreamsView;
 import io.minikafka.broker.feature.streams.core.Endpoints;
 import io.minikafka.broker.feature.streams.core.Task;
+import io.minikafka.broker.group.model.GroupState;
+import io.minikafka.broker.group.model.MemberHeartbeat;
 import io.minikafka.common.error.ErrorCode;
 import java.util.List;
 import java.util.Optional;

@@ -11,6 +11,7 @@ import io.minikafka.broker.feature.streams.StreamsView;
 import io.minikafka.broker.feature.streams.core.ManagedTopic;
 import io.minikafka.broker.feature.streams.core.TaskRoles;
 import io.minikafka.broker.feature.streams.core.Topology;
+import io.minikafka.broker.group.model.MemberHeartbeat;
 import io.minikafka.broker.security.Access;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,5 +1,6 @@
 package io.minikafka.broker.group;
 
+import io.minikafka.broker.group.model.MemberConnection;
 import io.minikafka.broker.security.Access;
 import java.util.ArrayList;
 import java.util.List;
@@ -8,7 +9,7 @@ import java.util.List;
 public final class TestConnection implements MemberConnection {
     final List<String> notified = new ArrayList<>();
     String host = "10.0.0.1";
-    boolean open = true;
+    public boolean open = true;
     boolean keptOpen = true;
     Runnable onNotification = () -> {};
 

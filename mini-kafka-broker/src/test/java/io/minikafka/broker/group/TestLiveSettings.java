@@ -1,5 +1,6 @@
 package io.minikafka.broker.group;
 
+import io.minikafka.broker.group.model.LiveSettings;
 import io.minikafka.broker.topic.config.StreamsSettings;
 import java.util.List;
 

@@ -10,15 +10,15 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /** A member that keeps to the protocol where a test does not make it do something else. */
-final class TestMember {
+public final class TestMember {
     private final GroupHarness harness;
     String id;
     String groupId = GroupHarness.GROUP;
-    TestConnection connection = new TestConnection();
-    Optional<String> instanceId = Optional.empty();
-    List<String> topics = List.of("orders");
-    Optional<String> assignor = Optional.empty();
-    int rebalanceTimeoutMs = 60_000;
+    public TestConnection connection = new TestConnection();
+    public Optional<String> instanceId = Optional.empty();
+    public List<String> topics = List.of("orders");
+    public Optional<String> assignor = Optional.empty();
+    public int rebalanceTimeoutMs = 60_000;
     int sessionTimeoutMs = 10_000;
     int epoch;
     /** The partitions in the latest answer. */
@@ -33,7 +33,7 @@ final class TestMember {
         this.id = id;
     }
 
-    TestMember join() {
+    public TestMember join() {
         epoch = 0;
         owned.clear();
         take(send(0, List.of()));
@@ -41,18 +41,18 @@ final class TestMember {
     }
 
     /** Sends a heartbeat that revokes all partitions that the latest answer did not list. */
-    TestMember beat() {
+    public TestMember beat() {
         owned.retainAll(assigned);
         return beatHolding();
     }
 
     /** Sends a heartbeat that revokes nothing. */
-    TestMember beatHolding() {
+    public TestMember beatHolding() {
         take(send(epoch, owned));
         return this;
     }
 
-    void leave() {
+    public void leave() {
         send(-1, owned);
     }
 
@@ -61,7 +61,7 @@ final class TestMember {
         return harness.send(request(underEpoch, saying), connection);
     }
 
-    ConsumerGroupHeartbeat.Request request(int underEpoch, Collection<TopicPartition> saying) {
+    public ConsumerGroupHeartbeat.Request request(int underEpoch, Collection<TopicPartition> saying) {
         return new ConsumerGroupHeartbeat.Request(
                 groupId,
                 id,

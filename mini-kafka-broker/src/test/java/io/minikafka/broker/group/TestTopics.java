@@ -1,5 +1,7 @@
 package io.minikafka.broker.group;
 
+import io.minikafka.broker.group.model.GroupTopic;
+import io.minikafka.broker.group.model.GroupTopics;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;

@@ -4,6 +4,7 @@ import static io.minikafka.broker.group.GroupHarness.GROUP;
 import static io.minikafka.broker.group.GroupHarness.order;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.minikafka.broker.group.model.GroupTopic;
 import io.minikafka.broker.security.Access;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.api.OffsetCommit;

@@ -1,11 +1,11 @@
 package io.minikafka.broker.sim;
 
 import io.minikafka.broker.coordinator.CoordinatorClock;
-import io.minikafka.broker.group.GroupConfig;
 import io.minikafka.broker.group.GroupCoordinator;
-import io.minikafka.broker.group.GroupTopic;
-import io.minikafka.broker.group.GroupTopics;
-import io.minikafka.broker.group.MemberConnection;
+import io.minikafka.broker.group.model.GroupConfig;
+import io.minikafka.broker.group.model.GroupTopic;
+import io.minikafka.broker.group.model.GroupTopics;
+import io.minikafka.broker.group.model.MemberConnection;
 import io.minikafka.broker.metadata.MetadataImage;
 import io.minikafka.broker.metadata.TopicNames;
 import io.minikafka.broker.security.Access;

@@ -2,7 +2,7 @@ package io.minikafka.broker.start;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.minikafka.broker.group.GroupRecords;
+import io.minikafka.broker.group.store.GroupRecords;
 import io.minikafka.broker.log.Keyed;
 import io.minikafka.broker.log.TestLog;
 import java.nio.charset.StandardCharsets;

@@ -1,10 +1,10 @@
 package io.minikafka.broker.feature.mirror;
 
-import io.minikafka.broker.group.GroupOffset;
 import io.minikafka.broker.group.MirroredGroups;
 import io.minikafka.broker.group.MirroredGroups.State;
-import io.minikafka.broker.group.OffsetChange;
-import io.minikafka.broker.group.OffsetOrigin;
+import io.minikafka.broker.group.model.GroupOffset;
+import io.minikafka.broker.group.model.OffsetChange;
+import io.minikafka.broker.group.model.OffsetOrigin;
 import io.minikafka.broker.handler.CoordinatorFinder;
 import io.minikafka.broker.metadata.MetadataImage;
 import io.minikafka.broker.metadata.MirrorImage;

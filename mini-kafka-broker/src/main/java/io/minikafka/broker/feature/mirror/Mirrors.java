@@ -1,6 +1,6 @@
 package io.minikafka.broker.feature.mirror;
 
-import io.minikafka.broker.group.ClientRegex;
+import io.minikafka.broker.group.model.ClientRegex;
 import io.minikafka.broker.metadata.MetadataImage;
 import io.minikafka.broker.metadata.MirrorCommand;
 import io.minikafka.broker.metadata.MirrorHistory;

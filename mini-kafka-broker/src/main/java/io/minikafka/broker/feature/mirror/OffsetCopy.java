@@ -4,7 +4,7 @@ import io.minikafka.broker.feature.mirror.OffsetRules.Decision;
 import io.minikafka.broker.feature.mirror.OffsetRules.Verdict;
 import io.minikafka.broker.feature.mirror.source.Source;
 import io.minikafka.broker.group.MirroredGroups.State;
-import io.minikafka.broker.group.OffsetChange;
+import io.minikafka.broker.group.model.OffsetChange;
 import io.minikafka.broker.metadata.MirrorImage;
 import io.minikafka.broker.metadata.TopicImage;
 import io.minikafka.common.OffsetAndMetadata;

@@ -1,8 +1,8 @@
 package io.minikafka.broker.feature.mirror;
 
-import io.minikafka.broker.group.GroupOffset;
 import io.minikafka.broker.group.MirroredGroups.State;
-import io.minikafka.broker.group.OffsetOrigin;
+import io.minikafka.broker.group.model.GroupOffset;
+import io.minikafka.broker.group.model.OffsetOrigin;
 import io.minikafka.common.OffsetAndMetadata;
 import io.minikafka.common.RedrivePosition;
 import java.util.Optional;

@@ -2,7 +2,7 @@ package io.minikafka.broker.feature.mirror;
 
 import com.google.re2j.Pattern;
 import io.minikafka.broker.feature.mirror.source.Source;
-import io.minikafka.broker.group.ClientRegex;
+import io.minikafka.broker.group.model.ClientRegex;
 import io.minikafka.broker.metadata.MetadataImage;
 import io.minikafka.broker.metadata.MirrorCommand;
 import io.minikafka.broker.metadata.MirrorHistory;

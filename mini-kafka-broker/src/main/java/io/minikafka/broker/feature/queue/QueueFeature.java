@@ -18,7 +18,7 @@ import io.minikafka.broker.feature.queue.group.QueueStore;
 import io.minikafka.broker.feature.queue.group.ShareGroups;
 import io.minikafka.broker.feature.queue.group.ShareKind;
 import io.minikafka.broker.group.GroupKind;
-import io.minikafka.broker.group.GroupType;
+import io.minikafka.broker.group.model.GroupType;
 import io.minikafka.broker.http.Route;
 import io.minikafka.broker.http.RpcRoute;
 import io.minikafka.broker.kafka.KafkaApi;

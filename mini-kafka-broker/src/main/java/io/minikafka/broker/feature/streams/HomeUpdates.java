@@ -1,9 +1,9 @@
 package io.minikafka.broker.feature.streams;
 
 import io.minikafka.broker.feature.streams.core.TaskHomes;
-import io.minikafka.broker.group.Cause;
-import io.minikafka.broker.group.ConsumerGroupMembers;
-import io.minikafka.broker.group.Membership;
+import io.minikafka.broker.group.members.ConsumerGroupMembers;
+import io.minikafka.broker.group.members.Membership;
+import io.minikafka.broker.group.model.Cause;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import java.util.concurrent.TimeUnit;

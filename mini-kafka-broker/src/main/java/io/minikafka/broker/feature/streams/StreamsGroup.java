@@ -2,8 +2,8 @@ package io.minikafka.broker.feature.streams;
 
 import io.minikafka.broker.feature.streams.core.StateLayout;
 import io.minikafka.broker.feature.streams.core.TaskHomes;
-import io.minikafka.broker.group.GroupType;
-import io.minikafka.broker.group.MembersOfKind;
+import io.minikafka.broker.group.members.MembersOfKind;
+import io.minikafka.broker.group.model.GroupType;
 import io.minikafka.common.api.DescribeGroups;
 import java.util.Optional;
 

@@ -2,9 +2,9 @@ package io.minikafka.broker.feature.streams;
 
 import io.minikafka.broker.coordinator.StateRecord;
 import io.minikafka.broker.group.GroupKind;
-import io.minikafka.broker.group.GroupRecords;
-import io.minikafka.broker.group.GroupType;
-import io.minikafka.broker.group.MemberDetails;
+import io.minikafka.broker.group.model.GroupType;
+import io.minikafka.broker.group.model.MemberDetails;
+import io.minikafka.broker.group.store.GroupRecords;
 import io.minikafka.common.rpc.JsonObject;
 import java.util.Set;
 

@@ -8,15 +8,15 @@ import io.minikafka.broker.feature.streams.core.TaskHomes;
 import io.minikafka.broker.feature.streams.core.TaskRoles;
 import io.minikafka.broker.feature.streams.core.Topology;
 import io.minikafka.broker.feature.streams.core.TopologyPlan;
-import io.minikafka.broker.group.AssignmentPolicy;
-import io.minikafka.broker.group.Cause;
-import io.minikafka.broker.group.GroupConfig;
-import io.minikafka.broker.group.GroupRecords;
-import io.minikafka.broker.group.GroupTopics;
-import io.minikafka.broker.group.Member;
-import io.minikafka.broker.group.MemberDetails;
-import io.minikafka.broker.group.Membership;
-import io.minikafka.broker.group.TargetAssignment;
+import io.minikafka.broker.group.members.AssignmentPolicy;
+import io.minikafka.broker.group.members.Membership;
+import io.minikafka.broker.group.members.TargetAssignment;
+import io.minikafka.broker.group.model.Cause;
+import io.minikafka.broker.group.model.GroupConfig;
+import io.minikafka.broker.group.model.GroupTopics;
+import io.minikafka.broker.group.model.Member;
+import io.minikafka.broker.group.model.MemberDetails;
+import io.minikafka.broker.group.store.GroupRecords;
 import io.minikafka.common.TopicPartition;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -197,7 +197,7 @@ record TaskPolicy(
                 || !((TaskPolicy) before.policy()).stored().equals(stored)) {
             records.add(TopologyRecord.of(groupId, topology(), stored));
         }
-        records.addAll(GroupRecords.difference(GroupRecords.STREAMS_MEMBER, groupId, before, after));
+        records.addAll(after.recordsSince(before, GroupRecords.STREAMS_MEMBER, groupId));
         return records;
     }
 }

@@ -2,11 +2,11 @@ package io.minikafka.broker.kafka.api;
 
 import io.minikafka.broker.connection.Cost;
 import io.minikafka.broker.group.GroupCoordinator;
-import io.minikafka.broker.group.GroupDescription;
-import io.minikafka.broker.group.GroupState;
-import io.minikafka.broker.group.GroupType;
-import io.minikafka.broker.group.MemberHeartbeat;
 import io.minikafka.broker.group.classic.MemberIdentity;
+import io.minikafka.broker.group.model.GroupDescription;
+import io.minikafka.broker.group.model.GroupState;
+import io.minikafka.broker.group.model.GroupType;
+import io.minikafka.broker.group.model.MemberHeartbeat;
 import io.minikafka.broker.kafka.KafkaApi;
 import io.minikafka.broker.kafka.KafkaCall;
 import io.minikafka.broker.kafka.KafkaErrors;

@@ -1,7 +1,7 @@
 package io.minikafka.broker.kafka.api;
 
 import com.google.re2j.Pattern;
-import io.minikafka.broker.group.ClientRegex;
+import io.minikafka.broker.group.model.ClientRegex;
 import io.minikafka.broker.kafka.KafkaApi;
 import io.minikafka.broker.kafka.KafkaCall;
 import io.minikafka.broker.kafka.KafkaHandlers;

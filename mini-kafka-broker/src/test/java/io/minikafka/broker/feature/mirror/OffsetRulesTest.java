@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.minikafka.broker.feature.mirror.OffsetRules.Decision;
 import io.minikafka.broker.feature.mirror.OffsetRules.Verdict;
-import io.minikafka.broker.group.GroupOffset;
 import io.minikafka.broker.group.MirroredGroups.State;
-import io.minikafka.broker.group.OffsetOrigin;
+import io.minikafka.broker.group.model.GroupOffset;
+import io.minikafka.broker.group.model.OffsetOrigin;
 import io.minikafka.common.OffsetAndMetadata;
 import io.minikafka.common.TopicPartition;
 import java.util.Map;

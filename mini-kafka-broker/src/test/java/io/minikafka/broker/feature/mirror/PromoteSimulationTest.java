@@ -3,9 +3,9 @@ package io.minikafka.broker.feature.mirror;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.minikafka.broker.feature.mirror.source.Source;
-import io.minikafka.broker.group.GroupOffset;
 import io.minikafka.broker.group.MirroredGroups.State;
-import io.minikafka.broker.group.OffsetOrigin;
+import io.minikafka.broker.group.model.GroupOffset;
+import io.minikafka.broker.group.model.OffsetOrigin;
 import io.minikafka.common.OffsetAndMetadata;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.mirror.MirrorState;

@@ -67,7 +67,7 @@ final class ReplicationMutants {
                         0),
                 new Mutant(
                         "the offsets of a transaction survive its abort",
-                        "group/GroupOffsets.java",
+                        "group/offsets/GroupOffsets.java",
                         "if (committed && topicExists(partition, one.getValue())) {",
                         "if (topicExists(partition, one.getValue())) {",
                         0));

@@ -1,9 +1,9 @@
 package io.minikafka.broker.feature.bucket.topic;
 
-import io.minikafka.broker.group.GroupOffset;
 import io.minikafka.broker.group.MirroredGroups;
-import io.minikafka.broker.group.OffsetChange;
-import io.minikafka.broker.group.OffsetsOfTopic;
+import io.minikafka.broker.group.model.GroupOffset;
+import io.minikafka.broker.group.model.OffsetChange;
+import io.minikafka.broker.group.store.OffsetsOfTopic;
 import io.minikafka.broker.topic.TopicChanges;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.api.TopicIdPartition;

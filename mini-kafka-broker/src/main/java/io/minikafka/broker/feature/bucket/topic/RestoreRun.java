@@ -6,7 +6,7 @@ import io.minikafka.broker.feature.bucket.core.PointChoice;
 import io.minikafka.broker.feature.bucket.core.PointHead;
 import io.minikafka.broker.feature.bucket.core.RemoteSegment;
 import io.minikafka.broker.feature.bucket.core.SavedPartition;
-import io.minikafka.broker.group.OffsetsOfTopic;
+import io.minikafka.broker.group.store.OffsetsOfTopic;
 import io.minikafka.broker.metadata.FinishRestore;
 import io.minikafka.broker.metadata.MetadataStore;
 import io.minikafka.broker.metadata.TopicImage;

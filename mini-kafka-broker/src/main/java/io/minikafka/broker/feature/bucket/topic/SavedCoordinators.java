@@ -3,7 +3,7 @@ package io.minikafka.broker.feature.bucket.topic;
 import io.minikafka.broker.feature.bucket.core.Bucket;
 import io.minikafka.broker.feature.bucket.core.Download;
 import io.minikafka.broker.feature.bucket.core.PartitionId;
-import io.minikafka.broker.group.OffsetsOfTopic;
+import io.minikafka.broker.group.store.OffsetsOfTopic;
 import io.minikafka.broker.metadata.TopicNames;
 import io.minikafka.broker.transaction.DecidedCommits;
 import io.minikafka.common.record.RecordBatch;

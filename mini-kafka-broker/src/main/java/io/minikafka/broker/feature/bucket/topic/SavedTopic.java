@@ -7,7 +7,7 @@ import io.minikafka.broker.feature.bucket.core.Failures;
 import io.minikafka.broker.feature.bucket.core.PartitionId;
 import io.minikafka.broker.feature.bucket.core.PointHead;
 import io.minikafka.broker.feature.bucket.core.SavedPartition;
-import io.minikafka.broker.group.OffsetsOfTopic;
+import io.minikafka.broker.group.store.OffsetsOfTopic;
 import io.minikafka.broker.metadata.MetadataImage;
 import io.minikafka.broker.metadata.TopicImage;
 import io.minikafka.broker.metadata.TopicNames;

@@ -1,7 +1,7 @@
 package io.minikafka.broker.feature.queue.group;
 
 import io.minikafka.broker.feature.queue.core.StoredQueue;
-import io.minikafka.broker.group.GroupTopics;
+import io.minikafka.broker.group.model.GroupTopics;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.api.TopicIdPartition;
 import java.util.Optional;

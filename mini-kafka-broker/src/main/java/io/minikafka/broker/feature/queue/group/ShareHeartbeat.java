@@ -1,8 +1,8 @@
 package io.minikafka.broker.feature.queue.group;
 
-import io.minikafka.broker.group.MemberHeartbeat;
-import io.minikafka.broker.group.RequestChecks;
 import io.minikafka.broker.group.classic.MemberIdentity;
+import io.minikafka.broker.group.model.MemberHeartbeat;
+import io.minikafka.broker.group.model.RequestChecks;
 import io.minikafka.common.api.ShareGroupHeartbeat;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;

@@ -2,10 +2,10 @@ package io.minikafka.broker.feature.queue.group;
 
 import io.minikafka.broker.group.Group;
 import io.minikafka.broker.group.GroupKind;
-import io.minikafka.broker.group.GroupParts;
-import io.minikafka.broker.group.GroupRecords;
-import io.minikafka.broker.group.GroupType;
 import io.minikafka.broker.group.OffsetReset;
+import io.minikafka.broker.group.members.GroupParts;
+import io.minikafka.broker.group.model.GroupType;
+import io.minikafka.broker.group.store.GroupRecords;
 import io.minikafka.common.api.AlterOffsets;
 import java.util.List;
 import java.util.Set;

@@ -1,7 +1,7 @@
 package io.minikafka.broker.feature.streams.core;
 
-import io.minikafka.broker.group.GroupTopic;
-import io.minikafka.broker.group.GroupTopics;
+import io.minikafka.broker.group.model.GroupTopic;
+import io.minikafka.broker.group.model.GroupTopics;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;

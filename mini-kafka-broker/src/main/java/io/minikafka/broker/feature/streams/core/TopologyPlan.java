@@ -1,7 +1,7 @@
 package io.minikafka.broker.feature.streams.core;
 
-import io.minikafka.broker.group.GroupTopic;
-import io.minikafka.broker.group.GroupTopics;
+import io.minikafka.broker.group.model.GroupTopic;
+import io.minikafka.broker.group.model.GroupTopics;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.error.BrokerException;
 import java.util.ArrayList;

@@ -3,7 +3,7 @@ package io.minikafka.broker.feature.queue.group;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.minikafka.broker.feature.queue.core.Position;
-import io.minikafka.broker.group.OffsetMove;
+import io.minikafka.broker.group.offsets.OffsetMove;
 import io.minikafka.common.TopicPartition;
 import org.junit.jupiter.api.Test;
 

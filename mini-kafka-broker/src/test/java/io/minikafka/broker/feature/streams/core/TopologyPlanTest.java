@@ -4,8 +4,8 @@ import static io.minikafka.broker.feature.streams.core.TestTopologies.topology;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.minikafka.broker.group.GroupTopic;
 import io.minikafka.broker.group.TestTopics;
+import io.minikafka.broker.group.model.GroupTopic;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

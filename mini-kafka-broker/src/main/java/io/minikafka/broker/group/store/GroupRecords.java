@@ -1,0 +1,314 @@
+package io.minikafka.broker.group.store;
+
+import com.fasterxml.jackson.core.JsonGenerator;
+import io.minikafka.broker.coordinator.StateRecord;
+import io.minikafka.broker.group.classic.ClassicMember;
+import io.minikafka.broker.group.classic.ClassicMembers;
+import io.minikafka.broker.group.classic.MemberIdentity;
+import io.minikafka.broker.group.classic.Protocol;
+import io.minikafka.broker.group.model.CommittedOffset;
+import io.minikafka.broker.group.model.Member;
+import io.minikafka.broker.group.model.OffsetOrigin;
+import io.minikafka.broker.group.model.Ownership;
+import io.minikafka.common.TopicPartition;
+import io.minikafka.common.rpc.Json;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** How groups are written. {@code GroupLoader} reads it; {@code docs/internals/file-formats.md} describes it. */
+public final class GroupRecords {
+    public static final String OFFSET = "offset";
+    public static final String PENDING_OFFSET = "pendingOffset";
+    public static final String MEMBER = "member";
+    public static final String GROUP = "group";
+    public static final String CLASSIC = "classic";
+    // The records of share groups, which their GroupKind reads and writes.
+    public static final String SHARE = "share";
+    public static final String QUEUE = "queue";
+    public static final String QUEUE_PAGE = "queuePage";
+    // The same for streams groups.
+    public static final String STREAMS = "streams";
+    public static final String STREAMS_MEMBER = "streamsMember";
+
+    /** The topic id of records of older versions, which wrote none. No topic has it. */
+    public static final String NO_TOPIC_ID = "";
+
+    private GroupRecords() {}
+
+    public static StateRecord offset(String groupId, TopicPartition partition, CommittedOffset committed) {
+        return new StateRecord(offsetKey(groupId, partition), Optional.of(bytes(out -> {
+            out.writeStartObject();
+            writeOffset(out, committed);
+            out.writeEndObject();
+        })));
+    }
+
+    private static void writeOffset(JsonGenerator out, CommittedOffset committed) throws IOException {
+        out.writeNumberField("offset", committed.offset());
+        if (committed.leaderEpoch() >= 0) {
+            out.writeNumberField("leaderEpoch", committed.leaderEpoch());
+        }
+        out.writeStringField("metadata", committed.metadata());
+        out.writeNumberField("commitTimeMs", committed.commitTimeMs());
+        writeTopicId(out, committed.topicId());
+        if (committed.origin() != OffsetOrigin.UNKNOWN) {
+            out.writeStringField("origin", committed.origin().name().toLowerCase(Locale.ROOT));
+        }
+    }
+
+    /** An offset that the producer's transaction commits when it ends. */
+    public static StateRecord pendingOffset(
+            String groupId, long producerId, short producerEpoch, TopicPartition partition, CommittedOffset committed) {
+        return new StateRecord(pendingKey(groupId, producerId, partition), Optional.of(bytes(out -> {
+            out.writeStartObject();
+            out.writeNumberField("producerEpoch", producerEpoch);
+            writeOffset(out, committed);
+            out.writeEndObject();
+        })));
+    }
+
+    public static StateRecord noPendingOffset(String groupId, long producerId, TopicPartition partition) {
+        return new StateRecord(pendingKey(groupId, producerId, partition), Optional.empty());
+    }
+
+    /** Changes no group, because no topic has an empty name. */
+    public static StateRecord noPendingOffsets(long producerId) {
+        return noPendingOffset("", producerId, new TopicPartition("", 0));
+    }
+
+    private static byte[] pendingKey(String groupId, long producerId, TopicPartition partition) {
+        return key(PENDING_OFFSET, groupId, out -> {
+            out.writeNumberField("producerId", producerId);
+            writePartition(out, partition);
+        });
+    }
+
+    private static void writePartition(JsonGenerator out, TopicPartition partition) throws IOException {
+        out.writeStringField("topic", partition.topic());
+        out.writeNumberField("partition", partition.partition());
+    }
+
+    public static StateRecord noOffset(String groupId, TopicPartition partition) {
+        return new StateRecord(offsetKey(groupId, partition), Optional.empty());
+    }
+
+    static StateRecord metadata(String groupId, GroupMetadata metadata) {
+        return new StateRecord(groupKey(groupId), Optional.of(bytes(out -> {
+            out.writeStartObject();
+            out.writeNumberField("epoch", metadata.epoch());
+            if (metadata.emptySinceMs() != GroupMetadata.NOT_EMPTY) {
+                out.writeNumberField("emptySinceMs", metadata.emptySinceMs());
+            }
+            if (metadata.classicType().isPresent()) {
+                out.writeStringField("classicType", metadata.classicType().get());
+            }
+            out.writeEndObject();
+        })));
+    }
+
+    public static StateRecord noGroup(String groupId) {
+        return new StateRecord(groupKey(groupId), Optional.empty());
+    }
+
+    /** A classic group after a complete rebalance. */
+    public static StateRecord classic(String groupId, ClassicMembers members) {
+        ClassicMembers.Generation generation = members.generation();
+        return new StateRecord(key(CLASSIC, groupId, out -> {}), Optional.of(bytes(out -> {
+            out.writeStartObject();
+            out.writeNumberField("generation", generation.id());
+            out.writeStringField("protocolType", generation.protocolType());
+            out.writeStringField("protocol", generation.protocol());
+            out.writeStringField("leader", generation.leader());
+            if (!generation.epochs().isEmpty()) {
+                writeEpochs(out, generation.epochs());
+            }
+            out.writeArrayFieldStart("members");
+            for (ClassicMember member : members.members().values()) {
+                writeClassicMember(out, member);
+            }
+            out.writeEndArray();
+            out.writeEndObject();
+        })));
+    }
+
+    private static void writeEpochs(JsonGenerator out, Map<String, Integer> epochs) throws IOException {
+        out.writeArrayFieldStart("epochs");
+        for (Map.Entry<String, Integer> member : new TreeMap<>(epochs).entrySet()) {
+            out.writeStartObject();
+            out.writeStringField("memberId", member.getKey());
+            out.writeNumberField("epoch", member.getValue());
+            out.writeEndObject();
+        }
+        out.writeEndArray();
+    }
+
+    private static void writeClassicMember(JsonGenerator out, ClassicMember member) throws IOException {
+        out.writeStartObject();
+        out.writeStringField("memberId", member.id());
+        writeIdentity(out, member.identity());
+        out.writeNumberField("sessionTimeoutMs", member.sessionTimeoutMs());
+        out.writeNumberField("rebalanceTimeoutMs", member.rebalanceTimeoutMs());
+        writeProtocols(out, member.protocols());
+        Json.writeBytes(out, "assignment", member.assignment().array());
+        out.writeEndObject();
+    }
+
+    private static void writeProtocols(JsonGenerator out, List<Protocol> protocols) throws IOException {
+        out.writeArrayFieldStart("protocols");
+        for (Protocol protocol : protocols) {
+            out.writeStartObject();
+            out.writeStringField("name", protocol.name());
+            Json.writeBytes(out, "metadata", protocol.metadata().array());
+            out.writeEndObject();
+        }
+        out.writeEndArray();
+    }
+
+    private static void writeIdentity(JsonGenerator out, MemberIdentity identity) throws IOException {
+        out.writeStringField("instanceId", identity.instanceId().orElse(null));
+        out.writeStringField("clientId", identity.clientId());
+        out.writeStringField("host", identity.host());
+    }
+
+    public static StateRecord noClassic(String groupId) {
+        return new StateRecord(key(CLASSIC, groupId, out -> {}), Optional.empty());
+    }
+
+    public static StateRecord noMember(String groupId, String memberId) {
+        return noMember(MEMBER, groupId, memberId);
+    }
+
+    public static StateRecord noMember(String type, String groupId, String memberId) {
+        return new StateRecord(memberKey(type, groupId, memberId), Optional.empty());
+    }
+
+    public static StateRecord member(String groupId, Member member) {
+        return member(MEMBER, groupId, member);
+    }
+
+    public static StateRecord member(String type, String groupId, Member member) {
+        return new StateRecord(memberKey(type, groupId, member.id()), Optional.of(bytes(out -> {
+            out.writeStartObject();
+            writeIdentity(out, member.identity());
+            out.writeNumberField("epoch", member.epoch());
+            out.writeNumberField("previousEpoch", member.previousEpoch());
+            out.writeArrayFieldStart("subscribedTopics");
+            for (String topic : member.subscription().names()) {
+                out.writeString(topic);
+            }
+            out.writeEndArray();
+            if (!member.subscription().regex().text().isEmpty()) {
+                out.writeStringField(
+                        "subscribedRegex", member.subscription().regex().text());
+            }
+            out.writeStringField("assignor", member.subscription().assignor().orElse(null));
+            out.writeNumberField("rebalanceTimeoutMs", member.subscription().rebalanceTimeoutMs());
+            out.writeNumberField("sessionTimeoutMs", member.subscription().sessionTimeoutMs());
+            if (!member.subscription().protocols().isEmpty()) {
+                writeProtocols(out, member.subscription().protocols());
+            }
+            writeOwned(out, member);
+            member.details().writeFields(out);
+            out.writeEndObject();
+        })));
+    }
+
+    /** One element for all partitions of a topic that were assigned by the same answer: thousands stay small. */
+    private static void writeOwned(JsonGenerator out, Member member) throws IOException {
+        SortedMap<TopicPartition, Ownership> owned = member.owned();
+        SortedMap<String, Map<SameOwnership, List<Integer>>> byTopic = new TreeMap<>();
+        owned.forEach((partition, ownership) -> byTopic.computeIfAbsent(partition.topic(), topic -> new TreeMap<>())
+                .computeIfAbsent(
+                        new SameOwnership(ownership.topicId(), ownership.sinceEpoch(), ownership.assigned()),
+                        alike -> new ArrayList<>())
+                .add(partition.partition()));
+        out.writeArrayFieldStart("held");
+        for (Map.Entry<String, Map<SameOwnership, List<Integer>>> topic : byTopic.entrySet()) {
+            for (Map.Entry<SameOwnership, List<Integer>> alike :
+                    topic.getValue().entrySet()) {
+                out.writeStartObject();
+                out.writeStringField("topic", topic.getKey());
+                writeTopicId(out, alike.getKey().topicId());
+                out.writeNumberField("sinceEpoch", alike.getKey().sinceEpoch());
+                writeAssigned(out, alike.getKey(), member.epoch());
+                out.writeArrayFieldStart("partitions");
+                for (int partition : alike.getValue()) {
+                    out.writeNumber(partition);
+                }
+                out.writeEndArray();
+                out.writeEndObject();
+            }
+        }
+        out.writeEndArray();
+    }
+
+    /** A partition that is assigned and revoked within one epoch is stored as assigned, with a mark. */
+    private static void writeAssigned(JsonGenerator out, SameOwnership ownership, int epoch) throws IOException {
+        boolean revoking = !ownership.assigned() && ownership.sinceEpoch() == epoch;
+        out.writeBooleanField("assigned", ownership.assigned() || revoking);
+        if (revoking) {
+            out.writeBooleanField("revoking", true);
+        }
+    }
+
+    /** Records of older versions have no topic id. */
+    private static void writeTopicId(JsonGenerator out, String topicId) throws IOException {
+        if (!topicId.equals(NO_TOPIC_ID)) {
+            out.writeStringField("topicId", topicId);
+        }
+    }
+
+    private record SameOwnership(String topicId, int sinceEpoch, boolean assigned)
+            implements Comparable<SameOwnership> {
+        private static final Comparator<SameOwnership> ORDER = Comparator.comparing(SameOwnership::topicId)
+                .thenComparing(SameOwnership::sinceEpoch)
+                .thenComparing(SameOwnership::assigned);
+
+        @Override
+        public int compareTo(SameOwnership other) {
+            return ORDER.compare(this, other);
+        }
+    }
+
+    private static byte[] offsetKey(String groupId, TopicPartition partition) {
+        return key(OFFSET, groupId, out -> writePartition(out, partition));
+    }
+
+    private static byte[] memberKey(String type, String groupId, String memberId) {
+        return key(type, groupId, out -> out.writeStringField("memberId", memberId));
+    }
+
+    private static byte[] groupKey(String groupId) {
+        return key(GROUP, groupId, out -> {});
+    }
+
+    /** The same name always gives the same bytes, as compaction needs it. */
+    public static byte[] key(String type, String groupId, Json.Writer fields) {
+        return bytes(out -> {
+            out.writeStartObject();
+            out.writeStringField("type", type);
+            out.writeStringField("group", groupId);
+            fields.writeTo(out);
+            out.writeEndObject();
+        });
+    }
+
+    public static byte[] bytes(Json.Writer value) {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream(128);
+        try {
+            Json.write(bytes, value);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return bytes.toByteArray();
+    }
+}
