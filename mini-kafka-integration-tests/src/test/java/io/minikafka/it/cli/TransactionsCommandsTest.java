@@ -128,19 +128,17 @@ final class TransactionsCommandsTest extends CliTestBase {
     @Test
     void theDoctorTakesAnFsyncOfEachRecordForThePolicyCommit() {
         create("synced", 1);
-        ok(run("configs", "set", "synced", "flush.policy=os", "flush.messages=1"));
-        create("cached", 1);
-        ok(run("configs", "set", "cached", "flush.policy=os"));
+        ok(run("configs", "set", "--broker", "log.flush.policy=os"));
+        ok(run("configs", "set", "synced", "flush.messages=1"));
         try (MiniKafkaProducer<String, String> producer = producer("careful")) {
             write(producer, "synced", "a");
-            producer.send(new ProducerRecord<>("cached", "b")).join();
 
-            assertThat(run("doctor", "--timeout", "60").out())
-                    .contains("than the broker (commit): cached (os)")
-                    .doesNotContain("synced (");
+            assertThat(run("doctor", "--timeout", "60").out()).contains("than the broker (os): synced (commit)");
             producer.commitTransaction();
+        } finally {
+            ok(run("configs", "unset", "--broker", "log.flush.policy"));
         }
-        ok(run("topics", "delete", "synced", "cached", "--yes"));
+        ok(run("topics", "delete", "synced", "--yes"));
     }
 
     @Test
