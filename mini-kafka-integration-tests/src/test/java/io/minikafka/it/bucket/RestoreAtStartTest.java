@@ -323,7 +323,8 @@ final class RestoreAtStartTest {
             ClusterNodes.eventually()
                     .until(() -> nodes.partition(1, "orders").get("isr").size() == 3);
             nodes.produce(2, "orders", "c");
-            nodes.stop(1, 2, 3);
+            nodes.stop(1); // only the broker that stops last knows the last restore point
+            nodes.stop(2, 3);
 
             // Even the right id takes nothing from brokers that are only silent.
             nodes.setAll("bucket.restore", refusedId());

@@ -22,14 +22,14 @@ import org.junit.jupiter.api.io.TempDir;
 final class DifferentDefaultsTest {
     @Test
     void doctorNamesEachDefaultOfTopicsThatDiffersOnce(@TempDir Path folder) throws Exception {
-        Map<String, String> settings = new HashMap<>(Map.of("log.flush.policy", "commit", "num.flush.threads", "{id}"));
+        Map<String, String> settings = new HashMap<>(Map.of("num.flush.threads", "{id}"));
         try (TestCluster cluster = new TestCluster(folder, 3, settings)) {
             cluster.start(1, 2, 3);
             String address = TestBroker.addressOf(cluster.broker(1));
             assertThat(differences(address)).isEmpty();
 
             cluster.stop(3);
-            settings.remove("log.flush.policy");
+            settings.put("log.flush.policy", "os");
             settings.putAll(Map.of("num.partitions", "4", "log.retention.ms", "1000000"));
             cluster.start(3);
             setOnBroker2(cluster, "message.max.bytes", "5000");

@@ -27,6 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Timeout(120)
 final class PacedFloodTest {
     private static final Map<String, String> SETTINGS = Map.of(
+            "log.flush.policy", "os",
             "log.flush.offset.checkpoint.interval.ms", "600000",
             "replica.lag.time.max.ms", "600000",
             "disk.timeout.ms", "600000");
