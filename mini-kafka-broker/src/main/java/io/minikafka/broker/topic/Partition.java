@@ -367,6 +367,14 @@ public final class Partition {
     }
 
     /**
+     * The end that {@code read_committed} readers are told. A marker that still waits for its sync counts: the decision is durable, and
+     * its producer may have the response.
+     */
+    private long stableEnd(long highWatermark) {
+        return Math.min(highWatermark, log.transactions().lastStableOffset(log.logEndOffset()));
+    }
+
+    /**
      * The offsets between which there is something to read, for answers and tools. Never fails. Both ends are -1 while a new leader's high
      * watermark may be too low, because a reader would stop there.
      */
@@ -374,7 +382,7 @@ public final class Partition {
         long highWatermark = highWatermark();
         return highWatermark < role.epochStartOffset()
                 ? new Fetch.Offsets(-1, -1, logStartOffset())
-                : new Fetch.Offsets(highWatermark, transactions().lastStableOffset(highWatermark), logStartOffset());
+                : new Fetch.Offsets(highWatermark, stableEnd(highWatermark), logStartOffset());
     }
 
     /** It includes the records in the bucket, and is a lower bound while those are not known; see {@link PartitionRecords#earliestOffset}. */
@@ -453,9 +461,7 @@ public final class Partition {
             return latest;
         }
         log.transactions().requireKnown();
-        // A marker that still waits for its sync counts: the decision is durable, and its producer may have the
-        // response.
-        return Math.min(latest, log.transactions().lastStableOffset(log.logEndOffset()));
+        return stableEnd(latest);
     }
 
     /** Runs {@code waiter} once, on the thread that raises the high watermark or calls {@link #wakeWaiters}. */

@@ -82,7 +82,8 @@ final class ConsumedRecords {
     private CompletableFuture<?> trim(Partition partition, List<String> groups) {
         LeaderLog log = new LeaderLog(partition, partition.leaderEpoch(), IsolationLevel.READ_UNCOMMITTED);
         TopicIdPartition id = new TopicIdPartition(partition.id(), partition.topicId());
-        CompletableFuture<Long> finished = CompletableFuture.completedFuture(partition.offsets().lastStableOffset);
+        CompletableFuture<Long> finished =
+                CompletableFuture.completedFuture(partition.transactions().lastStableOffset(partition.highWatermark()));
         for (String group : groups) {
             finished = finished.thenCompose(before -> before <= partition.logStartOffset()
                     ? CompletableFuture.completedFuture(before)
