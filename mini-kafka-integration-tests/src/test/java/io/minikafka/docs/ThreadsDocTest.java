@@ -17,8 +17,10 @@ import io.minikafka.producer.ProducerRecord;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
@@ -46,7 +48,7 @@ final class ThreadsDocTest {
         try (Broker earlier = TestBroker.start(folder)) {
             useOldTopic(earlier);
         }
-        try (Broker broker = TestBroker.start(folder, "log.flush.policy=commit", "compression.type=gzip")) {
+        try (Broker broker = TestBroker.start(folder, "compression.type=gzip")) {
             broker.watch();
             useOldTopic(broker);
             Map<String, String> settings = Map.of("bootstrap.servers", TestBroker.addressOf(broker));
@@ -91,7 +93,7 @@ final class ThreadsDocTest {
                     .map(Thread::getName)
                     .filteredOn(name -> name.startsWith("mini-kafka-"))
                     .noneMatch(name -> name.startsWith("mini-kafka-io-"))
-                    .hasSizeLessThanOrEqualTo(7);
+                    .hasSizeLessThanOrEqualTo(8);
         }
     }
 
@@ -105,9 +107,11 @@ final class ThreadsDocTest {
         }
     }
 
-    /** The broker does not know yet how long this client's batches take. */
+    /** The broker does not know yet how long this client's batches take. This one stays too large for the journal. */
     private static void writeWhatMayTakeLong(Broker broker) throws IOException {
-        byte[] batch = TestBatches.of("v".repeat(1_000_000));
+        byte[] noise = new byte[500_000];
+        new Random(1).nextBytes(noise);
+        byte[] batch = TestBatches.of(HexFormat.of().formatHex(noise));
         try (RawClient client = new RawClient(broker.address())) {
             client.call("produce", "{partitions:[{topic:'t',partition:0,size:" + batch.length + "}]}", batch)
                     .result();

@@ -22,7 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 
-/** Topics with logs in a folder, without a broker around them. Everything happens on the thread of the test. */
+/** Topics with logs in a folder, without a broker around them. Everything happens on the thread of the test, so no log is synced. */
 final class ServedTopics implements AutoCloseable {
     final FileSystem files = FileSystem.local();
     TopicRegistry registry;
@@ -41,7 +41,10 @@ final class ServedTopics implements AutoCloseable {
         folder = DataFolder.open(path, 1, FileSystem.local());
         logs = LogManager.open(folder, TestLogs.context(files, BrokerClock.system(), Runnable::run));
         registry = TestTopicRegistry.ofSingleBroker(
-                logs, TopicConfig.defaults(Map.of()), new InternalConfigs(Map.of()), ImmediateEventExecutor.INSTANCE);
+                logs,
+                TopicConfig.defaults(Map.of("log.flush.policy", "os")),
+                new InternalConfigs(Map.of()),
+                ImmediateEventExecutor.INSTANCE);
         registry.open(image);
     }
 

@@ -167,6 +167,7 @@ final class FollowerSessionTest {
     private Partition copyTwoRecords() {
         Partition partition = leader.replica(LAST);
         partition.append(Batches.batch(1000, "a", "b"));
+        partition.log().durability().syncNow().join();
         assertThat(news()).extracting(element -> element.partition).containsExactly(LAST);
         ask(List.of(from(LAST.partition(), 2)));
         assertThat(news()).extracting(element -> element.offsets.highWatermark).containsExactly(2L);

@@ -256,7 +256,7 @@ final class CopierTest extends CopierTestBase {
 
     @Test
     void aPromotionCountsWhatIsOnTheDiskAndSealsInTheEnd() throws Exception {
-        mirror(1, 0, -1);
+        mirror(1, 0, -1, Map.of("flush.policy", "os")); // only the promotion syncs
         ByteBuffer open = builder("a").buildTransactional(7, (short) 0, 0);
         source.next().answer(Map.of(0, open));
         FakeSource.Fetch late = source.next();
