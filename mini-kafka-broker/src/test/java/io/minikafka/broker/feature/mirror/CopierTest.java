@@ -224,7 +224,10 @@ final class CopierTest extends CopierTestBase {
         fail(second);
         source.next().answer(Map.of(0, batch(499, "deleted", "c")));
 
-        until(() -> status(0).endOffset() == 501);
+        until(() -> status(0).highWatermark() == 501);
+        while (status(0).startOffset() < 500) { // the start passes only committed records, so a later fetch may move it
+            source.next().answer(Map.of());
+        }
         assertThat(status(0))
                 .extracting(CopyStatus::startOffset, CopyStatus::missedOffsets)
                 .containsExactly(500L, 397L);
