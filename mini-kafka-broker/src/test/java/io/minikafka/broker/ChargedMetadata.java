@@ -47,7 +47,7 @@ public final class ChargedMetadata {
 
     public static Stream<Named<Supplier<Charged>>> kinds() {
         return Stream.of(
-                Named.of("a partition", () -> topics(20, 20, Map.of())),
+                Named.of("a partition", () -> topics(20, 80, Map.of())),
                 Named.of(
                         "a topic with configs",
                         () -> topics(
