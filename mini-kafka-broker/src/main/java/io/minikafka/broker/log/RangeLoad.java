@@ -101,7 +101,8 @@ record RangeLoad(
         }
         TransactionIndex.find(view, offset, end.offset());
         TransactionIndex.find(view, end.offset() - 1, end.offset());
-        boolean wasCached = cache(segment, cachedUpTo, Math.min(limit, (long) end.position() + BatchWalker.NEAR_BYTES));
+        // The check for damage reads so far beyond the last batch.
+        boolean wasCached = cache(segment, cachedUpTo, Math.min(limit, (long) end.position() + BatchWalker.FAR_BYTES));
         return Optional.of(new CachedRange(
                 segment,
                 offset,
