@@ -23,11 +23,15 @@ final class SendErrorsLikeKafkaTest extends RunningBroker {
         Future<?> send(Runnable onFailure);
     }
 
-    private Map<String, Object> settings() {
+    /** Only a send to the partition that is missing has to time out. */
+    private Map<String, Object> settings(Integer partition) {
         return Map.of(
-                "bootstrap.servers", "127.0.0.1:" + broker.address().getPort(),
-                "max.block.ms", 4000,
-                "max.request.size", 1000);
+                "bootstrap.servers",
+                "127.0.0.1:" + broker.address().getPort(),
+                "max.block.ms",
+                partition == null ? 30_000 : 4000,
+                "max.request.size",
+                1000);
     }
 
     private static byte[] serialize(String data) {
@@ -56,7 +60,8 @@ final class SendErrorsLikeKafkaTest extends RunningBroker {
 
     private String ours(String topic, Integer partition, String value, boolean closed) throws Exception {
         Serializer<String> serializer = (name, data) -> serialize(data);
-        try (MiniKafkaProducer<String, String> producer = new MiniKafkaProducer<>(settings(), serializer, serializer)) {
+        try (MiniKafkaProducer<String, String> producer =
+                new MiniKafkaProducer<>(settings(partition), serializer, serializer)) {
             if (closed) {
                 producer.close(Duration.ZERO);
             }
@@ -68,7 +73,8 @@ final class SendErrorsLikeKafkaTest extends RunningBroker {
 
     private String kafkas(String topic, Integer partition, String value, boolean closed) throws Exception {
         org.apache.kafka.common.serialization.Serializer<String> serializer = (name, data) -> serialize(data);
-        try (KafkaProducer<String, String> producer = new KafkaProducer<>(settings(), serializer, serializer)) {
+        try (KafkaProducer<String, String> producer =
+                new KafkaProducer<>(settings(partition), serializer, serializer)) {
             if (closed) {
                 producer.close(Duration.ZERO);
             }

@@ -48,6 +48,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Each of three brokers leads one partition. The producer never gives up a request by itself, so the broker whose disk hangs has to answer or
@@ -304,31 +305,40 @@ final class HangingDiskTest {
         assertThat(controller()).isEqualTo(controller);
     }
 
-    @Test
-    void aSingleBrokerReportsItsDiskAndStaysReady() throws IOException {
+    @ParameterizedTest
+    @ValueSource(strings = {"commit", "os"})
+    void aSingleBrokerReportsItsDiskAndStaysReady(String flushPolicy) throws IOException {
         HangingDisk disk = disks.get(1);
         BrokerConfig config = BrokerConfig.of(Map.of(
                 "broker.id", "1",
                 "port", "0",
                 "data.dir", folder.toString(),
                 "disk.timeout.ms", "1000",
+                "log.flush.policy", flushPolicy,
                 "log.flush.offset.checkpoint.interval.ms", "100"));
         try (Broker broker = Broker.start(config, disk, BrokerClock.system())) {
             String address = TestBroker.addressOf(broker);
             producer = new KafkaProducer<>(
                     Map.of("bootstrap.servers", address), new StringSerializer(), new StringSerializer());
             awaitAcknowledged(List.of(producer.send(new ProducerRecord<>("orders", "first"))));
+            List<Future<RecordMetadata>> sent = new ArrayList<>();
             disk.hang(SYNC);
             try {
-                awaitAcknowledged(List.of(producer.send(new ProducerRecord<>("orders", "second"))));
+                sent.add(producer.send(new ProducerRecord<>("orders", "second")));
                 await().atMost(LIMIT).until(() -> metrics(broker).contains(hanging(config.brokerId())));
 
-                awaitAcknowledged(List.of(producer.send(new ProducerRecord<>("orders", "third"))));
+                sent.add(producer.send(new ProducerRecord<>("orders", "third")));
+                if (flushPolicy.equals("os")) {
+                    awaitAcknowledged(sent);
+                } else {
+                    assertThat(sent).noneMatch(Future::isDone);
+                }
                 assertThat(DamagedTopic.command(address, "doctor").out())
                         .contains("hangs: an fsync of " + folder, "the broker is ready");
             } finally {
                 disk.recover();
             }
+            awaitAcknowledged(sent);
             await().atMost(LIMIT).until(() -> !metrics(broker).contains(hanging(config.brokerId())));
         }
     }
