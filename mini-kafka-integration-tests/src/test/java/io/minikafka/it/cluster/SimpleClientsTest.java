@@ -246,9 +246,12 @@ final class SimpleClientsTest {
                 first.send("fetch", waiting);
                 second.send("fetch", waiting);
             }
-            await().until(() -> first.hasUnread() || second.hasUnread());
-            assertThat((first.hasUnread() ? first : second).read().result().toString())
-                    .contains("too many fetches from 127.0.0.1", "allowed: 500");
+            // On a busy machine, the oldest fetches may time out first.
+            await().pollInterval(Duration.ofMillis(1)).untilAsserted(() -> {
+                assertThat(first.hasUnread() || second.hasUnread()).isTrue();
+                assertThat((first.hasUnread() ? first : second).read().result().toString())
+                        .contains("too many fetches from 127.0.0.1", "allowed: 500");
+            });
 
             assertThat(values(other.rpc("fetch", quick).get("result"))).isEmpty();
         } finally {
@@ -302,9 +305,11 @@ final class SimpleClientsTest {
                     .allMatch(found -> found.get("offset").asInt() == 1);
             assertThat(http(broker, "listGroups", "{}").findValuesAsText("groupId"))
                     .contains("g0", "g1", "g2", "g3", "g4", "g5");
-            assertThat(http(broker, "describeGroups", "{'groups':['g0','g1','g2','g3','g4','g5']}")
-                            .findValuesAsText("lag"))
-                    .containsExactly("1", "1", "1", "1", "1", "1");
+            // The lag is left out if a leader does not answer soon.
+            await().untilAsserted(() -> assertThat(
+                            http(broker, "describeGroups", "{'groups':['g0','g1','g2','g3','g4','g5']}")
+                                    .findValuesAsText("lag"))
+                    .containsExactly("1", "1", "1", "1", "1", "1"));
             for (int named : BROKERS) {
                 assertThat(http(broker, "?broker=" + named, "describeBroker", "{}")
                                 .get("brokerId")
