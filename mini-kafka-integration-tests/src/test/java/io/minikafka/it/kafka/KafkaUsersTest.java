@@ -35,8 +35,6 @@ final class KafkaUsersTest extends KafkaTestBase {
         settings.put("bootstrap.servers", bootstrapServers());
         settings.put("security.protocol", "SASL_PLAINTEXT");
         settings.put("sasl.mechanism", mechanism);
-        settings.put("request.timeout.ms", "10000");
-        settings.put("default.api.timeout.ms", "10000");
         settings.put(
                 "sasl.jaas.config",
                 "org.apache.kafka.common.security.scram.ScramLoginModule required username=\"" + user + "\" password=\""
