@@ -2,7 +2,6 @@ package io.minikafka.broker.feature.queue;
 
 import io.minikafka.broker.cluster.Peers;
 import io.minikafka.broker.connection.Peer;
-import io.minikafka.broker.metadata.MetadataStore;
 import io.minikafka.broker.metadata.PartitionLeaders;
 import io.minikafka.common.api.ApiMethod;
 import io.minikafka.common.api.QueueState;
@@ -17,8 +16,7 @@ import java.util.concurrent.CompletableFuture;
  * Sends a dead letter to the leader of its partition. If this broker is the leader, {@code own} appends the record. If the
  * partition has no leader, {@code own} reports that error.
  */
-record ClusterAppender(PartitionLeaders leaders, MetadataStore metadata, Peers peers, Appender own, int maxRequestBytes)
-        implements Appender {
+record ClusterAppender(PartitionLeaders leaders, Peers peers, Appender own, int maxRequestBytes) implements Appender {
     private static final Duration TIMEOUT = Duration.ofMillis(2 * TIMEOUT_MS);
 
     /** An upper bound for the size of a request without its batch. */

@@ -269,11 +269,7 @@ public final class QueueFeature implements Feature, Supplier<Queues> {
         Appender appender() {
             return isCluster
                     ? new ClusterAppender(
-                            leaders,
-                            broker.metadata(),
-                            peers(),
-                            localAppender(),
-                            broker.writer().maxRequestBytes())
+                            leaders, peers(), localAppender(), broker.writer().maxRequestBytes())
                     : localAppender();
         }
 

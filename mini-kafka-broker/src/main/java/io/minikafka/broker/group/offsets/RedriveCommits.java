@@ -10,7 +10,6 @@ import io.minikafka.common.api.OffsetFetch;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import io.minikafka.common.error.ErrorDetail;
-import java.util.Collection;
 import java.util.Optional;
 
 /** Protects the lists of settled dead letters in the commits of a group whose id ends with {@link Redrive#SUFFIX}. Pure. */
@@ -54,10 +53,6 @@ public final class RedriveCommits {
                 "group " + groupId + " lists single dead letters of " + partition
                         + " that were retried or discarded, and this client would copy them too; use the"
                         + " command line of the broker's release");
-    }
-
-    static boolean hasList(Collection<CommittedOffset> commits) {
-        return commits.stream().anyMatch(commit -> RedrivePosition.listsOffsets(commit.metadata()));
     }
 
     /** Removes the offsets of lost records from the list, or the new dead letters at these offsets would count as settled. */
