@@ -132,7 +132,7 @@ final class LogsStart {
         if (local != null) {
             logsWithLosses(true).forEach(this::noteLostState);
 
-            LostRecords.beginEpochs(context.config.brokerId(), local, logs, !folder.stoppedCleanly());
+            LostRecords.beginEpochs(context.config.brokerId(), local, logs, folder);
         }
         context.teardown.onClose("clean stop", logs::closeCleanly);
         Duration interval = context.config.checkpointInterval();

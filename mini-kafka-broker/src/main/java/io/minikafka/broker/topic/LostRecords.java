@@ -5,6 +5,7 @@ import io.minikafka.broker.log.PartitionLog;
 import io.minikafka.broker.metadata.MetadataCommand.BeginLeaderEpochs;
 import io.minikafka.broker.metadata.MetadataStore;
 import io.minikafka.broker.metadata.TopicImage;
+import io.minikafka.broker.storage.DataFolder;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
@@ -22,14 +23,13 @@ public final class LostRecords {
     /**
      * Begins a new epoch in each topic that may have lost records. Called at the start, when the logs are open and before anybody writes.
      * The epochs are on the disk when it returns: another power cut could take all records that have them, and none may be used twice.
-     *
-     * @param afterCrash whether the last stop was unclean. A failed fsync loses records even if the machine goes on
+     * Every unclean stop counts, because a failed fsync loses records even if the machine goes on.
      */
-    public static void beginEpochs(int broker, MetadataStore metadata, LogManager logs, boolean afterCrash) {
+    public static void beginEpochs(int broker, MetadataStore metadata, LogManager logs, DataFolder folder) {
         Map<String, Integer> epochs = new HashMap<>();
         for (TopicImage topic : metadata.image().topics().values()) {
             if (!topic.isInternal()
-                    && (afterCrash
+                    && (!folder.stoppedCleanly()
                             || topic.partitions().stream()
                                     .anyMatch(id -> logs.log(id)
                                             .filter(LostRecords::hasNewLoss)
@@ -42,11 +42,13 @@ public final class LostRecords {
                 metadata.submit(new BeginLeaderEpochs(broker, epochs)).join();
             }
         } catch (CompletionException e) {
-            if (epochs.keySet().stream()
-                    .flatMap(name -> metadata.image().topics().get(name).partitions().stream())
-                    .flatMap(id -> logs.log(id).stream())
-                    .allMatch(log -> log.config().flush().syncsEachCommit() && !hasNewLoss(log))) {
-                return; // consumers have read only what was synced, so a broker with a full disk may serve it
+            if (BrokerException.of(e).code() == ErrorCode.KAFKA_STORAGE_ERROR
+                    && !folder.lostLastWrites()
+                    && epochs.keySet().stream()
+                            .flatMap(name -> metadata.image().topics().get(name).partitions().stream())
+                            .flatMap(id -> logs.log(id).stream())
+                            .noneMatch(LostRecords::hasNewLoss)) {
+                return; // only the process has ended, so a broker with a full disk may serve what it has
             }
             throw new BrokerException(
                     ErrorCode.KAFKA_STORAGE_ERROR,

@@ -21,6 +21,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.slf4j.LoggerFactory;
 
@@ -306,6 +307,32 @@ final class FullDiskTest extends BrokerTestBase {
                 .result();
         assertThat(written.at("/partitions/0/baseOffset").asInt()).isZero();
         assertThat(written.at("/partitions/0").has("error")).isFalse();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"os,false", "commit,true"})
+    void withoutRoomForNewLeaderEpochsABrokerStartsOnlyIfNothingCanBeLost(String policy, boolean powerCut)
+            throws IOException {
+        FaultyDisk disk = new FaultyDisk();
+        start(disk, "log.flush.policy=" + policy);
+        client = connect();
+        createTopic(client, "orders", 1);
+        produce(0, "kept");
+        stop();
+        Files.delete(folder.resolve("data/clean-shutdown"));
+        disk.failWrite(file -> file.getFileName().toString().contains("topics.json"));
+
+        if (powerCut) { // before it, the policy may have been another one
+            Files.writeString(folder.resolve("data/.lock"), "process 1, broker 1\nan earlier boot\n");
+            assertThatThrownBy(() -> start(disk, "log.flush.policy=" + policy))
+                    .hasMessageContaining("the new leader epochs cannot be stored");
+            disk.failWrite(file -> false);
+        } else {
+            assumeTrue(Files.exists(Path.of("/proc/sys/kernel/random/boot_id")), "a kill looks like a power cut here");
+        }
+        start(disk, "log.flush.policy=" + policy);
+
+        assertThat(values(fetchJson(connect(), "orders", 0, 0))).containsExactly("kept");
     }
 
     /** After a crash, the start writes the end of the log again and stores new leader epochs, for which it needs the reserve. */
