@@ -50,6 +50,14 @@ public record BudgetStart(BudgetWatch budgets) implements Feature {
                 "split the group with the most members, offsets or delayed jobs"
                         + (isOfHeap ? "" : ", or raise group.memory.max.bytes")));
         budgets.add(new Watched(
+                "groups_of_address",
+                "bytes for an address that uses over half of the group memory",
+                groups::keptBytesForLargeClient,
+                groups.largeClientLimitBytes(),
+                isOfHeap ? Size.OF_HEAP : Size.FIXED,
+                "delete its unused groups with mini-kafka groups delete"
+                        + (isOfHeap ? "" : ", or raise group.memory.max.bytes")));
+        budgets.add(new Watched(
                 "group_configs",
                 "groups with configs",
                 () -> broker.metadata().image().groupConfigs().byGroup().size(),

@@ -91,6 +91,13 @@ final class BudgetWarningsTest {
                         .join();
             }
 
+            assertThat(scrape(broker)).containsPattern("groups_of_address\"} 0(\\.0)?\\s");
+            for (int group = 0; group < 25; group++) { // until they are refused
+                admin.rpc("offsetCommit", """
+                    {"groupId": "g%d", "partitions": [{"topic": "orders", "partition": 0, "offset": 0, "metadata": "%s"}]}""".formatted(group, "x".repeat(500))).join();
+            }
+
+            assertThat(scrape(broker)).containsPattern("groups_of_address\"} 0\\.[78]");
             assertThat(doctor(broker))
                     .containsPattern("WARN +budgets +largest_group of broker 1 is 8. % used")
                     .containsPattern("WARN +budgets +share_sessions_of_address of broker 1 is 100 % used");
@@ -107,6 +114,7 @@ final class BudgetWarningsTest {
                     .containsExactlyInAnyOrder(
                             "groups",
                             "largest_group",
+                            "groups_of_address",
                             "group_configs",
                             "segments",
                             "partitions",

@@ -30,6 +30,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Queues of one broker that restarts, loses its power or its disk, lacks memory, or whose clock jumps. */
 @Timeout(90)
@@ -136,7 +138,7 @@ final class QueueFailuresTest {
         PowerLossDisk disk = startOnDisk(clock);
         queue.create("partitions:1", "", "").produce("a", "b");
         Job first = queue.receive(1).get(0);
-        disk.breakSync(path -> path.toString().contains("__consumer_offsets"));
+        disk.breakSync(path -> path.toString().matches(".*(__consumer_offsets|journal).*"));
         RawClient worker = queue.connect();
 
         long accept = worker.send("acknowledge", "{group:'jobs',accept:['" + first.receipt() + "']}");
@@ -228,24 +230,35 @@ final class QueueFailuresTest {
         }
     }
 
-    @Test
-    void waitingJobsLeaveRoomForADueOneInAnotherPartition() throws IOException {
-        start(BrokerClock.system(), "queue.memory.max.bytes=200000");
+    private static String delayedJobs(int count) {
+        return IntStream.range(0, count)
+                .mapToObj(i -> "{value:'later',headers:[{key:'x-delay',value:'" + (3_600_000 + i) + "'}]}")
+                .collect(Collectors.joining(","));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1,64", "16,24"})
+    void waitingJobsLeaveRoomForDueOnesInOtherPartitions(int partitions, int waiting) throws IOException {
+        start(BrokerClock.system(), "queue.memory.max.bytes=1000000");
         queue.create("partitions:2", "", "'share.delay.enable':'true'");
         queue.produce("held");
         assertThat(queue.receive(1)).hasSize(1); // so the partition is not unloaded
-        queue.produceRecords(IntStream.range(0, 1000)
-                .mapToObj(i -> "{value:'later',headers:[{key:'x-delay',value:'" + (3_600_000 + i) + "'}]}")
-                .collect(Collectors.joining(",")));
+        for (int i = 0; i < 4; i++) {
+            queue.produceRecords(delayedJobs(1000));
+        }
         queue.awaitDescribed("setting:queue.memory.max.bytes");
-        queue.call("createTopics", "{topics:[{name:'more',partitions:1}]}");
 
-        queue.call(
-                "produce",
-                "{partitions:[{topic:'more',partition:0,records:[{value:'later',headers:[{key:'x-delay',value:'3600000'}]},{value:'due'}]}]}");
+        for (int i = 0; i < partitions; i++) {
+            queue.call("createTopics", "{topics:[{name:'more" + i + "',partitions:1}]}");
+            queue.call(
+                    "produce",
+                    "{partitions:[{topic:'more" + i + "',partition:0,records:[" + delayedJobs(waiting)
+                            + ",{value:'due'}]}]}");
 
-        assertThat(jobs(queue.call("receive", "{group:'jobs',topics:['more'],maxWaitMs:20000}")))
-                .hasToString("[due#1]");
+            assertThat(jobs(queue.call("receive", "{group:'jobs',topics:['more" + i + "'],maxWaitMs:10000}")))
+                    .as("partition " + i)
+                    .hasToString("[due#1]");
+        }
         assertThat(broker.metrics().scrape().join())
                 .containsPattern("budget=\"largest_queue\"} [1-9]")
                 .contains("budget=\"queues\"} 0.");
@@ -253,13 +266,11 @@ final class QueueFailuresTest {
 
     @Test
     void aPartitionThatIsNotLoadedForLackOfMemoryIsNamedAndSkipsNothing() throws IOException {
-        start(BrokerClock.system(), "queue.memory.max.bytes=80000");
+        start(BrokerClock.system(), "queue.memory.max.bytes=26000");
         queue.create("partitions:1", "", "'share.delay.enable':'true'");
         queue.produce("held");
         List<Job> held = queue.receive(1); // so the partition is not unloaded
-        queue.produceRecords(IntStream.range(0, 1000)
-                .mapToObj(i -> "{value:'later',headers:[{key:'x-delay',value:'" + (3_600_000 + i) + "'}]}")
-                .collect(Collectors.joining(",")));
+        queue.produceRecords(delayedJobs(1000));
         queue.awaitDescribed("setting:queue.memory.max.bytes");
         queue.configure("'share.auto.offset.reset':'latest'");
         queue.call("createTopics", "{topics:[{name:'more',partitions:1}]}");

@@ -125,14 +125,20 @@ final class LeaderGroups {
         largestGroupBytes = Math.max(largestGroupBytes, group.bytes);
     }
 
-    /** Whether the queues of a group must take no new records if they have a backlog. */
-    boolean isFull(LeaderGroup group) {
-        return isAbove(context.maxBytes(), group);
+    /**
+     * How large the backlog of a partition may become. Beyond the limit there is half as much again for backlogs, and each may take an
+     * eighth of what is left of that (dynamic thresholds, as in the buffers of switches). So some is always left for the next partition.
+     */
+    long maxBacklogBytes(LeaderGroup group, long ownBytes) {
+        long free = Math.min(context.maxBytes() - bytes, context.maxBytes() / 4 - group.bytes);
+        long limit = context.maxBytes() / 2 * 3;
+        long spare = Math.min(limit - backlogBytes, limit / 4 - group.backlogBytes);
+        return Math.max(0, Math.max(ownBytes + free, spare / 8));
     }
 
-    /** Whether none may take any. Backlogs can fill the memory, so the other uses always have a quarter more for themselves. */
+    /** Whether no queue of a group may take new records. Backlogs can fill the memory, so the other uses have half as much for themselves. */
     boolean isExhausted(LeaderGroup group) {
-        return isFull(group) && isAboveWithoutBacklogs(context.maxBytes() / 4, group);
+        return isAbove(context.maxBytes(), group) && isAboveWithoutBacklogs(context.maxBytes() / 2, group);
     }
 
     /**
@@ -140,7 +146,7 @@ final class LeaderGroups {
      * alone could fill the memory, and none of them would deliver a record. A load can bring a stored backlog, hence the last limit.
      */
     boolean refusesLoads(LeaderGroup group) {
-        return (isScarce(group) && isAboveWithoutBacklogs(context.maxBytes() / 8, group))
+        return (isScarce(group) && isAboveWithoutBacklogs(context.maxBytes() / 8 * 3, group))
                 || isAbove(2 * context.maxBytes(), group);
     }
 

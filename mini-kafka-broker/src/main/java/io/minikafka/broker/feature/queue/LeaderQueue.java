@@ -335,7 +335,7 @@ final class LeaderQueue {
     }
 
     private void limitMemory() {
-        state.refuseBacklog(group.all.isFull(group));
+        state.limitBacklog(group.all.maxBacklogBytes(group, backlogBytes));
         state.outOfMemory(group.all.isExhausted(group) || group.writer.isFull());
     }
 

@@ -23,7 +23,7 @@ import org.slf4j.LoggerFactory;
  * would exceed a limit first evicts the history of rebalances, and then idle groups without offsets. If that is not enough, it is refused.
  * {@code HeapChargesTest} compares the estimates with the heap.
  *
- * <p>Threads: the coordinator's owner. Any thread may call {@link #keptBytes} and {@link #largestGroupBytes}, and read the limits.
+ * <p>Threads: the coordinator's owner. Any thread may call {@link #keptBytes}, {@link #keptBytesForLargeClient} and {@link #largestGroupBytes}, and read the limits.
  */
 public final class GroupMemory {
     private static final Logger LOG = LoggerFactory.getLogger(GroupMemory.class);
@@ -59,6 +59,8 @@ public final class GroupMemory {
     public final EvictionQueue groupsWithoutOffsets = new EvictionQueue();
     private final Set<Account> large = new HashSet<>(); // those with a tenth of a group's part, so there are few
     private volatile long largestGroupBytes; // written by the owner
+    private Client largeClient; // the last one that had more than half of the limit; null if none had
+    private volatile long keptBytesForLargeClient; // written by the owner
     private long usedBytes; // of all accounts, which do not include the history
     private long movedLimitBytes; // 0 unless the stored groups exceed the limit
     private long memberBytes; // the part of usedBytes that members take
@@ -183,6 +185,9 @@ public final class GroupMemory {
             client = payer.key;
             payer.bytes += newBytes - bytes;
             payer.memberBytes += isOfMembers ? newBytes - bytes : 0;
+            if (payer.bytes > limitBytes / 2) {
+                largeClient = payer;
+            }
             if (payer.bytes == 0) {
                 clients.remove(client);
             }
@@ -232,6 +237,7 @@ public final class GroupMemory {
             hasEvicted = evictHistory();
         }
         keptBytes = usedBytes - groupsWithoutOffsets.bytes();
+        keptBytesForLargeClient = largeClient != null && largeClient.bytes > limitBytes / 2 ? keptBytes : 0;
     }
 
     private boolean evictHistory() {
@@ -249,6 +255,16 @@ public final class GroupMemory {
     /** The part of the charge that cannot be evicted. */
     public long keptBytes() {
         return keptBytes;
+    }
+
+    /** What counts against {@link #largeClientLimitBytes}; 0 while no client has more than half of the limit. */
+    public long keptBytesForLargeClient() {
+        return keptBytesForLargeClient;
+    }
+
+    /** The charge at which such a client has used its half of the reserve. */
+    public long largeClientLimitBytes() {
+        return limitBytes - reserveBytes() / 2;
     }
 
     /** The most that counts against {@link #groupLimitBytes}; 0 while no group has a tenth of that. */

@@ -27,9 +27,6 @@ public final class QueuePartition {
     private static final long COPY_RETRY_MS = 1_000;
     private static final int EMPTY_BYTES = 1_500;
 
-    /** A partition with fewer records that no worker holds has no backlog. It may read past that many to find a due one. */
-    private static final int BACKLOG_RECORDS = 32;
-
     private final QueueLog log;
     private final Unfinished runs;
     private final Settlement settlement;
@@ -41,7 +38,7 @@ public final class QueuePartition {
     private long startRound; // nothing is acquired before this round is settled
     private long unreadFrom; // no run before it is UNREAD
     private boolean isOutOfMemory;
-    private boolean isBacklogRefused;
+    private long maxBacklogBytes = Long.MAX_VALUE;
 
     private QueuePartition(Head head, QueueSettings settings, QueueLog log) {
         this.log = log;
@@ -85,9 +82,9 @@ public final class QueuePartition {
         isOutOfMemory = isOut;
     }
 
-    /** While only the memory for delivery is left, a partition with a backlog takes no new record. */
-    public void refuseBacklog(boolean isRefused) {
-        isBacklogRefused = isRefused;
+    /** No new record is taken while {@link #backlogBytes} exceed this. */
+    public void limitBacklog(long maxBytes) {
+        maxBacklogBytes = maxBytes;
     }
 
     /** Forgets what is before the start of the log, fails the records whose lock has ended, and ends the waits that are over. */
@@ -360,17 +357,13 @@ public final class QueuePartition {
         return EMPTY_BYTES + runs.bytes();
     }
 
-    /** The part of {@link #heapBytes} that a backlog takes. */
+    /** The part of {@link #heapBytes} that the records take, if there are any that no worker holds. */
     public long backlogBytes() {
-        return hasBacklog() ? runs.bytes() : 0;
-    }
-
-    private boolean hasBacklog() {
-        return runs.records() - runs.locked() >= BACKLOG_RECORDS;
+        return runs.records() > runs.locked() ? runs.bytes() : 0;
     }
 
     private boolean lacksMemory() {
-        return isOutOfMemory || (isBacklogRefused && hasBacklog());
+        return isOutOfMemory || backlogBytes() > maxBacklogBytes;
     }
 
     public QueueCounts counts(long highWatermark) {
