@@ -53,8 +53,7 @@ import org.slf4j.LoggerFactory;
  */
 final class TransactionStart {
     private static final Logger LOG = LoggerFactory.getLogger(TransactionStart.class);
-    private static final Duration FIRST_CHECK = Duration.ofSeconds(10);
-    private static final Duration CHECK_INTERVAL = Duration.ofMinutes(1);
+    private static final Duration CHECK_INTERVAL = Duration.ofSeconds(10);
 
     private final boolean isCluster;
     private final StartContext context;
@@ -181,7 +180,7 @@ final class TransactionStart {
         watchBudgets(context.features.budgets, coordinator.stats());
         context.threads
                 .periodic()
-                .schedule("check of open transactions", this::check, owner, FIRST_CHECK, CHECK_INTERVAL);
+                .schedule("check of open transactions", this::check, owner, CHECK_INTERVAL, CHECK_INTERVAL);
     }
 
     private void watchBudgets(BudgetWatch budgets, TransactionStats stats) {

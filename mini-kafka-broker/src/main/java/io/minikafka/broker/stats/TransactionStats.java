@@ -15,6 +15,7 @@ public final class TransactionStats {
 
     private final BudgetSet ids = new BudgetSet();
     private final BudgetSet openPartitions = new BudgetSet();
+    private final BudgetSet reservedPartitions = new BudgetSet();
     private final Map<Outcome, LongAdder> ended = new EnumMap<>(Outcome.class);
     private final Durations durations = new Durations();
 
@@ -51,8 +52,14 @@ public final class TransactionStats {
         return openPartitions;
     }
 
+    /** The partitions that are reserved for the next transactions of each shard. */
+    public BudgetSet reservedPartitions() {
+        return reservedPartitions;
+    }
+
     public long heapBytes() {
-        return BYTES_OF_ID * ids.totalUsed() + BYTES_OF_OPEN_PARTITION * openPartitions.totalUsed();
+        return BYTES_OF_ID * ids.totalUsed()
+                + BYTES_OF_OPEN_PARTITION * (openPartitions.totalUsed() + reservedPartitions.totalUsed());
     }
 
     public void ended(Outcome outcome) {

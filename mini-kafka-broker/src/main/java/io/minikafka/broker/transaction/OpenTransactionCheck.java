@@ -14,9 +14,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Ends transactions that no coordinator would end, so that {@code read_committed} consumers do not wait for ever, and groups
- * get their offsets. There are such transactions after a power cut that took the end of a log. In a cluster, a new leader has
- * some only if it was not in sync: otherwise it has all joins and markers that count, and coordinators repeat the others. So it
- * is soon enough to run this after a start, and then once a minute.
+ * get their offsets. There are such transactions after a power cut that took the end of a log. It also tells a new
+ * coordinator of the transactions that began in a {@link Reservation} and have no record, so that they time out.
  *
  * <p>Threads: any.
  */

@@ -65,7 +65,7 @@ final class OpenTransactionRules {
                 (epochGoesOn ? TransactionVersion.V1 : TransactionVersion.V2).number()));
     }
 
-    private static ProducerIdAndEpoch producer(OpenTransaction open) {
+    static ProducerIdAndEpoch producer(OpenTransaction open) {
         return new ProducerIdAndEpoch(open.producerId(), open.producerEpoch());
     }
 }

@@ -19,7 +19,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -192,7 +191,7 @@ public final class TransactionCoordinator implements TransactionEntry {
 
     /**
      * Commits or aborts the producer's transaction. Completes when the decision is settled, and the markers are written or 100 ms have
-     * passed. If {@code __transaction_state} syncs each append, the markers need only be sent.
+     * passed. On a single broker that syncs each append, the markers need only be appended.
      *
      * @return what the producer has to use for its next transaction: with V2, another epoch
      */
@@ -293,17 +292,9 @@ public final class TransactionCoordinator implements TransactionEntry {
         });
     }
 
-    /**
-     * Runs {@code task} on the coordinator's thread, when the settled records have the state of every transactional id. Until it
-     * returns, no transaction begins, joins a partition or is decided.
-     */
+    /** Runs {@code task} on the coordinator's thread. Until it returns, no transaction begins, joins a partition or is decided. */
     public CompletableFuture<Void> occupy(Runnable task) {
         return runtime.call(() -> {
-            CompletableFuture.allOf(runtime.loadedShards().values().stream()
-                            .map(TransactionShard::storeAll)
-                            .toArray(CompletableFuture<?>[]::new))
-                    .orTimeout(WAIT_MS, TimeUnit.MILLISECONDS)
-                    .join();
             task.run();
             return null;
         });

@@ -37,6 +37,9 @@ final class TransactionExpiry {
     /** What the longest id counts for. A table with less room than this may have evicted one. */
     private static final int MAX_SIZE_OF_ONE = IdleIds.sizeOf("x".repeat(TransactionCoordinator.MAX_ID_CHARS));
 
+    /** How long after a load the {@link OpenTransactionCheck} may need to find a transaction that has no record. */
+    private static final long UNTIL_CHECKED_NANOS = TimeUnit.MINUTES.toNanos(1);
+
     private final TransactionConfig config;
     private final CoordinatorClock clock;
     private final ShardLog log;
@@ -46,6 +49,8 @@ final class TransactionExpiry {
     private final DeadlineTimer timer;
     private final OncePerMinute removals = new OncePerMinute(); // clients choose their ids
     final Budget size; // of all ids
+    final Budget reservedPartitions = new Budget(Long.MAX_VALUE);
+    private long startNanos;
     private boolean hasEvicted; // perhaps, and an id that would not have expired yet
 
     /** Removes from {@code ids} and {@code byProducer}. */
@@ -63,6 +68,7 @@ final class TransactionExpiry {
 
     /** The first check waits for the whole expiration time, up to an hour, so that producers can return after a restart. */
     void start() {
+        startNanos = clock.nanos();
         ids.entrySet().stream()
                 .sorted(Comparator.comparingLong(id -> updatedMs(id.getValue())))
                 .forEach(id -> {
@@ -128,6 +134,9 @@ final class TransactionExpiry {
             return;
         }
         Set<String> removed = idle.victims(missing)
+                .filter(victims -> clock.nanos() - startNanos >= UNTIL_CHECKED_NANOS
+                        || victims.stream()
+                                .noneMatch(id -> ids.get(id).metadata().mayBeOpen()))
                 .orElseThrow(() -> new BrokerException(
                         ErrorCode.COORDINATOR_NOT_AVAILABLE,
                         "no room for another transactional id until a transaction ends: nearly all of " + ids.size()
@@ -149,6 +158,7 @@ final class TransactionExpiry {
     /** To be called after each change of an id. */
     void changed(String id, TransactionMetadata now) {
         idle.changed(id, now);
+        reservedPartitions.add(ids.get(id).charge(now.reserved()));
     }
 
     private static long updatedMs(TransactionalId id) {
@@ -161,6 +171,7 @@ final class TransactionExpiry {
                     .map(id -> new StateRecord(TransactionRecords.key(id), Optional.empty()))
                     .toList());
             for (String id : expired) {
+                reservedPartitions.add(ids.get(id).charge(Reservation.NONE));
                 byProducer.remove(ids.remove(id).metadata().epochs());
                 idle.remove(id);
                 size.add(-IdleIds.sizeOf(id));

@@ -62,6 +62,11 @@ record TransactionMetadata(
         return reserved.mayBeUsed() && !state.isPrepared();
     }
 
+    /** Whether such a transaction must not be committed, because records of it may have been lost with the end of a log. */
+    boolean mayBeIncomplete() {
+        return mayBeOpen() && epochs.outdated();
+    }
+
     /** Takes such a transaction as open in all reserved partitions. A marker does no harm where it has no records. */
     TransactionMetadata resumed(long nowMs) {
         return mayBeOpen()
@@ -133,6 +138,7 @@ record TransactionMetadata(
     TransactionMetadata withLostEnd(long nowMs) {
         return state == TransactionState.ONGOING
                 ? prepared(false, epochs.abandoned(), TransactionVersion.V2, nowMs)
+                        .with(Reservation.NONE)
                 : new TransactionMetadata(state, epochs.withLostEnd(), version, partitions, times, reserved);
     }
 }

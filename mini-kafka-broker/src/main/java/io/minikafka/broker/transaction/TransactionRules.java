@@ -180,6 +180,15 @@ final class TransactionRules {
         return aborted(now, now.epochs().current(), at);
     }
 
+    /** Aborts a transaction that {@linkplain TransactionMetadata#mayBeIncomplete may be incomplete} before a request takes it up. */
+    Outcome unlessIncomplete(Optional<TransactionMetadata> known, Outcome outcome, Moment at) {
+        TransactionMetadata next = outcome.next();
+        boolean abortsEpoch = next.state() == TransactionState.PREPARE_ABORT && next.version() == TransactionVersion.V2;
+        return known.filter(now -> now.mayBeIncomplete() && !next.equals(now) && !abortsEpoch)
+                .map(now -> Outcome.of(timedOut(now.resumed(at.nowMs()), at), Then.REPEAT_WHEN_COMPLETE))
+                .orElse(outcome);
+    }
+
     /** An operator ends the transaction, and fences its producer. */
     Outcome abort(String transactionalId, Optional<TransactionMetadata> known, Moment at) {
         TransactionMetadata now =

@@ -42,7 +42,7 @@ final class TransactionShard implements CoordinatorShard {
     /** A transaction that lasts longer gets its record despite a reservation, so that the next coordinator knows its timeout. */
     private static final long UNSTORED_MS = 100;
 
-    /** A reservation ends when its producer has had no transaction for this time. */
+    /** A reservation ends when its producer has had no transaction for this time, unless it {@linkplain Reservation#mayBeUsed may be used}. */
     private static final long RESERVED_MS = 5_000;
 
     private final TransactionContext context;
@@ -58,6 +58,7 @@ final class TransactionShard implements CoordinatorShard {
     private final TransactionExpiry expiry;
     private final OpenPartitions openPartitions;
     private Optional<BrokerException> closed = Optional.empty();
+    private long loadedNanos;
 
     TransactionShard(TransactionContext context, TransactionRules rules, TransactionStats stats, ShardLog log) {
         this.context = context;
@@ -89,6 +90,7 @@ final class TransactionShard implements CoordinatorShard {
 
     @Override
     public void loaded() {
+        loadedNanos = context.clock().nanos();
         SortedMap<String, TransactionMetadata> stored = loader.ids();
         stored.replaceAll((id, metadata) -> metadata.state() == TransactionState.ONGOING
                 ? metadata.resumed(context.clock().epochMillis())
@@ -105,10 +107,7 @@ final class TransactionShard implements CoordinatorShard {
             byProducer.add(id, metadata.epochs());
             openPartitions.add(metadata.partitions().size());
             if (metadata.state() == TransactionState.ONGOING) {
-                TransactionMetadata.Times times = metadata.times();
-                long leftMs =
-                        times.startMs() + times.timeoutMs() - context.clock().epochMillis();
-                timeouts.set(id, Math.max(GRACE_AFTER_LOAD_MS, Math.min(leftMs, times.timeoutMs())));
+                continueTimeout(id, metadata.times());
             }
         });
         ids.forEach((id, known) -> {
@@ -119,6 +118,7 @@ final class TransactionShard implements CoordinatorShard {
         stored.clear(); // or the loader would keep ids that have expired
         expiry.start();
         stats.ids().add(expiry.size);
+        stats.reservedPartitions().add(expiry.reservedPartitions);
         stats.openPartitions().add(openPartitions.count);
     }
 
@@ -127,6 +127,7 @@ final class TransactionShard implements CoordinatorShard {
         closed = Optional.of(reason);
         expiry.stop();
         stats.ids().remove(expiry.size);
+        stats.reservedPartitions().remove(expiry.reservedPartitions);
         stats.openPartitions().remove(openPartitions.count);
         timeouts.close();
         deferrals.close();
@@ -137,16 +138,6 @@ final class TransactionShard implements CoordinatorShard {
     public boolean isSettled(String transactionalId) {
         TransactionalId id = ids.get(transactionalId);
         return id != null && id.isSettled();
-    }
-
-    /** Gives the log the current state of every id. Completes when that is settled. */
-    CompletableFuture<Void> storeAll() {
-        ids.forEach((transactionalId, id) -> {
-            if (!id.isStored()) {
-                store(transactionalId, id, id.metadata());
-            }
-        });
-        return log.settled();
     }
 
     List<TransactionDescription> descriptions() {
@@ -196,7 +187,7 @@ final class TransactionShard implements CoordinatorShard {
             Moment at = new Moment(context.clock().epochMillis(), spare.get());
             Optional<TransactionMetadata> now =
                     Optional.ofNullable(ids.get(request.transactionalId())).map(TransactionalId::metadata);
-            Outcome outcome = request.rule().apply(now, at);
+            Outcome outcome = rules.unlessIncomplete(now, request.rule().apply(now, at), at);
             if (!now.equals(Optional.of(outcome.next()))) {
                 write(request.transactionalId(), outcome.next());
                 now.map(before -> before.resumed(at.nowMs()))
@@ -300,10 +291,12 @@ final class TransactionShard implements CoordinatorShard {
         }
     }
 
-    /** Without syncs, a record costs too little to be worth a reservation. */
+    /** Without syncs, a record costs too little to be worth a reservation. With outdated epochs, it would pass for one before a loss. */
     private TransactionMetadata reserving(TransactionMetadata decided) {
         return decided.with(
-                log.syncsEachAppend() && context.allowsReservations().getAsBoolean()
+                log.syncsEachAppend()
+                                && !decided.epochs().outdated()
+                                && context.allowsReservations().getAsBoolean()
                         ? decided.reserved().after(decided.partitions())
                         : Reservation.NONE);
     }
@@ -325,6 +318,7 @@ final class TransactionShard implements CoordinatorShard {
         try {
             if (!id.isStored() || !next.equals(now)) {
                 store(transactionalId, id, next);
+                expiry.changed(transactionalId, next);
             }
         } catch (BrokerException e) {
             deferrals.set(transactionalId, RESERVED_MS);
@@ -350,9 +344,12 @@ final class TransactionShard implements CoordinatorShard {
         run.start(log::settled);
     }
 
-    /** The answer does not wait for the sync of the markers: the next coordinator would write them again. */
+    /**
+     * The answer does not wait for the sync of the markers: the next start would write them again. In a cluster it waits, because a
+     * marker that is only sent is not in its log yet, and a reader would miss the transaction.
+     */
     private void markersSent(TransactionalId id) {
-        if (log.syncsEachAppend()) {
+        if (log.syncsEachAppend() && !log.isReplicated()) {
             id.end().orElseThrow().answer();
         }
     }
@@ -381,8 +378,10 @@ final class TransactionShard implements CoordinatorShard {
     /** See {@link TransactionCoordinator#markerFor}. */
     Optional<TransactionMarker> markerFor(String transactionalId, OpenTransactionCheck.Found open) {
         TransactionalId id = ids.get(transactionalId);
-        if (id.metadata().mayBeOpen()) {
-            write(transactionalId, id.metadata().resumed(context.clock().epochMillis()));
+        if (id.metadata().mayBeOpen()
+                && OpenTransactionRules.producer(open.transaction())
+                        .equals(id.metadata().epochs().current())) {
+            resume(transactionalId, id.metadata(), open.transaction().sinceMs());
         }
         TransactionMetadata now = id.metadata();
         Verdict verdict = OpenTransactionRules.verdict(now, open);
@@ -398,6 +397,25 @@ final class TransactionShard implements CoordinatorShard {
                     open.partition());
         }
         return OpenTransactionRules.marker(verdict, Optional.of(now), open, log.leaderEpoch());
+    }
+
+    /** Takes up a transaction of which only an earlier coordinator knew. */
+    private void resume(String transactionalId, TransactionMetadata stored, long sinceMs) {
+        long nowMs = context.clock().epochMillis();
+        TransactionMetadata open = stored.resumed(Math.min(sinceMs, nowMs));
+        if (stored.mayBeIncomplete()) {
+            write(transactionalId, rules.timedOut(open, new Moment(nowMs, spare.get())));
+        } else {
+            write(transactionalId, open);
+            continueTimeout(transactionalId, open.times());
+        }
+    }
+
+    private void continueTimeout(String transactionalId, TransactionMetadata.Times times) {
+        long leftMs = times.startMs() + times.timeoutMs() - context.clock().epochMillis();
+        long graceMs = GRACE_AFTER_LOAD_MS
+                - TimeUnit.NANOSECONDS.toMillis(context.clock().nanos() - loadedNanos);
+        timeouts.set(transactionalId, Math.max(Math.max(0, graceMs), Math.min(leftMs, times.timeoutMs())));
     }
 
     private void timedOut(String transactionalId) {

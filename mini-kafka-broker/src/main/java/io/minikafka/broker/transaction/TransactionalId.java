@@ -8,6 +8,7 @@ import java.util.concurrent.CompletableFuture;
 final class TransactionalId {
     private TransactionMetadata metadata;
     private Optional<TransactionEnd> end = Optional.empty(); // present while the state is prepared
+    private int chargedPartitions; // of its reservation
     private boolean isStored = true; // false if the log has an earlier state
     private CompletableFuture<Void>
             settling; // of the last record; null unless this coordinator wrote it with a reservation
@@ -31,6 +32,13 @@ final class TransactionalId {
     void deferred(TransactionMetadata next) {
         metadata = next;
         isStored = false;
+    }
+
+    /** Returns by how many partitions the charge for its reservation changes. */
+    int charge(Reservation reserved) {
+        int before = chargedPartitions;
+        chargedPartitions = reserved.partitions().size();
+        return chargedPartitions - before;
     }
 
     boolean isStored() {

@@ -4,7 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.minikafka.broker.log.producer.TransactionMarker;
 import io.minikafka.broker.security.Access;
+import io.minikafka.common.error.ErrorCode;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -85,14 +88,95 @@ final class ReservationTest extends TransactionCoordinatorTestBase {
         assertThat(stored().reserved()).isEqualTo(Reservation.NONE);
     }
 
-    /** A restore takes a stored decision for that of the records that are open. */
     @Test
-    void aBackupFindsTheOpenTransactionInTheLog() {
-        begunAgain();
-
+    void afterALossTheTransactionIsAbortedAndItsProducerGoesOn() {
+        TransactionSender sender = begunAgain();
+        int kept = records.size();
         coordinator
-                .occupy(() -> assertThat(stored().state()).isEqualTo(TransactionState.ONGOING))
+                .join(Access.BROKER, sender, List.of(new TransactionPartition("out", "id", 1)))
                 .join();
+        records.subList(kept, records.size()).clear();
+        hasLostRecords = true;
+        start(MAX_IDS);
+        hasLostRecords = false;
+        start(MAX_IDS); // only the first coordinator is told of the loss
+        markers.clear();
+
+        assertThat(refusal(coordinator.endTransaction(Access.BROKER, sender, true)))
+                .isEqualTo(ErrorCode.TRANSACTION_ABORTABLE);
+
+        assertThat(markers).extracting(TransactionMarker::committed).containsExactly(false);
+        assertThat(coordinator.endTransaction(Access.BROKER, sender, false)).isCompleted();
+    }
+
+    @Test
+    void afterALossTheCheckAbortsTheTransactionAtOnce() {
+        TransactionSender sender = begunAgain();
+        hasLostRecords = true;
+        start(MAX_IDS);
+
+        ending(OUT, sender.producer());
+
+        assertThat(state("a")).isEqualTo(TransactionState.COMPLETE_ABORT);
+    }
+
+    @Test
+    void aRestoreTellsTheDecidedTransactionFromTheNextOne() {
+        ProducerIdAndEpoch next = begunAgain().producer();
+        DecidedCommits commits = new DecidedCommits();
+
+        records.forEach(record -> commits.replay(record.key(), record.value().orElseThrow()));
+
+        assertThat(commits.epochs()).isEqualTo(Map.of(next.producerId(), next.producerEpoch() - 1));
+    }
+
+    @Test
+    void theCheckRepeatsALostCommitMarker() {
+        TransactionSender sender = begun("a");
+        commit(sender);
+        start(MAX_IDS);
+
+        assertThat(ending(OUT, sender.producer()))
+                .extracting(TransactionMarker::committed)
+                .containsExactly(true);
+    }
+
+    @Test
+    void inAClusterTheResponseWaitsForTheMarkers() {
+        isReplicated = true;
+        markerWritten = new CompletableFuture<>();
+
+        CompletableFuture<?> response = coordinator.endTransaction(Access.BROKER, begun("a"), true);
+
+        assertThat(response).isNotDone();
+        markerWritten.complete(null);
+        assertThat(response).isCompleted();
+    }
+
+    @Test
+    void reservationsCountAsHeapUntilTheyEndOrExpire() {
+        init("a").join();
+        long ofId = coordinator.stats().heapBytes();
+        commit(begun("a"));
+        assertThat(coordinator.stats().heapBytes()).isGreaterThan(ofId);
+        clock.advanceMs(5_000);
+        assertThat(coordinator.stats().heapBytes()).isEqualTo(ofId);
+
+        commit(begun("a"));
+        start(MAX_IDS);
+        assertThat(coordinator.stats().heapBytes()).isGreaterThan(ofId);
+        clock.advanceMs(2 * expiration.toMillis());
+        assertThat(coordinator.stats().heapBytes()).isZero();
+    }
+
+    @Test
+    void anIdIsNotEvictedBeforeTheCheckCanFindItsTransaction() {
+        begunAgain();
+        start(1);
+
+        assertThat(refusal(init("b"))).isEqualTo(ErrorCode.COORDINATOR_NOT_AVAILABLE);
+        clock.advanceMs(60_000);
+        assertThat(init("b")).isCompleted();
     }
 
     @Test
@@ -107,7 +191,7 @@ final class ReservationTest extends TransactionCoordinatorTestBase {
     }
 
     @Test
-    void itsTimeoutBeginsWhenTheCheckFindsIt() {
+    void itsTimeoutCountsFromItsFirstRecord() {
         TransactionSender sender = begunAgain();
         start(MAX_IDS);
         clock.advanceMs(10_000);
@@ -115,7 +199,7 @@ final class ReservationTest extends TransactionCoordinatorTestBase {
 
         assertThat(ending(OUT, sender.producer())).isEmpty();
         assertThat(state("a")).isEqualTo(TransactionState.ONGOING);
-        clock.advanceMs(TIMEOUT_MS);
+        clock.advanceMs(TIMEOUT_MS - 10_000);
 
         assertThat(markers).extracting(TransactionMarker::committed).containsExactly(false);
     }

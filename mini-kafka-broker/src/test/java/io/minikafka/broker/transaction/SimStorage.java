@@ -6,6 +6,7 @@ import io.minikafka.broker.log.SimulatedLog;
 import io.minikafka.common.TopicPartition;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.stream.Stream;
@@ -87,12 +88,10 @@ final class SimStorage {
     }
 
     /** What a broker would load now. */
-    List<TransactionDescription> storedTransactions() {
+    Map<String, TransactionMetadata> storedTransactions() {
         TransactionLoader loader = new TransactionLoader();
         states.forEach(state -> state.replay(loader::replay));
-        return loader.ids().entrySet().stream()
-                .map(id -> TransactionDescription.of(id.getKey(), new TransactionalId(id.getValue())))
-                .toList();
+        return loader.ids();
     }
 
     void close() {

@@ -33,6 +33,8 @@ abstract class TransactionCoordinatorTestBase {
     Duration expiration = Duration.ofDays(7);
     int maxOpenPartitions = MAX_OPEN_PARTITIONS;
     boolean syncs;
+    boolean isReplicated;
+    boolean hasLostRecords;
     boolean allowsReservations = true;
     TransactionCoordinator coordinator;
 
@@ -95,6 +97,16 @@ abstract class TransactionCoordinatorTestBase {
         @Override
         public boolean syncsEachAppend() {
             return syncs;
+        }
+
+        @Override
+        public boolean isReplicated() {
+            return isReplicated;
+        }
+
+        @Override
+        public boolean hasLostRecords() {
+            return hasLostRecords;
         }
 
         @Override

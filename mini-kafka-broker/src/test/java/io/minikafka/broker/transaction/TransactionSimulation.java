@@ -3,12 +3,15 @@ package io.minikafka.broker.transaction;
 import io.minikafka.broker.security.Access;
 import io.minikafka.broker.simulation.Disks;
 import io.minikafka.broker.simulation.SilentLog;
+import io.minikafka.broker.stats.TransactionStats;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import io.minikafka.testing.Seeds;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
@@ -18,7 +21,6 @@ import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 
 /**
  * A broker, copiers and a bad network, controlled by a seed. After each step, {@code read_committed} consumers read what they
@@ -175,7 +177,7 @@ final class TransactionSimulation {
     }
 
     private void restartBroker(boolean powerCut) {
-        if (broker.isAlive() && !storage.syncsCommits) { // with syncs, the log may be behind a reservation
+        if (broker.isAlive()) {
             requireReplayEqualsMemory();
         }
         broker.kill();
@@ -205,11 +207,32 @@ final class TransactionSimulation {
     }
 
     private void requireReplayEqualsMemory() {
-        List<TransactionDescription> stored = storage.storedTransactions();
-        Set<TransactionDescription> inMemory = broker.coordinator.list(Access.BROKER).join().stream()
-                .map(TransactionSimulation::asStored)
-                .collect(Collectors.toSet());
-        require(inMemory.equals(Set.copyOf(stored)), () -> "the log has " + stored + ", the memory " + inMemory);
+        Map<String, TransactionMetadata> stored = storage.storedTransactions();
+        List<TransactionDescription> inMemory =
+                broker.coordinator.list(Access.BROKER).join();
+        require(
+                inMemory.size() == stored.size()
+                        && inMemory.stream().allMatch(one -> follows(one, stored.get(one.transactionalId()))),
+                () -> "the log has " + stored + ", the memory " + inMemory);
+        require(
+                !storage.syncsCommits || broker.coordinator.stats().count(TransactionStats.Outcome.REPAIRED) == 0,
+                () -> "the check had to repair a transaction, although nothing was lost");
+    }
+
+    /** The memory may be ahead of the log only by the end of the markers, and by joins of reserved partitions. */
+    private static boolean follows(TransactionDescription now, TransactionMetadata stored) {
+        if (asStored(now).equals(TransactionDescription.of(now.transactionalId(), new TransactionalId(stored)))) {
+            return true;
+        }
+        boolean isPrepared = stored.state().isPrepared();
+        Set<TransactionPartition> known = new HashSet<>(stored.reserved().partitions());
+        known.addAll(isPrepared ? Set.of() : stored.partitions());
+        return !stored.reserved().partitions().isEmpty()
+                && (!isPrepared || stored.version() == TransactionVersion.V2)
+                && now.producer().equals(stored.epochs().ofNextTransaction())
+                && (now.state() == TransactionState.ONGOING
+                        ? known.containsAll(now.partitions())
+                        : isPrepared && now.state() == stored.completed(0).state());
     }
 
     /** The log does not have the failures of markers. */

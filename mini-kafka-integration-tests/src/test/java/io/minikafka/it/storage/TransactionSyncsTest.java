@@ -2,6 +2,7 @@ package io.minikafka.it.storage;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.minikafka.broker.clock.TestClock;
@@ -96,9 +97,6 @@ final class TransactionSyncsTest extends BrokerTestBase {
                         .join()
                         .state()
                 == TransactionState.COMPLETE_COMMIT);
-        if (hidesNewProtocol) {
-            broker().state().transactions().occupy(() -> {}).join();
-        } // waits for the record of that
     }
 
     private void startBroker() throws IOException {
@@ -185,13 +183,31 @@ final class TransactionSyncsTest extends BrokerTestBase {
         startBroker();
     }
 
+    /** A power cut looks like a restored snapshot, which may lack records of the transaction. */
     @ParameterizedTest
     @EnumSource
-    void aTransactionWithoutARecordOfItsBeginningGoesOnAfterAPowerCut(Client client) throws IOException {
+    void aTransactionWithoutARecordOfItsBeginningIsAbortedAfterAPowerCut(Client client) throws IOException {
         start(client, "commit");
         beginWith.accept("second");
 
         cutPower();
+
+        assertThatThrownBy(commit::run).hasMessageFindingMatch("was aborted|fences");
+        try (MiniKafkaProducer<String, String> plain = new Clients(network.address()).producer()) {
+            plain.send(new io.minikafka.producer.ProducerRecord<>("out", "third"))
+                    .join();
+        }
+        assertThat(committed(2)).containsExactly("first", "third");
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aTransactionWithoutARecordOfItsBeginningGoesOnAfterARestart(Client client) throws IOException {
+        start(client, "commit");
+        beginWith.accept("second");
+
+        stop();
+        startBroker();
         commit.run();
 
         assertThat(committed(2)).containsExactly("first", "second");

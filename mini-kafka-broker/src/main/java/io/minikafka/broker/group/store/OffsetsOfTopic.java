@@ -17,6 +17,7 @@ public final class OffsetsOfTopic {
     private final String topic;
     private final String topicId;
     private final Map<Slot, Offset> offsets = new HashMap<>();
+    private final Map<Slot, Integer> pendingEpochs = new HashMap<>();
 
     /** A committed offset, or the oldest unfinished record of a share group. */
     public record Offset(int partition, long offset, String metadata) {}
@@ -50,23 +51,27 @@ public final class OffsetsOfTopic {
                 name.int32("partition"),
                 isPending ? name.int64("producerId") : NOT_PENDING);
         offsets.remove(slot);
+        pendingEpochs.remove(slot);
         if (value != null) {
             JsonObject in = Json.readObject(type, new ByteArrayInputStream(value));
             long offset = in.int64(isShare ? "start" : "offset");
             if (offset >= 0 && in.string("topicId", topicId).equals(topicId)) {
                 offsets.put(slot, new Offset(slot.partition, offset, in.string("metadata", "")));
+                if (isPending) {
+                    pendingEpochs.put(slot, in.int32("producerEpoch"));
+                }
             }
         }
     }
 
-    /** Returns the groups in the order of their ids. The pending offsets of the given producer ids count as committed. */
-    public List<OfGroup> groups(Set<Long> committedProducers) {
+    /** Returns the groups in the order of their ids. The pending offsets of the given epochs, by producer id, count as committed. */
+    public List<OfGroup> groups(Map<Long, Integer> committedEpochs) {
         Map<String, Map<Integer, Offset>> byGroup = new TreeMap<>();
         Set<String> shareGroups = new HashSet<>();
         offsets.forEach((slot, offset) -> {
             if (slot.producerId == NOT_PENDING) {
                 byGroup.computeIfAbsent(slot.groupId, id -> new TreeMap<>()).putIfAbsent(slot.partition, offset);
-            } else if (committedProducers.contains(slot.producerId)) {
+            } else if (pendingEpochs.get(slot).equals(committedEpochs.get(slot.producerId))) {
                 byGroup.computeIfAbsent(slot.groupId, id -> new TreeMap<>()).put(slot.partition, offset);
             }
             if (slot.isShare) {

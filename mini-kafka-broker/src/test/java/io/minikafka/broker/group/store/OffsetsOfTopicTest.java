@@ -6,7 +6,7 @@ import io.minikafka.broker.coordinator.StateRecord;
 import io.minikafka.broker.group.model.CommittedOffset;
 import io.minikafka.broker.group.model.OffsetOrigin;
 import io.minikafka.common.TopicPartition;
-import java.util.Set;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 final class OffsetsOfTopicTest {
@@ -17,10 +17,12 @@ final class OffsetsOfTopicTest {
     @Test
     void aPendingOffsetCountsOnlyIfItsTransactionIsCommitted() {
         replay(GroupRecords.offset("billing", ORDERS, commit("id", 1)));
-        replay(GroupRecords.pendingOffset("billing", 7, (short) 0, ORDERS, commit("id", 2)));
+        replay(GroupRecords.pendingOffset("billing", 7, (short) 1, ORDERS, commit("id", 2)));
 
-        assertThat(offsets.groups(Set.of()).get(0).offsets()).containsExactly(new OffsetsOfTopic.Offset(0, 1, "note"));
-        assertThat(offsets.groups(Set.of(7L)).get(0).offsets())
+        assertThat(offsets.groups(Map.of()).get(0).offsets()).containsExactly(new OffsetsOfTopic.Offset(0, 1, "note"));
+        assertThat(offsets.groups(Map.of(7L, 0)).get(0).offsets())
+                .containsExactly(new OffsetsOfTopic.Offset(0, 1, "note"));
+        assertThat(offsets.groups(Map.of(7L, 1)).get(0).offsets())
                 .containsExactly(new OffsetsOfTopic.Offset(0, 2, "note"));
     }
 
@@ -30,7 +32,7 @@ final class OffsetsOfTopicTest {
         replay(GroupRecords.noOffset("deleted", ORDERS));
         replay(GroupRecords.offset("earlier", ORDERS, commit("other", 1)));
 
-        assertThat(offsets.groups(Set.of())).isEmpty();
+        assertThat(offsets.groups(Map.of())).isEmpty();
     }
 
     private static CommittedOffset commit(String topicId, long offset) {

@@ -18,6 +18,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -42,13 +43,27 @@ final class LeaderCopy {
     private CompletableFuture<Void> running = CompletableFuture.completedFuture(null);
     private String startedBy = ""; // the id of a run
 
-    /** What a run asks of the leaders. See {@link SavedCoordinators#committedProducers}. */
-    record Terms(String runId, boolean acceptsLoss, Set<Long> committedProducers) {
+    /** What a run asks of the leaders. See {@link SavedCoordinators#committedEpochs}. */
+    record Terms(String runId, boolean acceptsLoss, Map<Long, Integer> committedEpochs) {
+        /** The previous release names no epochs. */
+        private static final int ANY_EPOCH = -1;
+
         static Terms read(JsonObject in) {
             return new Terms(
                     in.string("runId"),
                     in.bool("acceptsLoss", false),
-                    Set.copyOf(in.list("committed", one -> one.int64("producerId"))));
+                    in
+                            .list(
+                                    "committed",
+                                    one -> Map.entry(
+                                            one.int64("producerId"), one.int32("epoch", 0, Short.MAX_VALUE, ANY_EPOCH)))
+                            .stream()
+                            .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue)));
+        }
+
+        boolean commits(long producerId, int epoch) {
+            Integer committed = committedEpochs.get(producerId);
+            return committed != null && (committed == epoch || committed == ANY_EPOCH);
         }
 
         JsonObject toJson() {
@@ -57,8 +72,10 @@ final class LeaderCopy {
                     .with("acceptsLoss", acceptsLoss)
                     .with(
                             "committed",
-                            committedProducers.stream()
-                                    .map(id -> JsonObject.EMPTY.with("producerId", id))
+                            committedEpochs.entrySet().stream()
+                                    .map(one -> JsonObject.EMPTY
+                                            .with("producerId", one.getKey())
+                                            .with("epoch", one.getValue().longValue()))
                                     .toList());
         }
     }
@@ -199,7 +216,7 @@ final class LeaderCopy {
         @Override
         public void finish(PartitionId id, long startOffset) {
             RestoredPartition log = logs.get(id.partition());
-            log.seal(terms.committedProducers);
+            log.seal(producer -> terms.commits(producer.producerId(), producer.producerEpoch()));
             sealed.put(log, log.oldestMs());
         }
     }

@@ -105,7 +105,7 @@ final class RestoreRun {
             return;
         }
         LeaderCopy.Terms terms = new LeaderCopy.Terms(
-                UUID.randomUUID().toString(), order.acceptsIncomplete, coordinators.committedProducers());
+                UUID.randomUUID().toString(), order.acceptsIncomplete, coordinators.committedEpochs());
         long oldestMs = waiting.insist(() -> pollLeaders(current(topic), terms));
         status.copiedAll();
         Groups groups = restoreGroups(saved, coordinators, topic, TopicChanges.Mode.APPLY);

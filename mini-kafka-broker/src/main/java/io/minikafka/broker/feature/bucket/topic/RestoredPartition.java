@@ -14,8 +14,8 @@ import io.minikafka.common.record.RecordBatch;
 import io.minikafka.common.record.RecordBatches;
 import java.nio.ByteBuffer;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
 
 /**
  * Writes saved batches into the log of a leader, during one leader epoch. The log is always a beginning of the saved one, so the next
@@ -137,11 +137,9 @@ final class RestoredPartition {
     }
 
     /** Ends the open transactions, and returns when the log is committed and on the disk. */
-    void seal(Set<Long> committedProducers) {
+    void seal(Predicate<ActiveProducer> isCommitted) {
         awaitReplicas();
-        inTransaction().stream()
-                .filter(producer -> committedProducers.contains(producer.producerId()))
-                .forEach(producer -> appendMarker(producer, true));
+        inTransaction().stream().filter(isCommitted).forEach(producer -> appendMarker(producer, true));
         CompletableFuture<Void> sealed = log.seal(true);
         waiting.until(REPLICAS, () -> {
             requireLed();

@@ -13,17 +13,16 @@ import java.nio.ByteBuffer;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.function.BiConsumer;
 
 /**
  * What the coordinators knew about a topic at a restore point.
  *
- * @param committedProducers the producer ids whose open transactions were committed, and lacked only their markers
+ * @param committedEpochs by producer id, of the open transactions that were committed, and lacked only their markers
  */
-record SavedCoordinators(List<OffsetsOfTopic.OfGroup> groups, Set<Long> committedProducers) {
-    static final SavedCoordinators NONE = new SavedCoordinators(List.of(), Set.of());
+record SavedCoordinators(List<OffsetsOfTopic.OfGroup> groups, Map<Long, Integer> committedEpochs) {
+    static final SavedCoordinators NONE = new SavedCoordinators(List.of(), Map.of());
 
     /** Reads the saved internal topics without storing them. */
     static SavedCoordinators read(SavedTopic saved, Bucket bucket, Executor downloads) {
@@ -36,10 +35,10 @@ record SavedCoordinators(List<OffsetsOfTopic.OfGroup> groups, Set<Long> committe
         new Download(bucket, saved.chain(), downloads, new Replay(readers)).run(readers.keySet());
         // If the logs are of different moments, an open transaction may be another one of the same producer, which was
         // aborted.
-        Set<Long> committed =
-                saved.chain().isWhole() && saved.unsavedPartitions().isEmpty() ? commits.producerIds() : Set.of();
+        Map<Long, Integer> committed =
+                saved.chain().isWhole() && saved.unsavedPartitions().isEmpty() ? commits.epochs() : Map.of();
         boolean hasForeignProducers = saved.topic().mirror().isPresent();
-        return new SavedCoordinators(offsets.groups(committed), hasForeignProducers ? Set.of() : committed);
+        return new SavedCoordinators(offsets.groups(committed), hasForeignProducers ? Map.of() : committed);
     }
 
     private record Replay(Map<PartitionId, BiConsumer<byte[], byte[]>> readers) implements Download.Target {
