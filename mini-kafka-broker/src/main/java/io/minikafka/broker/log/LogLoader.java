@@ -55,6 +55,7 @@ final class LogLoader {
     private final MissingOffsets missing;
     private final List<Path> broughtBack = new ArrayList<>(); // marks of segments that are in the log again
     private long newestSnapshot;
+    private boolean isAfterPowerCut; // in a log that acknowledges only what is synced
     private Optional<Damage> unconfirmed = Optional.empty();
 
     LogLoader(TopicPartition partition, FolderListing listing, LogConfig config, LogContext context) {
@@ -82,6 +83,7 @@ final class LogLoader {
         if (checkpoints.failure().isPresent()) {
             return withoutFiles(checkpoints.progress(), checkpoints.failure());
         }
+        isAfterPowerCut = lastStop == LastStop.POWER_CUT && config.flush().syncsEachCommit();
         if (listing.paths().isEmpty()) {
             files.createFolders(folder);
         }
@@ -131,6 +133,7 @@ final class LogLoader {
     /** A snapshot may show a loss that the recovery point does not. A follower has such snapshots after each truncation. */
     private void reportLostEnd(OpenedLog found, LogCheckpoints checkpoints) {
         if (found.endOffset() < newestSnapshot
+                && !isAfterPowerCut
                 && found.losses().isEmpty()
                 && !checkpoints.replicated()
                 && found.outOfService().isEmpty()) {
@@ -178,7 +181,9 @@ final class LogLoader {
 
     private void checkStart(long startOffset, LogCheckpoints checkpoints) throws IOException {
         if (!checkpoints.replicated()) {
-            missing.reportFirst(listing.paths(), startOffset);
+            if (!isAfterPowerCut || checkpoints.progress().syncedOffset() > 0) { // or their names were never synced
+                missing.reportFirst(listing.paths(), startOffset);
+            }
         } else if (missing.keepStart(listing.paths(), startOffset, config)) {
             listing.invalidate();
         }

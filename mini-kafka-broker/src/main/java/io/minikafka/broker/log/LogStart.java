@@ -60,6 +60,5 @@ final class LogStart {
     static void store(FileSystem files, Path folder, long offset) throws IOException {
         StartMark.set(files, folder, offset);
         files.replace(folder.resolve(FILE), CheckpointText.of(List.of(Long.toString(offset))));
-        files.syncFolder(folder.getParent()); // a new folder could be lost with all that is in it
     }
 }

@@ -32,12 +32,14 @@ final class OpenLogs {
     private final SyncedOffsets syncedOffsets;
     private final FailureLog stores = new FailureLog();
     private volatile Map<TopicPartition, Long> stored;
+    private final boolean foundRecoveryPoints;
     private final boolean lostRecoveryPoints;
 
     /** Reads the recovery points. */
     OpenLogs(DataFolder folder) {
         this.folder = folder;
         this.stored = new HashMap<>(RecoveryPoints.load(folder));
+        this.foundRecoveryPoints = !stored.isEmpty();
         this.lostRecoveryPoints = folder.isInCluster() && folder.stoppedCleanly() && stored.isEmpty();
         this.syncedOffsets = new SyncedOffsets(folder);
         this.progress = syncedOffsets.load(stored);
@@ -103,6 +105,15 @@ final class OpenLogs {
 
     boolean hasStoredRecoveryPoint(TopicPartition partition) {
         return stored.containsKey(partition);
+    }
+
+    boolean hasStoredRecoveryPoints() {
+        return !stored.isEmpty();
+    }
+
+    /** See {@link io.minikafka.broker.log.recovery.LastStop#POWER_CUT}. Without a checkpoint, any batch may have been synced. */
+    boolean isAfterPowerCut() {
+        return folder.lostLastWrites() && foundRecoveryPoints;
     }
 
     /** Writes the recovery points and the synced offsets if they are outdated. Returns false, and logs why, if that fails. */

@@ -130,7 +130,7 @@ public final class PartitionLog implements AutoCloseable {
             Set<Path> found = checkpoints.failure().isPresent() ? Set.of() : listing.paths();
             OpenedLog opened = loader.load(lastStop, checkpoints);
             boolean isNew = found.isEmpty() || found.equals(Set.of(folder.resolve(PartitionMetadata.FILE)));
-            boolean isAsSynced = lastStop != LastStop.UNCLEAN
+            boolean isAsSynced = (lastStop == LastStop.CLEAN || lastStop == LastStop.REPLAYED)
                     && config.flush().syncsCommits()
                     && hasSameFiles(context.files(), folder, found);
             boolean isReplayed = isAsSynced && lastStop == LastStop.REPLAYED;

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /**
  * The topic id in a partition's folder, in Kafka's {@code partition.metadata}. It shows whether the folder belongs to
@@ -43,7 +44,9 @@ public final class PartitionMetadata {
         List<String> lines = content.lines().toList();
         boolean isWhole = lines.size() == 2 && content.endsWith("\n"); // a power cut may take the end
         if (!isWhole || !lines.get(0).equals(VERSION) || !lines.get(1).startsWith(TOPIC_ID)) {
-            LOG.warn("{} cannot be read and is written again: {}", file, lines);
+            boolean isUnwritten = content.chars().allMatch(character -> character == 0);
+            LOG.atLevel(isUnwritten ? Level.INFO : Level.WARN)
+                    .log("{} cannot be read and is written again: {}", file, lines);
             return Optional.empty();
         }
         return Optional.of(lines.get(1).substring(TOPIC_ID.length()));

@@ -90,11 +90,14 @@ public final class ProducerSnapshots {
                 }
                 ByteBuffer content = ByteBuffer.allocate((int) bytes);
                 FileSystem.readFully(channel, content, 0);
-                return Optional.of(new Loaded(offset, ProducerSnapshot.read(content.array(), timestampType)));
+                if (bytes > 0 && (bytes < Long.BYTES || content.getLong(0) != 0)) {
+                    return Optional.of(new Loaded(offset, ProducerSnapshot.read(content.array(), timestampType)));
+                }
+                LOG.info("{}: {} had not reached the disk, and is deleted", partition, file);
             } catch (IOException e) {
                 LOG.warn("{}: {} is damaged and is deleted: {}", partition, file, e.toString());
-                damaged.add(offset);
             }
+            damaged.add(offset);
         }
         return Optional.empty();
     }

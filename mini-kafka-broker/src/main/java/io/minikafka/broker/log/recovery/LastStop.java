@@ -5,5 +5,7 @@ public enum LastStop {
     CLEAN,
     /** After a crash, the replay of the journal has synced all batches of the log and the names of its files. */
     REPLAYED,
+    /** The machine has lost power. Its checkpoint is intact, so only batches after the synced offset may be incomplete. */
+    POWER_CUT,
     UNCLEAN
 }

@@ -5,6 +5,7 @@ import io.minikafka.broker.log.loss.UnannouncedLosses;
 import io.minikafka.broker.log.segment.LogConfig;
 import io.minikafka.broker.log.segment.Segment;
 import io.minikafka.broker.log.segment.SegmentAppender;
+import io.minikafka.broker.log.segment.SegmentFiles;
 import io.minikafka.broker.log.sync.FlushProgress;
 import io.minikafka.broker.metadata.TopicNames;
 import io.minikafka.broker.storage.FileSystem;
@@ -20,6 +21,9 @@ import org.slf4j.LoggerFactory;
  * Recovers the end of a log. After a clean stop, an index entry leads to the end of the last segment. After any other
  * stop, each batch from the recovery point on is checked, and the indexes are rebuilt from there. If valid batches follow a
  * damage or a gap, {@link SetAsideSegments} keeps them. If there is no room for that, the log stays as it is, out of service.
+ *
+ * <p>A power cut leaves gaps too, because a disk stores unsynced writes in any order. If the log syncs each commit, nothing after such a gap
+ * was acknowledged, so it is dropped and no loss.
  *
  * <p>Threads: one.
  */
@@ -88,6 +92,9 @@ public final class LogRecovery {
         }
         SegmentRecovery recovery =
                 new SegmentRecovery(partition, state, config, files, clock.millis(), checkpoints, losses);
+        if (lastStop == LastStop.POWER_CUT && config.flush().syncsEachCommit()) {
+            recovery.expectUnwritten();
+        }
         SegmentAppender end = recovery.recover(segments.get(first), clean ? Long.MAX_VALUE : recoveryPoint);
         boolean goesOn = true;
         while (goesOn && isFollowed(end, recovery)) {
@@ -97,6 +104,13 @@ public final class LogRecovery {
                 end.segment().recovered();
                 end = recovery.recover(next(end), recoveryPoint);
             }
+        }
+        if (!goesOn
+                && recovery.rest().isEmpty()
+                && next(end).baseOffset() > end.nextOffset()
+                && recovery.isUnacknowledged(end)) {
+            dropAfter(end);
+            goesOn = true;
         }
         FlushProgress progress =
                 goesOn ? checkpoints.progress() : checkpoints.progress().upTo(end.nextOffset());
@@ -110,6 +124,19 @@ public final class LogRecovery {
         }
         recoveredBytes = clean ? 0 : recovery.scannedBytes();
         return result(end, progress, losses, Optional.empty());
+    }
+
+    /** The log syncs its folder before the first append. Until then, the next start finds the same gap. */
+    private void dropAfter(SegmentAppender end) throws IOException {
+        LOG.info(
+                "{}: the writes from offset {} on had not all reached the disk, and are dropped",
+                partition,
+                end.nextOffset());
+        while (segments.get(segments.size() - 1) != end.segment()) {
+            Segment last = segments.remove(segments.size() - 1);
+            last.release();
+            SegmentFiles.delete(files, last.path().getParent(), last.baseOffset());
+        }
     }
 
     private boolean isOnlyCopyOfState(LogCheckpoints checkpoints) {

@@ -30,6 +30,7 @@ final class ReplayedLog {
     private long lastBaseOffset = -1; // of the newest entry
     private int lastEnd; // the same
     private long missingBytes;
+    private long syncedOffset;
 
     ReplayedLog(FileSystem files, Path folder) {
         this.files = files;
@@ -65,6 +66,7 @@ final class ReplayedLog {
             for (Copy copy : copies) {
                 ByteBuffer batches = ByteBuffer.allocate(copy.bytes());
                 FileSystem.readFully(journal.get(copy.file()), batches, copy.from());
+                syncedOffset = Math.max(syncedOffset, batches.getLong(0));
                 files.freeRoom(() -> FileSystem.writeFully(segment, batches.rewind(), copy.to()));
             }
             force(segment, path);
@@ -92,6 +94,11 @@ final class ReplayedLog {
                         .filter(last::equals)
                         .isPresent()
                 && files.size(last) == lastEnd;
+    }
+
+    /** The offset of the newest entry. What precedes it was acknowledged, even if no checkpoint says so yet. */
+    long syncedOffset() {
+        return syncedOffset;
     }
 
     /** By how much the segments have grown. */

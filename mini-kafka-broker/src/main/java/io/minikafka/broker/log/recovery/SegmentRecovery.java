@@ -46,6 +46,7 @@ final class SegmentRecovery {
     private final UnannouncedLosses losses;
     private long scannedBytes;
     private boolean isAfterCrash;
+    private boolean isAfterPowerCut;
     private Optional<Rest> rest = Optional.empty();
 
     SegmentRecovery(
@@ -65,6 +66,16 @@ final class SegmentRecovery {
         this.syncedOffset = checkpoints.syncedOffset();
         this.gapsUpTo = config.compaction().isPresent() ? Long.MAX_VALUE : checkpoints.cleanedUpTo();
         this.losses = losses;
+    }
+
+    /** The power has failed, and the log has acknowledged only what was synced. So what is unwritten is no loss. */
+    void expectUnwritten() {
+        isAfterPowerCut = true;
+    }
+
+    /** Whether the power cut explains that batches are missing after {@code end}. Then no later one was acknowledged either. */
+    boolean isUnacknowledged(SegmentAppender end) {
+        return isAfterPowerCut && mayBeUnsynced(end);
     }
 
     long scannedBytes() {
@@ -163,8 +174,9 @@ final class SegmentRecovery {
                 && (repair(appender, bytes, scanner.damage()) || keepSynced(appender, bytes, scanner.damage()))) {
             scanner = read(appender, bytes);
         }
+        boolean isEnd = scanner.position() == bytes || (isAfterPowerCut && isUnwritten(appender));
         Optional<Found> next =
-                scanner.position() < bytes ? search(appender, bytes).next() : Optional.empty();
+                isEnd ? Optional.empty() : search(appender, bytes).next();
         rest = next.isPresent()
                 ? Optional.of(
                         new Rest(scanner.damage(), BatchRuns.in(appender.segment(), next.get(), appender.nextOffset())))
@@ -258,14 +270,15 @@ final class SegmentRecovery {
             Segment segment = appender.segment();
             FileSystem.writeFully(segment.channel(), corrected.get(), appender.sizeInBytes());
             segment.channel().force(false);
-            LOG.warn(
-                    "{}: {} was damaged at position {}, offset {}, and is repaired: {}, but its CRC shows where it"
-                            + " ends",
-                    partition,
-                    segment.path(),
-                    appender.sizeInBytes(),
-                    appender.nextOffset(),
-                    damage);
+            LOG.atLevel(isUnacknowledged(appender) ? Level.INFO : Level.WARN)
+                    .log(
+                            "{}: {} was damaged at position {}, offset {}, and is repaired: {}, but its CRC shows where it"
+                                    + " ends",
+                            partition,
+                            segment.path(),
+                            appender.sizeInBytes(),
+                            appender.nextOffset(),
+                            damage);
         }
         return corrected.isPresent();
     }
@@ -279,22 +292,27 @@ final class SegmentRecovery {
 
     /** Whether the damage at {@code end} looks like a write that a power cut has interrupted. */
     private boolean isUnwritten(SegmentAppender end) throws IOException {
-        return isAfterCrash
-                && end.nextOffset() >= syncedOffset
-                && losses.all().stream().allMatch(loss -> loss.kind() == Loss.Kind.UNSYNCED) // the journal was whole
-                && UnwrittenSectors.explainDamage(end.segment().channel(), end.sizeInBytes());
+        return mayBeUnsynced(end)
+                && UnwrittenSectors.explainDamage(end.segment().channel(), end.sizeInBytes(), isAfterPowerCut);
     }
 
-    /** Removes the last thing that was written: no valid batch follows. */
+    private boolean mayBeUnsynced(SegmentAppender end) {
+        return isAfterCrash
+                && end.nextOffset() >= syncedOffset
+                && losses.all().stream().allMatch(loss -> loss.kind() == Loss.Kind.UNSYNCED); // the journal was whole
+    }
+
+    /** Removes the last thing that was written: no valid batch follows, or none that was acknowledged. */
     private void cut(SegmentAppender appender, int bytes, BatchScanner scanner) throws IOException {
         long offset = appender.nextOffset();
-        boolean isUnwritten = isUnwritten(appender);
+        boolean isUnwritten = isUnwritten(appender) || (scanner.endsInBatch() && isUnacknowledged(appender));
+        boolean isLoss = !isUnwritten || !isAfterPowerCut;
         if (offset < syncedOffset) {
             SetAsideSegments.keepDamaged(files, appender, bytes); // they had been whole on the disk
             losses.add(Loss.Kind.END, offset, syncedOffset);
-        } else if (!scanner.endsInBatch()) {
+        } else if (isLoss && !scanner.endsInBatch()) {
             losses.add(isUnwritten ? Loss.Kind.UNSYNCED : Loss.Kind.DAMAGED, offset, Loss.UNKNOWN);
-        } else if (partition.topic().equals(TopicNames.SCHEMAS)) {
+        } else if (isLoss && partition.topic().equals(TopicNames.SCHEMAS)) {
             // A damaged length looks like an interrupted append, and no schema id may be given out twice.
             losses.add(Loss.Kind.UNSYNCED, offset, Loss.UNKNOWN);
         }

@@ -13,13 +13,17 @@ import java.nio.channels.FileChannel;
 public final class UnwrittenSectors {
     private static final int SECTOR_BYTES = 512;
 
-    /** A batch ends with a zero if its last record has no headers, and with some more if the value does. */
+    /** A batch begins with the zeros of its offset. It ends with one if its last record has no headers, and with more if the value does. */
     private static final int MIN_ZEROS = 8;
 
     private UnwrittenSectors() {}
 
-    /** Whether the invalid batch at {@code position} lies in such a sector, wholly or in part. */
-    public static boolean explainDamage(FileChannel segment, int position) throws IOException {
+    /**
+     * Whether the invalid batch at {@code position} lies in such a sector, wholly or in part.
+     *
+     * @param isPowerCutKnown then the last sector of the file counts, however few bytes it has
+     */
+    public static boolean explainDamage(FileChannel segment, int position, boolean isPowerCutKnown) throws IOException {
         long size = segment.size();
         long batchEnd = position + (long) RecordBatch.HEADER_BYTES;
         if (batchEnd <= size) {
@@ -31,7 +35,8 @@ public final class UnwrittenSectors {
         for (long from = position; from < Math.min(batchEnd, size); ) {
             long upTo = Math.min(size, (from / SECTOR_BYTES + 1) * SECTOR_BYTES);
             int bytes = (int) (upTo - from);
-            if (bytes >= MIN_ZEROS && read(segment, from, bytes).equals(ByteBuffer.allocate(bytes))) {
+            if ((bytes >= MIN_ZEROS || (isPowerCutKnown && upTo == size))
+                    && read(segment, from, bytes).equals(ByteBuffer.allocate(bytes))) {
                 return true;
             }
             from = upTo;
