@@ -11,8 +11,10 @@ import io.minikafka.common.rpc.Json;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Keeps this broker out of a cluster with brokers from before the {@link PreviousRelease}. At its first start, it has the cluster store the
@@ -23,6 +25,7 @@ import java.util.concurrent.CompletionException;
  */
 final class OlderBrokers {
     private static final Duration TIMEOUT = Duration.ofSeconds(2);
+    private static final long PAUSE_MS = 200;
 
     private OlderBrokers() {}
 
@@ -37,12 +40,34 @@ final class OlderBrokers {
         return new ChangeMetadata.Request(clusterId, command, false);
     }
 
-    /** Throws if an older broker runs at one of the addresses. Called before this broker votes or stores any metadata. */
-    static void requireNone(Collection<InetSocketAddress> addresses, Peers peers, String clusterId) {
-        addresses.stream()
-                .map(address -> peers.ask(address, exclusion(clusterId), TIMEOUT))
-                .toList()
-                .forEach(OlderBrokers::requireNoRefusal);
+    /**
+     * Throws if an older broker runs at one of the addresses. Called before this broker votes or stores any metadata. Waits until a majority
+     * has answered, because older voters that start later could elect this broker, and would then store a format that ends them for good.
+     */
+    static void requireNone(Collection<InetSocketAddress> addresses, Peers peers, String clusterId)
+            throws InterruptedException {
+        WaitReason waiting = new WaitReason();
+        while (true) {
+            List<CompletableFuture<ChangeMetadata.Result>> answers = addresses.stream()
+                    .map(address -> peers.ask(address, exclusion(clusterId), TIMEOUT))
+                    .toList();
+            answers.forEach(OlderBrokers::requireNoRefusal);
+            boolean isStored = answers.stream().anyMatch(answer -> !answer.isCompletedExceptionally());
+            if (isStored || 2 * answers.stream().filter(OlderBrokers::isAnswer).count() > addresses.size()) {
+                return;
+            }
+            waiting.set("the first start after an upgrade needs a majority of cluster.brokers; "
+                    + Survey.of(peers, addresses).join().missing(List.of()));
+            TimeUnit.MILLISECONDS.sleep(PAUSE_MS);
+        }
+    }
+
+    /** A broker that waits as this one does answers NOT_CONTROLLER. The registration reports a failure that no retry can end. */
+    private static boolean isAnswer(CompletableFuture<?> failed) {
+        ErrorCode code = failed.handle(
+                        (result, failure) -> BrokerException.of(failure).code())
+                .join();
+        return code == ErrorCode.NOT_CONTROLLER || !code.retriable();
     }
 
     /** Waits for the answer to an {@link #exclusion}, and throws if it shows an older broker. Other failures are left to the caller. */

@@ -2,6 +2,7 @@ package io.minikafka.it.cluster;
 
 import static io.minikafka.it.cluster.Operator.ok;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.minikafka.broker.storage.PreviousRelease;
 import io.minikafka.doubles.BrokerProcess;
@@ -9,6 +10,7 @@ import io.minikafka.doubles.ProcessCluster;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
@@ -46,6 +48,19 @@ final class OlderBrokerTest {
                     .contains(":" + cluster.port(3))
                     .doesNotContain(":" + cluster.port(4));
 
+            List.of(3, 2, 1).forEach(cluster::stop);
+            Map<Path, Integer> ofFirst = stored(cluster.data(1));
+            cluster.node(1).program(current);
+            cluster.launch(1);
+            await().atMost(Duration.ofMinutes(2))
+                    .until(() -> cluster.process(1).err().contains("Waiting for the cluster"));
+            List.of(2, 3).forEach(id -> cluster.node(id).program(older));
+            cluster.launch(2, 3);
+            assertThat(refusal(cluster.process(1))).contains(PreviousRelease.HOW_TO_UPGRADE);
+            assertThat(stored(cluster.data(1))).isEqualTo(ofFirst);
+            cluster.start(older, 1);
+            cluster.awaitReady(2, 3);
+
             cluster.stop(3);
             Map<Path, Integer> before = stored(cluster.data(3));
             assertThat(refusal(cluster, 3, current)).contains(PreviousRelease.HOW_TO_UPGRADE);
@@ -64,22 +79,25 @@ final class OlderBrokerTest {
         }
     }
 
-    /** Returns what a broker says that ends before it is ready. */
     private static String refusal(ProcessCluster cluster, int id, List<String> program) {
         cluster.node(id).program(program);
         cluster.launch(id);
-        BrokerProcess broker = cluster.process(id);
+        return refusal(cluster.process(id));
+    }
+
+    /** Returns what a broker says that ends before it is ready. */
+    private static String refusal(BrokerProcess broker) {
         assertThat(broker.awaitEnd()).isNotZero();
         assertThat(broker.out()).isEmpty();
         return broker.err();
     }
 
-    /** The hashes of the format, the metadata log and the records. */
+    /** The hashes of the format, the clean-shutdown mark, the metadata log and the records. */
     private static Map<Path, Integer> stored(Path data) throws IOException {
         Map<Path, Integer> hashes = new HashMap<>();
         try (Stream<Path> files = Files.walk(data)) {
             for (Path file : files.filter(Files::isRegularFile).toList()) {
-                if (file.toString().matches(".*(meta\\.json|quorum.*|\\.log)")) {
+                if (file.toString().matches(".*(meta\\.json|clean-shutdown|quorum.*|\\.log)")) {
                     hashes.put(file, Arrays.hashCode(Files.readAllBytes(file)));
                 }
             }
