@@ -88,6 +88,7 @@ public final class BrokerStart {
     private InetSocketAddress address; // of a single broker; null before its port opens
     private boolean isNewInCluster; // it has founded or joined it in this start
     private boolean hasFounded;
+    private boolean hasOpenedLogs;
     private BatchWriter writer; // null before the state is started
 
     private GroupStart groupStart; // the same
@@ -131,6 +132,7 @@ public final class BrokerStart {
         DataFolder folder = DataFolder.open(config.dataDir(), config.brokerId(), watched);
         context.teardown.onClose("data folder", folder);
         LogsStart logs = new LogsStart(context, folder);
+        context.teardown.onClose("clean-shutdown mark", () -> restoreCleanMark(folder));
         EventExecutor metadataThread =
                 context.threads.watch("metadata thread", context.threads.start("mini-kafka-metadata"));
         if (config.cluster().isPresent()) {
@@ -140,7 +142,7 @@ public final class BrokerStart {
         context.metrics.with(new IdentityMetrics(identity));
         MetadataStore metadata = cluster == null ? logs.loadMetadata(metadataThread) : cluster.metadata();
         if (cluster == null && address == null) {
-            address = openAlone(folder);
+            address = port.open(folder, Optional.empty()); // before the logs are recovered, for health checks
         }
         TopicRegistry registry = openPartitions(logs, metadata, metadataThread);
         if (cluster != null) {
@@ -213,15 +215,10 @@ public final class BrokerStart {
         }
     }
 
-    /** Opens the port before the logs are recovered, for health checks. If that fails, the logs are still as they were. */
-    private InetSocketAddress openAlone(DataFolder folder) throws IOException {
-        try {
-            return port.open(folder, Optional.empty());
-        } catch (IOException | RuntimeException e) {
-            if (folder.stoppedCleanly()) {
-                folder.markClean();
-            }
-            throw e;
+    /** Opening the folder has removed the mark, which is still right if the start fails before it opens a log. */
+    private void restoreCleanMark(DataFolder folder) throws IOException {
+        if (!hasOpenedLogs && folder.stoppedCleanly()) {
+            folder.markClean();
         }
     }
 
@@ -247,6 +244,8 @@ public final class BrokerStart {
         if (cluster == null || cluster.hasPartitions()) {
             config.tiering().checkStored(metadata.image());
         }
+        logs.folder().excludeOlderReleases();
+        hasOpenedLogs = true;
         ReplicaRoles roles = cluster == null ? ReplicaRoles.ALONE : cluster.replicas(logs);
         TopicRegistry registry = new TopicRegistry(logs.logs(), defaults, internal, owner, roles, features.bucket);
         if (cluster != null) {

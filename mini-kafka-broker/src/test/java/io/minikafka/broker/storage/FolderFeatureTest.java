@@ -28,11 +28,7 @@ final class FolderFeatureTest {
     }
 
     @Test
-    void anOldFolderIsRaisedAtOnceUnlessItsClusterMayStillHaveOlderBrokers() throws IOException {
-        Files.writeString(path.resolve("meta.json"), "{\"formatVersion\" : 1,\"brokerId\":1,\"clusterId\":\"id\"}");
-        open().close();
-        assertFormat(7);
-
+    void anOldFolderIsRaisedOnlyWhenOlderReleasesAreExcluded() throws IOException {
         Files.writeString(path.resolve("meta.json"), "{\"formatVersion\" : 2,\"brokerId\":1,\"clusterId\":\"id\"}");
         try (DataFolder folder = open()) {
             assertFormat(2);

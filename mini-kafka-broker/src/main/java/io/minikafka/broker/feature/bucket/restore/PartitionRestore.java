@@ -105,6 +105,7 @@ final class PartitionRestore {
             plan.losses().lines().forEach(terminal.out()::println);
             return;
         }
+        beforeFirstWrite(folder);
         // The other brokers of a cluster write further restore points meanwhile, in which this partition stays the
         // same.
         marker.begin(
@@ -120,6 +121,12 @@ final class PartitionRestore {
         marker.remove();
         terminal.out().println("Restored " + what + ". Later records are lost. Start the broker again.");
         plan.losses().lines().forEach(terminal.out()::println);
+    }
+
+    private static void beforeFirstWrite(DataFolder folder) {
+        if (!folder.isInCluster()) {
+            folder.excludeOlderReleases();
+        }
     }
 
     private void acceptLoss(DataFolder folder, boolean isInterrupted) throws IOException {
@@ -142,6 +149,7 @@ final class PartitionRestore {
                 throw new IOException("nothing was changed");
             }
         }
+        beforeFirstWrite(folder);
         new BucketFile(folder.files(), folder.path()).acceptLoss(partition.toString());
         if (isInterrupted) { // the directory has only what the interrupted restore has downloaded
             folder.delete(folder.path().resolve(partition.toString()));
