@@ -43,13 +43,16 @@ public final class HttpsProxy {
     }
 
     public boolean appliesTo(URI uri) {
-        String host = "." + uri.getHost().toLowerCase(Locale.ROOT);
-        return !address.isEmpty()
-                && uri.getScheme().equalsIgnoreCase("https")
-                && !exempt.contains("*")
-                && exempt.stream()
-                        .map(entry -> entry.replaceFirst("^(\\*?\\.)?", "."))
-                        .noneMatch(domain -> host.endsWith(domain) || (host + ":" + uri.getPort()).endsWith(domain));
+        if (address.isEmpty() || !"https".equalsIgnoreCase(uri.getScheme()) || exempt.contains("*")) {
+            return false;
+        }
+        // A URI has no host and no port if the name has an underscore, as those of Docker Compose may.
+        String hostAndPort =
+                ("." + uri.getRawAuthority()).replaceFirst(".*@", ".").toLowerCase(Locale.ROOT);
+        String host = hostAndPort.replaceFirst(":\\d*$", "");
+        return exempt.stream()
+                .map(entry -> entry.replaceFirst("^(\\*?\\.)?", "."))
+                .noneMatch(domain -> host.endsWith(domain) || hostAndPort.endsWith(domain));
     }
 
     /** Does not connect yet. Throws a {@link MalformedURLException} if the proxy applies, and its address is not valid. */
