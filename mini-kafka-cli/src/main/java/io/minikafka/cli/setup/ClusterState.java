@@ -173,27 +173,27 @@ final class ClusterState {
             }
             throw e;
         }
+        if (acls.isEmpty()) {
+            return Optional.empty();
+        }
         // No topic has * in its name, so only a prefix or * matches such a name.
-        Stream<String> examples = acls.orElse(List.of()).stream()
+        ExplainAccess.Result any = explainDescribing(Acl.ANY);
+        Stream<String> examples = acls.get().stream()
                 .filter(acl -> acl.type == ResourceType.TOPIC)
                 .map(acl -> acl.name + (acl.pattern == PatternType.PREFIXED ? Acl.ANY : ""));
-        return acls.isEmpty()
-                        || Stream.concat(Stream.of(Acl.ANY), examples)
-                                .distinct()
-                                .allMatch(this::mayDescribe)
-                ? Optional.empty()
-                : Optional.of(caller().name());
+        boolean seesAll = any.decidedBy.equals(ExplainAccess.BY_ROLE)
+                || (any.allowed && examples.distinct().allMatch(topic -> explainDescribing(topic).allowed));
+        return seesAll ? Optional.empty() : Optional.of(caller().name());
     }
 
-    private boolean mayDescribe(String topic) {
+    private ExplainAccess.Result explainDescribing(String topic) {
         return session.call(new ExplainAccess.Request(
-                        caller().principal(),
-                        caller().host(),
-                        AclOperation.DESCRIBE,
-                        ResourceType.TOPIC,
-                        topic,
-                        Optional.of(caller().groups())))
-                .allowed;
+                caller().principal(),
+                caller().host(),
+                AclOperation.DESCRIBE,
+                ResourceType.TOPIC,
+                topic,
+                Optional.of(caller().groups())));
     }
 
     Map<QuotaOwner, Map<String, Double>> quotas() {

@@ -23,6 +23,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -37,6 +38,8 @@ final class RewordedMessagesTest {
 
     @TempDir
     private static Path folder;
+
+    private static final AtomicInteger EXPLANATIONS = new AtomicInteger();
 
     private static Broker broker;
 
@@ -79,6 +82,9 @@ final class RewordedMessagesTest {
     private static final class Hook implements RequestHook {
         @Override
         public <R> void serve(String clientId, Object request, Exchange<R> exchange, Consumer<Exchange<R>> handler) {
+            if (request instanceof ExplainAccess.Request) {
+                EXPLANATIONS.incrementAndGet();
+            }
             Exchange<R> reworded = exchange.answeredTo(new Rewording<>(exchange));
             try {
                 if (request instanceof ListGroups.Request && !listsGroups) {
@@ -128,6 +134,15 @@ final class RewordedMessagesTest {
 
         assertThat(ok(as("ann", "", "export --only topics")).out()).startsWith("visible-to: ann\n");
         assertThat(ok(as("admin", "", "export --only topics")).out()).startsWith("topics:");
+    }
+
+    @Test
+    void oneAnswerShowsThatAnAdministratorSeesAllTopics() throws IOException {
+        EXPLANATIONS.set(0);
+
+        ok(as("admin", "", "export --only topics"));
+
+        assertThat(EXPLANATIONS).hasValue(1);
     }
 
     @Test
