@@ -16,7 +16,7 @@ import java.util.concurrent.Executor;
 /**
  * Adds {@code checkLoss} and {@code planMoves}. Any broker serves them, and {@code checkAccessChange}, for its whole cluster.
  *
- * <p>Threads: the rules wait for other requests, so they have a thread of their own, which serves one request at a time.
+ * <p>Threads: the rules wait for other requests, so each method has a thread of its own, which serves one request at a time.
  */
 public final class LossFeature implements Feature {
     private volatile Forwarder cluster; // null on a single broker; set before the first request
@@ -35,10 +35,12 @@ public final class LossFeature implements Feature {
     public void start(FeatureContext broker) {
         allowsWithoutAcls = broker.config().security().allowsWithoutAcls();
         Executor thread = broker.thread("mini-kafka-loss-checks");
-        broker.dispatcher().withOnDemand(() -> handlers(broker, thread), ApiMethod.CHECK_LOSS, ApiMethod.PLAN_MOVES);
+        Executor planner = broker.thread("mini-kafka-move-plans");
+        broker.dispatcher()
+                .withOnDemand(() -> handlers(broker, thread, planner), ApiMethod.CHECK_LOSS, ApiMethod.PLAN_MOVES);
     }
 
-    private HandlerSet handlers(FeatureContext broker, Executor thread) {
+    private HandlerSet handlers(FeatureContext broker, Executor thread, Executor planner) {
         Handler<CheckLoss.Request, CheckLoss.Result> handler = (request, exchange) -> {
             CallsOfClient calls = callsOf(exchange.client(), broker);
             LossCheck rules =
@@ -47,7 +49,7 @@ public final class LossFeature implements Feature {
         };
         Handler<PlanMoves.Request, PlanMoves.Result> planMoves = (request, exchange) -> {
             CallsOfClient calls = callsOf(exchange.client(), broker);
-            exchange.replyWith(calls.runOn(thread, () -> BalancePlan.serve(calls, request)));
+            exchange.replyWith(calls.runOn(planner, () -> BalancePlan.serve(calls, request)));
         };
         return dispatcher -> dispatcher.with(ApiMethod.CHECK_LOSS, handler).with(ApiMethod.PLAN_MOVES, planMoves);
     }
