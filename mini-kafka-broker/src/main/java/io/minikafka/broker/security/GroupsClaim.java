@@ -1,7 +1,6 @@
 package io.minikafka.broker.security;
 
-import static io.minikafka.broker.security.IdentityClaims.refusal;
-
+import io.minikafka.broker.security.IdentityClaims.Refusal;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -24,25 +23,30 @@ public record GroupsClaim(String name) {
 
     List<String> read(Map<String, Object> claims) {
         if (isElsewhere(claims)) {
-            throw refusal("the identity provider has left out its claim " + name
-                    + ", as Entra ID does for a user with too many groups; " + FEWER + ", or use roles");
+            throw new Refusal(
+                    "the identity provider has left out its claim " + name
+                            + ", as Entra ID does for a user with too many groups",
+                    FEWER + ", or use roles");
         }
         Object claim = find(claims, name);
         if (claim == null) {
-            throw refusal("it has no claim " + name + ", which " + JwtConfig.GROUPS_CLAIM.name()
-                    + " names; let the identity provider add the claim, and give each user at least one group,"
-                    + " because providers omit an empty claim");
+            throw new Refusal(
+                    "it has no claim " + name + ", which " + JwtConfig.GROUPS_CLAIM.name() + " names",
+                    "let the identity provider add the claim, and give each user at least one group,"
+                            + " because providers omit an empty claim");
         }
         List<String> groups = new ArrayList<>();
         for (Object element : claim instanceof List<?> list ? list : List.of(claim)) {
             if (!(element instanceof String group)) {
-                throw refusal("its claim " + name + " is neither a text nor a list of texts; correct "
-                        + JwtConfig.GROUPS_CLAIM.name() + ", with a dot before the name of a nested claim");
+                throw new Refusal(
+                        "its claim " + name + " is neither a text nor a list of texts",
+                        "correct " + JwtConfig.GROUPS_CLAIM.name() + ", with a dot before the name of a nested claim");
             }
             groups.add(group);
         }
         return withParents(groups)
-                .orElseThrow(() -> refusal("its claim " + name + " is too large; allowed: " + LIMITS + "; " + FEWER));
+                .orElseThrow(
+                        () -> new Refusal("its claim " + name + " is too large", "allowed: " + LIMITS + "; " + FEWER));
     }
 
     /**

@@ -29,20 +29,30 @@ public record IdentityClaims(String userClaim, Optional<String> groupsClaim) {
     public Identity read(Map<String, Object> claims) {
         Object claim = claims.get(userClaim);
         if (claim != null && !(claim instanceof String)) {
-            throw refusal("its " + userClaim + " is no text");
+            throw new Refusal("its " + userClaim + " is no text", "");
         }
         if (!(claim instanceof String user) || user.isBlank()) {
-            throw refusal("it has no " + userClaim);
+            throw new Refusal("it has no " + userClaim, "");
         }
         if (!LoginPolicy.isUserName(user)) {
-            throw refusal("its " + userClaim + " is the name of clients that have not logged in");
+            throw new Refusal("its " + userClaim + " is the name of clients that have not logged in", "");
         }
         return groupsClaim.isEmpty()
                 ? new Identity(Acl.principal(user))
                 : Identity.of(user, new GroupsClaim(groupsClaim.get()).read(claims));
     }
 
-    static BrokerException refusal(String reason) {
-        return BrokerException.ofElement(ErrorCode.SASL_AUTHENTICATION_FAILED, reason);
+    /** Why the claims name nobody. The remedy may be empty. */
+    static final class Refusal extends BrokerException {
+        private static final long serialVersionUID = 1L;
+
+        final String reason;
+        final String remedy;
+
+        Refusal(String reason, String remedy) {
+            super(ErrorCode.SASL_AUTHENTICATION_FAILED, remedy.isEmpty() ? reason : reason + "; " + remedy);
+            this.reason = reason;
+            this.remedy = remedy;
+        }
     }
 }

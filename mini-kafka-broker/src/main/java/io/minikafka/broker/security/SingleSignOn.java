@@ -102,14 +102,13 @@ public final class SingleSignOn {
     private Identity identityIn(Map<String, Object> claims, String user) throws Failure {
         try {
             return config.claims().read(claims);
-        } catch (BrokerException e) {
-            String[] reasonAndRemedy = e.getMessage().split("; ", 2);
+        } catch (IdentityClaims.Refusal e) {
             throw Failure.refusal(
                     "the ID token" + (user.isEmpty() ? "" : " of " + TokenRefusals.shown(user)) + " is refused: "
-                            + reasonAndRemedy[0],
-                    reasonAndRemedy.length == 2
-                            ? reasonAndRemedy[1]
-                            : "check " + JwtConfig.USER_CLAIM.name() + ", and that ID tokens have this claim");
+                            + e.reason,
+                    e.remedy.isEmpty()
+                            ? "check " + JwtConfig.USER_CLAIM.name() + ", and that ID tokens have this claim"
+                            : e.remedy);
         }
     }
 

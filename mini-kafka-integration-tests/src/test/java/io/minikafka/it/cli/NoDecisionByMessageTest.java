@@ -30,9 +30,6 @@ final class NoDecisionByMessageTest {
             "StandardStreams",
             "TlsRefusal");
 
-    /** These only choose which parts of a message are shown, and where. */
-    private static final Set<String> LAY_OUT_MESSAGES = Set.of("Opener", "RestoreCommand", "SingleSignOn");
-
     @Test
     void noClassSearchesTheMessageOfAFailure() {
         noClasses()
@@ -56,7 +53,6 @@ final class NoDecisionByMessageTest {
         return SEARCHES.matcher(search.getTargetOwner().getName() + "." + search.getName())
                         .matches()
                 && !READ_FOREIGN_MESSAGES.contains(search.getOriginOwner().getSimpleName())
-                && !LAY_OUT_MESSAGES.contains(search.getOriginOwner().getSimpleName())
                 && search.getOrigin().getMethodCallsFromSelf().stream()
                         .filter(call -> call.getLineNumber() <= search.getLineNumber()
                                 && search.getLineNumber() - call.getLineNumber() <= NEAR_LINES)

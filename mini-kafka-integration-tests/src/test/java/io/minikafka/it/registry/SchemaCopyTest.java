@@ -10,6 +10,7 @@ import io.minikafka.admin.MiniKafkaAdmin;
 import io.minikafka.broker.Broker;
 import io.minikafka.broker.TestCluster;
 import io.minikafka.broker.feature.mirror.SchemaCopy;
+import io.minikafka.broker.feature.mirror.SchemaProblem;
 import io.minikafka.broker.metadata.MirrorHistory;
 import io.minikafka.broker.metadata.MirrorImage;
 import io.minikafka.common.mirror.MirrorState;
@@ -65,7 +66,8 @@ final class SchemaCopyTest {
     }
 
     private List<String> copyAll(String url, Map<String, String> config) {
-        return copy.copy(
+        return copy
+                .copy(
                         new MirrorImage(
                                 "move",
                                 "",
@@ -85,7 +87,10 @@ final class SchemaCopyTest {
                                 MirrorHistory.EMPTY),
                         List.of("orders"),
                         true)
-                .join();
+                .join()
+                .stream()
+                .map(SchemaProblem::text)
+                .toList();
     }
 
     @Test

@@ -7,10 +7,7 @@ public enum DataLoss {
     REFUSED,
     ACCEPTED,
 
-    /**
-     * As in all requests of earlier releases. Their command checks {@code --lose-data} itself, and gives up the records with an
-     * unclean election. The removal starts, and waits for that election or for the broker.
-     */
+    /** The request sets neither flag. The removal starts, and waits for the broker or for an unclean election. */
     UNSTATED;
 
     public static DataLoss of(RemoveBroker.Request request) {

@@ -95,13 +95,13 @@ final class MirrorController {
     }
 
     /** @param messages null after a failure */
-    private static SyncProblems schemaProblems(List<String> messages, Throwable failure) {
+    private static SyncProblems schemaProblems(List<SchemaProblem> messages, Throwable failure) {
         SyncProblems problems = new SyncProblems();
         if (failure != null) {
             problems.delays.add(
                     "schemas are not copied: " + BrokerException.of(failure).getMessage());
         } else {
-            messages.forEach(message -> SchemaImport.note(message, problems));
+            messages.forEach(message -> message.addTo(problems));
         }
         return problems;
     }

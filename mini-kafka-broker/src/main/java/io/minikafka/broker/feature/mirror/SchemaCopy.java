@@ -33,7 +33,7 @@ public final class SchemaCopy implements AutoCloseable {
             SchemaImport state,
             long stateSinceNanos,
             long startNanos,
-            CompletableFuture<List<String>> warnings) {}
+            CompletableFuture<List<SchemaProblem>> warnings) {}
 
     /** @param here supplies this cluster's registry; it is not called until a mirror copies schemas */
     public SchemaCopy(Supplier<SchemaLeader> here) {
@@ -53,7 +53,7 @@ public final class SchemaCopy implements AutoCloseable {
      * @param topics those of the source
      * @param last whether to compare everything, in a run that begins after this call
      */
-    public CompletableFuture<List<String>> copy(MirrorImage mirror, Collection<String> topics, boolean last) {
+    public CompletableFuture<List<SchemaProblem>> copy(MirrorImage mirror, Collection<String> topics, boolean last) {
         long now = System.nanoTime();
         Run before = runs.get(mirror.name());
         runs.values().removeIf(run -> run.warnings.isDone() && now - run.stateSinceNanos > EVERYTHING_NANOS);
@@ -67,7 +67,7 @@ public final class SchemaCopy implements AutoCloseable {
                 : before != null && before.createdMs == mirror.createdMs()
                         ? before.state.next(here.get())
                         : new SchemaImport(here.get(), new SchemaProblems(mirror.name()));
-        CompletableFuture<List<String>> warnings = (before == null
+        CompletableFuture<List<SchemaProblem>> warnings = (before == null
                         ? CompletableFuture.completedFuture(null)
                         : before.warnings)
                 .handleAsync(

@@ -1,5 +1,6 @@
 package io.minikafka.broker.feature.mirror;
 
+import io.minikafka.broker.feature.mirror.SchemaProblem.Kind;
 import io.minikafka.broker.feature.schema.SchemaLeader;
 import io.minikafka.common.api.AlterSubjects;
 import io.minikafka.common.api.DeleteSchemas;
@@ -45,14 +46,10 @@ import java.util.stream.Stream;
 final class SchemaImport {
     private static final int MAX_VERSIONS = 100_000;
     private static final int MAX_TRIES = 10;
-    private static final String UNKNOWN_SETTING = "the setting schema.registry.";
-    private static final String CANNOT_LIST =
+    private static final SchemaProblem CANNOT_LIST = new SchemaProblem(
+            Kind.WARNING,
             "the source's schema registry cannot list the subjects that have a config but no version; such a config is"
-                    + " copied only for TOPIC-key and TOPIC-value, or when the subject gets its first version";
-    private static final String CLASHES = " is not copied, because it has other versions here";
-    private static final String CLASH_REMEDY =
-            "if no record here needs it, delete it permanently here to have it copied;"
-                    + " an id that it has used for another schema then needs schemas import --force";
+                    + " copied only for TOPIC-key and TOPIC-value, or when the subject gets its first version");
 
     private final SchemaLeader here;
     private final Map<String, Integer> reached = new HashMap<>(); // by subject, the last version that was looked at
@@ -80,30 +77,23 @@ final class SchemaImport {
      *
      * @param topics those of the source
      */
-    List<String> run(SourceRegistry from, Collection<String> topics) {
+    List<SchemaProblem> run(SourceRegistry from, Collection<String> topics) {
         source = from;
         try {
             copyAll();
             boolean hasList = copyConfigsWithoutVersions(topics);
-            return Stream.concat(problems.messages().stream(), hasList ? Stream.of() : Stream.of(CANNOT_LIST))
+            return Stream.concat(problems.all().stream(), hasList ? Stream.of() : Stream.of(CANNOT_LIST))
                     .toList();
         } finally {
             source = null; // it has the password
         }
     }
 
-    /** Adds a message of {@link #run} to {@code problems}. Nearly all messages are obstacles to a promotion. */
-    static void note(String message, SyncProblems problems) {
-        if (message.startsWith(UNKNOWN_SETTING) || message.equals(CANNOT_LIST)) {
-            problems.warnings.add(message);
-        } else {
-            problems.obstacle(message, message.contains(CLASHES) ? CLASH_REMEDY : "");
-        }
-    }
-
     private void copyAll() {
         if (reached.putIfAbsent("", 0) == null) {
-            source.unknownSettings().forEach(name -> warn(UNKNOWN_SETTING + name + " has no effect"));
+            source.unknownSettings()
+                    .forEach(name ->
+                            problems.add(Kind.WARNING, "the setting schema.registry." + name + " has no effect", ""));
             source.settings("").ifPresent(config -> copyConfig("", config));
         }
         subjects = source.subjects();
@@ -131,7 +121,7 @@ final class SchemaImport {
         Set<String> stillListed = empty.isEmpty() ? Set.of() : new HashSet<>(source.subjects());
         empty.stream()
                 .filter(stillListed::contains)
-                .forEach(subject -> warn(
+                .forEach(subject -> obstacle(
                         "subject " + subject + " is not copied: the source lists it, but returns no versions of it"));
     }
 
@@ -152,7 +142,7 @@ final class SchemaImport {
 
     private boolean isLeftOut(String subject) {
         if (subject.startsWith(":.") && clashing.add(subject)) {
-            warn("subject " + subject + " is not copied: it is in a context, which has ids of its own");
+            obstacle("subject " + subject + " is not copied: it is in a context, which has ids of its own");
         }
         return clashing.contains(subject);
     }
@@ -194,7 +184,10 @@ final class SchemaImport {
                 });
                 if (refusal.isPresent() && mine.isPresent()) {
                     clashing.add(subject);
-                    problems.add("subject " + subject + CLASHES, refusal.get());
+                    problems.add(
+                            Kind.CLASH,
+                            "subject " + subject + " is not copied, because it has other versions here",
+                            refusal.get());
                 } else {
                     refusal.ifPresent(reason -> problems.addVersion(subject, number, reason));
                 }
@@ -232,7 +225,7 @@ final class SchemaImport {
                 new RegisterSchema.Request(subject, schema, OptionalInt.of(id), OptionalInt.of(number), options);
         String guid = ask(() -> here.register(request)).version.guid;
         if (!version.string("guid", guid).equals(guid)) {
-            warn("schema " + subject + ":" + number
+            obstacle("schema " + subject + ":" + number
                     + " has another guid here, so records that name the old one cannot be decoded");
         }
         if (!isLive) {
@@ -266,7 +259,7 @@ final class SchemaImport {
                     new SubjectSettings(Optional.empty(), Optional.empty(), Optional.of(normalize)),
                     all -> all.normalize));
             RegistryConfig.unsupported(config)
-                    .forEach(name -> warn("the config " + shown(name) + " of " + owner
+                    .forEach(name -> obstacle("the config " + shown(name) + " of " + owner
                             + " is not copied: this registry does not support it"));
         });
     }
@@ -300,7 +293,7 @@ final class SchemaImport {
     }
 
     private void attempt(String otherwise, Runnable step) {
-        refusalOf(step).ifPresent(reason -> problems.add(otherwise, reason));
+        refusalOf(step).ifPresent(reason -> problems.add(Kind.OBSTACLE, otherwise, reason));
     }
 
     /** Runs the step, and returns the reason if it is refused. Any other failure is thrown, and ends the run. */
@@ -321,8 +314,8 @@ final class SchemaImport {
         return e.code().number() >= 40_000 || e.code() == ErrorCode.INVALID_PARAMS;
     }
 
-    private void warn(String text) {
-        problems.add(text, "");
+    private void obstacle(String text) {
+        problems.add(Kind.OBSTACLE, text, "");
     }
 
     /** Tries again for some seconds, while the registry here gets its leader. */

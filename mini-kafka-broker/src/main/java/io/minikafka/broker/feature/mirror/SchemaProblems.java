@@ -1,5 +1,6 @@
 package io.minikafka.broker.feature.mirror;
 
+import io.minikafka.broker.feature.mirror.SchemaProblem.Kind;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -19,7 +20,7 @@ final class SchemaProblems {
     private final String mirror;
     private final Set<String> seen = new HashSet<>();
     private final Set<String> loggedBefore;
-    private final List<String> messages = new ArrayList<>();
+    private final List<SchemaProblem> messages = new ArrayList<>();
     private final List<String> furtherVersions = new ArrayList<>();
     private int versionCount;
 
@@ -38,7 +39,7 @@ final class SchemaProblems {
     }
 
     /** @param reason may be empty */
-    void add(String fact, String reason) {
+    void add(Kind kind, String fact, String reason) {
         String message = reason.isEmpty() ? fact : fact + ": " + reason;
         if (!seen.add(fact)) {
             return;
@@ -47,7 +48,7 @@ final class SchemaProblems {
             LOG.warn("Mirror {}: {}", mirror, ShortLists.oneLine(message));
         }
         if (messages.size() < MAX_MESSAGES) {
-            messages.add(message);
+            messages.add(new SchemaProblem(kind, message));
         }
     }
 
@@ -56,21 +57,24 @@ final class SchemaProblems {
         if (messages.size() == MAX_MESSAGES) {
             furtherVersions.add(ShortLists.shown(subject) + ":" + number);
         }
-        add("schema " + subject + ":" + number + " is not copied", reason);
+        add(Kind.OBSTACLE, "schema " + subject + ":" + number + " is not copied", reason);
     }
 
     /** The total comes first, so that no limit on the number of warnings hides it. */
-    List<String> messages() {
-        List<String> all = new ArrayList<>();
+    List<SchemaProblem> all() {
+        List<SchemaProblem> all = new ArrayList<>();
         if (seen.size() > messages.size()) {
             all.add(
-                    "there are " + seen.size() + " problems with schemas, among them " + versionCount
-                            + " versions that are not copied; the log of the broker that steers the mirror has each with its reason");
+                    new SchemaProblem(
+                            Kind.OBSTACLE,
+                            "there are " + seen.size() + " problems with schemas, among them " + versionCount
+                                    + " versions that are not copied; the log of the broker that steers the mirror has each with its reason"));
         }
         all.addAll(messages);
         ShortLists.inParts(furtherVersions).stream()
                 .limit(MAX_LISTS_OF_NAMES)
-                .forEach(names -> all.add("these schemas are not copied either: " + names));
+                .forEach(names ->
+                        all.add(new SchemaProblem(Kind.OBSTACLE, "these schemas are not copied either: " + names)));
         return all;
     }
 }

@@ -151,7 +151,7 @@ final class Opener {
         boolean isRepeated = wasRefused;
         wasRefused = true;
         withoutPredecessor = PointId.NONE;
-        String message = failure.getMessage() + (failure.getMessage().contains(cause) ? "" : ". " + cause);
+        String message = failure.getMessage() + (cause.isEmpty() ? "" : ". " + cause);
         return isRepeated ? Failures.lasting(message) : Failures.repeat(message);
     }
 }

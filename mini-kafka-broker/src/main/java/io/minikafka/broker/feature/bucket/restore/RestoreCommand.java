@@ -65,7 +65,7 @@ public final class RestoreCommand {
             restore(options, parsed.config(), terminal);
             return 0;
         } catch (ConfigException e) {
-            problemsOf(e).forEach(line -> terminal.err().println(COMMAND + ": " + line));
+            e.getMessage().lines().forEach(line -> terminal.err().println(COMMAND + ": " + line));
             return ExitStatus.USAGE;
         } catch (IOException | BrokerException e) {
             terminal.err().println(COMMAND + ": " + (e instanceof FileSystemException ? e : e.getMessage()));
@@ -73,18 +73,20 @@ public final class RestoreCommand {
         }
     }
 
-    /** Beside a wrong option, the parser names all that a start would need. A command on the bucket needs no id. */
-    static Stream<String> problemsOf(ConfigException refusal) {
-        return refusal.getMessage().lines().filter(line -> !line.startsWith("broker.id is missing"));
-    }
-
     /** A backup does not depend on the ids of its brokers, so any id will do. */
-    private static CommandLineOptions parseWithId(List<String> words) {
-        CommandLineOptions given = CommandLineOptions.parse(words.toArray(new String[0]));
+    static CommandLineOptions parseWithId(List<String> words) {
+        String[] withId =
+                Stream.concat(Stream.of("--set", "broker.id=1"), words.stream()).toArray(String[]::new);
+        CommandLineOptions given;
+        try {
+            given = CommandLineOptions.parse(words.toArray(new String[0]));
+        } catch (ConfigException e) {
+            CommandLineOptions.parse(withId); // names the same mistakes, but not the missing id
+            throw e;
+        }
         return Synonyms.namesOf("broker.id").stream().anyMatch(given.properties()::containsKey)
                 ? given
-                : CommandLineOptions.parse(Stream.concat(Stream.of("--set", "broker.id=1"), words.stream())
-                        .toArray(String[]::new));
+                : CommandLineOptions.parse(withId);
     }
 
     private static void restore(RestoreOptions options, BrokerConfig config, Terminal terminal) throws IOException {

@@ -55,8 +55,7 @@ public final class VerifyCommand {
                 new Terminal(out, err, StandardStreams.isTerminal(2) ? Optional.of(System.in) : Optional.empty());
         try {
             RestoreOptions options = asCopy(words);
-            CommandLineOptions parsed =
-                    CommandLineOptions.parse(options.brokerOptions().toArray(new String[0]));
+            CommandLineOptions parsed = RestoreCommand.parseWithId(options.brokerOptions());
             if (parsed.answer().isPresent()) {
                 out.println(parsed.answer().get());
                 return 0;
@@ -67,7 +66,7 @@ public final class VerifyCommand {
                                     "name the bucket as s3://BUCKET/PREFIX or file:///DIRECTORY, or give the broker's settings with --config FILE"));
             return verify(settings, options, terminal) ? 0 : ExitStatus.FAILED;
         } catch (ConfigException e) {
-            RestoreCommand.problemsOf(e).forEach(line -> err.println(NAME + ": " + line));
+            e.getMessage().lines().forEach(line -> err.println(NAME + ": " + line));
             return ExitStatus.USAGE;
         } catch (BrokerException e) {
             err.println(NAME + ": " + e.getMessage());
