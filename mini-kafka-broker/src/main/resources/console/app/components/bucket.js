@@ -84,7 +84,7 @@ export function bucketNote(topic, signal) {
  * @returns {string} the time and the result of the last verification
  */
 function verification(bucket) {
-    if (!(bucket.verifiedMs >= 0)) return 'not yet verified'; // an earlier release does not send the field
+    if (bucket.verifiedMs < 0) return 'not yet verified';
     return `verified ${clock(bucket.verifiedMs)}: ${bucket.damagedObjects === 0 ? 'no damage' : `${bucket.damagedObjects} damaged`}`;
 }
 

@@ -71,7 +71,7 @@ final class FetchResponses {
             if (slot != null) {
                 slot.target.progress.learn(element.offsets, limits.isolationLevel);
             }
-            if (slot != null && !isKept && (element.size > 0 || isFound(element))) {
+            if (slot != null && !isKept && (element.size > 0 || element.searched.isPresent())) {
                 slot.dropped = true;
                 slots.repeat(slot, 0);
             } else if (slot != null) {
@@ -94,10 +94,9 @@ final class FetchResponses {
             slot.replica = element.preferredReplica;
             slot.replicaNanos = System.nanoTime();
             slots.due.add(slot);
-        } else if (isFound(element)) {
-            boolean skips = limits.search.map(search -> search.skipsUntestable).orElse(false);
-            element.searched.ifPresent(progress -> metrics.searched(progress.incomparable));
-            answers.add(FoundRecords.of(slots.finish(slot), element, skips));
+        } else if (element.searched.isPresent()) {
+            metrics.searched(element.searched.get().incomparable);
+            answers.add(FoundRecords.of(slots.finish(slot), element));
         } else if (element.size > 0) {
             ByteBuf records = attachment.retainedSlice(attachment.readerIndex(), element.size);
             answers.add(FetchResult.records(slots.finish(slot), records, element.abortedTransactions));
@@ -112,12 +111,7 @@ final class FetchResponses {
         return element.error.isEmpty()
                 && element.diverging.isEmpty()
                 && element.preferredReplica.isEmpty()
-                && !isFound(element);
-    }
-
-    private static boolean isFound(Fetch.Records element) {
-        return element.searched.isPresent()
-                || (element.records.isPresent() && !element.records.get().isEmpty());
+                && element.searched.isEmpty();
     }
 
     private void erred(FetchSlot slot, Fetch.Records element, List<FetchResult> answers) {

@@ -2,15 +2,12 @@ package io.minikafka.consumer;
 
 import io.minikafka.common.api.Fetch;
 import io.minikafka.common.api.JsonRecord;
-import io.minikafka.common.error.BrokerException;
-import io.minikafka.common.error.ErrorCode;
 import io.minikafka.common.filter.Search;
 import io.minikafka.common.record.BatchRewriter;
 import io.minikafka.common.record.Compression;
 import io.minikafka.common.record.RecordBatch;
 import io.minikafka.common.record.RecordBatchBuilder;
 import io.minikafka.common.record.TimestampType;
-import io.minikafka.common.rpc.RpcError;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import java.nio.ByteBuffer;
@@ -24,21 +21,8 @@ final class FoundRecords {
 
     private FoundRecords() {}
 
-    static FetchResult of(FetchTarget target, Fetch.Records element, boolean skipsUntestable) {
-        if (element.searched.isEmpty()) {
-            BrokerException tooOld = new BrokerException(
-                    ErrorCode.INVALID_PARAMS, "the leader of " + target.partition + " cannot search; upgrade it");
-            return FetchResult.error(target, RpcError.of(tooOld), element.offsets);
-        }
-        Search.Progress progress = element.searched.get();
-        if (progress.skipped > 0 && !skipsUntestable) {
-            BrokerException passed = new BrokerException(
-                    ErrorCode.INVALID_RECORD,
-                    "the search cannot test " + progress.skipped + " records of " + target.partition + " before offset "
-                            + progress.nextOffset
-                            + "; upgrade the leader to learn which, or set fetch.skip.untestable=true");
-            return FetchResult.error(target, RpcError.of(passed), element.offsets);
-        }
+    static FetchResult of(FetchTarget target, Fetch.Records element) {
+        Search.Progress progress = element.searched.orElseThrow();
         if (progress.skipped > 0) {
             LOG.warn(
                     "the search has skipped {} records of {} before offset {}: they are too large or too deep to test",

@@ -171,10 +171,7 @@ public final class MiniKafkaShareConsumer<K, V> implements ShareConsumer<K, V> {
         fail(record, AcknowledgeType.RELEASE, reason);
     }
 
-    /**
-     * Releases a record on which no work has begun. It is available again at once, and this delivery does not count. A broker of
-     * an earlier release counts it.
-     */
+    /** Releases a record on which no work has begun. It is available again at once, and this delivery does not count. */
     public void releaseUntried(ConsumerRecord<K, V> record) {
         decide(record.topicPartition(), record.offset(), AcknowledgeType.RELEASE, Acknowledge.UNTRIED, "");
     }

@@ -17,9 +17,6 @@ public record AdvertisedAddress(String host, int port) {
     private static final Set<String> ALL_ADDRESSES = Set.of("0.0.0.0", "::", "[::]", "*");
     private static final Pattern WHITE_SPACE = Pattern.compile("\\s");
 
-    /** For a broker that clients reach at its own addresses. */
-    public static final AdvertisedAddress AS_REACHED = new AdvertisedAddress("", 0);
-
     /** Reads the setting of {@link #host}. */
     public static Parser<String> hostParser() {
         return new Parser<>("host name or address that clients can connect to, without port", text -> {

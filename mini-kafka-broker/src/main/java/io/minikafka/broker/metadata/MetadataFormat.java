@@ -39,17 +39,12 @@ public final class MetadataFormat {
         return format;
     }
 
-    /** The ids of the brokers that do not know the format. */
-    public static List<Integer> tooOld(Map<Integer, BrokerImage> brokers, int format) {
-        return brokers.values().stream()
+    /** Throws {@link ErrorCode#UNSUPPORTED_VERSION} unless all brokers know the format. */
+    public static void requireAll(Map<Integer, BrokerImage> brokers, int format) {
+        List<Integer> older = brokers.values().stream()
                 .filter(broker -> broker.format() < format)
                 .map(BrokerImage::id)
                 .toList();
-    }
-
-    /** Throws {@link ErrorCode#UNSUPPORTED_VERSION} unless all brokers know the format. */
-    public static void requireAll(Map<Integer, BrokerImage> brokers, int format) {
-        List<Integer> older = tooOld(brokers, format);
         if (!older.isEmpty()) {
             throw BrokerException.ofElement(
                     ErrorCode.UNSUPPORTED_VERSION,

@@ -129,10 +129,10 @@ function historyCalls() {
  * @returns {Promise<Point[]>} without those of a broker that does not answer
  */
 async function keptPoints(groupId, signal) {
-    /** @type {PromiseSettledResult<{points: {timeMs: number, queues?: {groupId: string, lag: number, added: number, finished: number}[]}[]}>[]} */
+    /** @type {PromiseSettledResult<{points: {timeMs: number, queues: {groupId: string, lag: number, added: number, finished: number}[]}[]}>[]} */
     const answers = await Promise.allSettled(historyCalls().map(({ method, params, broker }) => call(method, params, signal, broker)));
     return answers.flatMap((answer) => answer.status === 'rejected' ? [] : answer.value.points.flatMap(({ timeMs, queues }, i, all) => {
-        const queue = queues?.find((each) => each.groupId === groupId); // a broker of an earlier release has none
+        const queue = queues.find((each) => each.groupId === groupId);
         const seconds = i === 0 ? 0 : (timeMs - all[i - 1].timeMs) / 1000;
         const perS = (/** @type {number} */ n) => seconds > 0 ? n / seconds : null;
         return queue ? [{ timeMs, lag: queue.lag, addedPerS: perS(queue.added), finishedPerS: perS(queue.finished) }] : [];

@@ -10,7 +10,7 @@ final class AdvertisedAddressTest {
 
     @Test
     void clientsGetWhatIsSetAndElseTheAddressThatTheyReached() {
-        assertThat(told(AdvertisedAddress.AS_REACHED)).isEqualTo("127.0.0.2:9092");
+        assertThat(told(new AdvertisedAddress("", 0))).isEqualTo("127.0.0.2:9092");
         assertThat(told(new AdvertisedAddress("broker.example", 0))).isEqualTo("broker.example:9092");
         assertThat(told(new AdvertisedAddress("", 19092))).isEqualTo("127.0.0.2:19092");
         assertThat(told(new AdvertisedAddress("broker.example", 19092))).isEqualTo("broker.example:19092");

@@ -32,6 +32,6 @@ public final class TestPeer {
 
     /** A listener for clients, without a name. */
     public static ListenerPolicy listener(LoginPolicy logins) {
-        return new ListenerPolicy("", AdvertisedAddress.AS_REACHED, logins, false, ListenerScope.ALL);
+        return new ListenerPolicy("", new AdvertisedAddress("", 0), logins, false, ListenerScope.ALL);
     }
 }

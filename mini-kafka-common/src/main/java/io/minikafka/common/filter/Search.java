@@ -52,10 +52,6 @@ public final class Search {
         /** The records that did not match, and had a value that could not be compared. */
         public final int incomparable;
 
-        public Progress(long nextOffset, int skipped) {
-            this(nextOffset, skipped, 0);
-        }
-
         public Progress(long nextOffset, int skipped, int incomparable) {
             this.incomparable = incomparable;
             this.nextOffset = nextOffset;

@@ -37,7 +37,7 @@ public final class MirrorDescription implements Json.Writer {
     public final long offsetsCopiedMs;
     /** Sorted by name. Empty after the promotion, since they are ordinary topics then. */
     public final List<MirroredTopic> topics;
-    /** Sorted by topic. After the promotion: those of that moment, of up to 1,000 topics. Empty from an older broker. */
+    /** Sorted by topic. After the promotion: those of that moment, of up to 1,000 topics. */
     public final List<CopiedOffsets> offsets;
     /** How many topics it copies, or has copied until its promotion. */
     public final int topicCount;

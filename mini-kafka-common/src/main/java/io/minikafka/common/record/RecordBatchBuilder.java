@@ -28,7 +28,6 @@ public final class RecordBatchBuilder {
     private int offsetCount; // of the records, and those that were skipped
     private long baseTimestamp;
     private long maxTimestamp = RecordBatch.NO_TIMESTAMP;
-    private int offsetOfMaxTimestamp = -1;
     private boolean built;
 
     /** Creates a builder whose limit is the size of {@code buffer}. */
@@ -98,7 +97,6 @@ public final class RecordBatchBuilder {
         }
         if (recordCount == 0 || timestamp > maxTimestamp) {
             maxTimestamp = timestamp;
-            offsetOfMaxTimestamp = offsetCount;
         }
         recordCount++;
         return offsetCount++;
@@ -124,11 +122,6 @@ public final class RecordBatchBuilder {
     /** The latest timestamp of the records; {@link RecordBatch#NO_TIMESTAMP} if there are none. */
     public long maxTimestamp() {
         return maxTimestamp;
-    }
-
-    /** The offset in the batch of the first record with the latest timestamp; -1 if there are none. */
-    public int offsetOfMaxTimestamp() {
-        return offsetOfMaxTimestamp;
     }
 
     /**

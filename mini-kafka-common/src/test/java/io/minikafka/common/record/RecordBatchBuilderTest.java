@@ -83,17 +83,15 @@ final class RecordBatchBuilderTest {
     }
 
     @Test
-    void theLatestTimestampHasItsFirstOffset() {
+    void itKnowsTheLatestTimestamp() {
         RecordBatchBuilder builder = new RecordBatchBuilder(new byte[1024], Compression.NONE);
         assertThat(builder.maxTimestamp()).isEqualTo(RecordBatch.NO_TIMESTAMP);
-        assertThat(builder.offsetOfMaxTimestamp()).isEqualTo(-1);
 
         for (long timestamp : new long[] {5, 9, 7, 9, 2}) {
             builder.append(timestamp, null, null, null);
         }
 
         assertThat(builder.maxTimestamp()).isEqualTo(9);
-        assertThat(builder.offsetOfMaxTimestamp()).isEqualTo(1);
     }
 
     @Test

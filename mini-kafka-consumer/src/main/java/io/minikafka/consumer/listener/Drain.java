@@ -36,7 +36,7 @@ final class Drain {
         return new Drain(buffer, chosen, timeout, MAX_CATCH_UP, System.nanoTime());
     }
 
-    /** Still runs all tasks during the first half of the timeout, because an older broker counts the delivery of a job that goes back. */
+    /** Still runs all tasks during the first half of the timeout, so that a closing listener finishes the jobs that it has taken. */
     static Drain ofJobs(Buffer<?, ?> buffer, Duration timeout) {
         return new Drain(buffer, task -> true, timeout, timeout, System.nanoTime());
     }

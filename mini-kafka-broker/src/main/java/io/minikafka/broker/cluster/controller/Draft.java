@@ -124,10 +124,6 @@ final class Draft {
         changedGroups.add(group);
     }
 
-    Map<String, MirrorImage> mirrors() {
-        return mirrors;
-    }
-
     void setMirrors(Map<String, MirrorImage> all) {
         mirrors = all;
     }
