@@ -37,12 +37,12 @@ public final class LogDescription {
         return logEndOffset;
     }
 
-    /** The offset after the last record that consumers can read. */
+    /** The offset after the last record that consumers can read, or -1 while a new leader does not know it. */
     public long highWatermark() {
         return highWatermark;
     }
 
-    /** {@code read_committed} consumers can read up to here: to the first open transaction, or to the high watermark. */
+    /** {@code read_committed} consumers can read up to here: to the first open transaction, or to the high watermark. -1 if that is. */
     public long lastStableOffset() {
         return lastStableOffset;
     }

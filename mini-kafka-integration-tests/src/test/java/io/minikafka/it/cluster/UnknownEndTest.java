@@ -15,6 +15,7 @@ import io.minikafka.doubles.RawClient;
 import io.minikafka.doubles.RawHttp;
 import io.minikafka.it.TestBroker;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -86,6 +87,10 @@ final class UnknownEndTest implements RequestHook {
                 SoftAssertions softly = new SoftAssertions();
                 softly.assertThat(consumer.currentLag(ORDERS)).isEmpty();
                 assertNoEnd(cluster.broker(leader), softly);
+                Map.of("0", 200, "1", 200, "1970-01-01T00:00:00Z", 200, "2", 503, "latest", 503, "1m", 503)
+                        .forEach((from, status) -> softly.assertThat(streamStatus(cluster.broker(leader), from))
+                                .as("from=" + from)
+                                .isEqualTo(status));
                 softly.assertAll();
 
                 refusesFollowers = false;
@@ -117,6 +122,15 @@ final class UnknownEndTest implements RequestHook {
         softly.assertThat(DamagedTopic.command(TestBroker.addressOf(leader), "topics", "describe", "orders")
                         .out())
                 .containsPattern(" 0 +- +- ");
+    }
+
+    private static int streamStatus(Broker leader, String from) {
+        try (RawHttp http = new RawHttp(leader.address())) {
+            http.send(http.head("GET", "/topics/orders/stream?from=" + from) + "\r\n");
+            return http.readHead().status();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     /** The timestamp of each record is its offset. */

@@ -43,15 +43,23 @@ record StreamStart(Kind kind, long number) {
 
     /** The offset of this position, within the current records. A time after the last record gives the end offset. */
     long in(Partition partition, IsolationLevel isolation, OffsetSearch search) {
-        long end = kind == Kind.EARLIEST ? partition.readableOffset(isolation) : partition.latestOffset(isolation);
         return switch (kind) {
             case EARLIEST -> partition.records().earliestOffset();
-            case LATEST -> end;
-            case OFFSET -> Math.max(partition.logStartOffset(), Math.min(number, end));
-            case TIME ->
-                search.firstAt(partition, number, isolation)
+            case LATEST -> partition.latestOffset(isolation);
+            case OFFSET ->
+                Math.max(
+                        partition.logStartOffset(),
+                        number <= partition.readableOffset(isolation)
+                                ? number
+                                : Math.min(number, partition.latestOffset(isolation)));
+            case TIME -> {
+                // Read first, so that no record is skipped that arrives after the search.
+                boolean knowsEnd = partition.offsets().highWatermark >= 0;
+                long end = partition.readableOffset(isolation);
+                yield search.firstAt(partition, number, isolation)
                         .map(TimestampOffset::offset)
-                        .orElse(end);
+                        .orElseGet(() -> knowsEnd ? end : partition.latestOffset(isolation));
+            }
         };
     }
 }
