@@ -19,7 +19,7 @@ import org.apache.ratis.thirdparty.io.grpc.Status;
  * <p>Threads: those of gRPC, one at a time for each call.
  */
 final class LiveControllerCheck implements ServerInterceptor {
-    /** The call id that marks such a vote. Earlier releases ignore it. */
+    /** The call id that marks such a vote. */
     static final long REPLACES_CONTROLLER = Long.MAX_VALUE;
 
     static final Status REFUSED = Status.FAILED_PRECONDITION.withDescription("this voter hears the controller");

@@ -30,8 +30,8 @@ public final class RatisOpener implements QuorumLog.Opener {
     private static final int FOUNDING_SECONDS = 120;
 
     /**
-     * The server pings a connection on which not even probes arrive, and closes it without an answer. A firewall then keeps the idle
-     * connections of earlier releases too, which send no probes. Unlike a server, a client of gRPC takes any number of pings.
+     * The server pings a connection on which not even probes arrive, and closes it without an answer.
+     * Unlike a server, a client of gRPC takes any number of pings.
      */
     private static final long PING_AFTER_MS = VoterConnections.IDLE_MS + 2000;
 

@@ -16,8 +16,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Has Ratis connect again to a voter that does not answer, or that has another address. gRPC keeps a dead connection until TCP
- * gives up, and pauses for up to two minutes after failures. Ratis has no setting for gRPC's pings, and earlier releases would
- * close a connection that sends many. So a quiet connection is checked with {@link TrialVotes#probe}.
+ * gives up, and pauses for up to two minutes after failures. Ratis has no setting for gRPC's pings,
+ * so a quiet connection is checked with {@link TrialVotes#probe}.
  *
  * <p>Threads: one of its own, because lookups wait.
  */

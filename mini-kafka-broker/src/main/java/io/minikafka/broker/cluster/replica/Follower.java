@@ -10,7 +10,7 @@ final class Follower {
 
     long brokerEpoch = UNKNOWN;
     long position = UNKNOWN;
-    long startOffset; // Long.MAX_VALUE for an older broker, so that nothing waits for it
+    long startOffset;
     private long writtenOffset = UNKNOWN; // may be beyond the position, which has to be on its disk
     private long owedOffset = UNKNOWN; // it has written that far, and the leader has synced that far
     private long owedSinceMs;
@@ -34,7 +34,7 @@ final class Follower {
         position = fetch.storedOffset();
         writtenOffset = fetch.offset();
         owedOffset = Math.min(owedOffset, writtenOffset); // it may have started again with less
-        startOffset = fetch.startOffset() < 0 ? Long.MAX_VALUE : fetch.startOffset();
+        startOffset = fetch.startOffset();
         caughtUpMs = caughtUpMs(nowMs);
         lagMs = fetch.lagMs();
         if (fetch.offset() >= endOffset) {

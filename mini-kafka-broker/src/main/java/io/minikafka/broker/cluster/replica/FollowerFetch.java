@@ -10,7 +10,7 @@ import java.util.function.LongSupplier;
  * @param offset where its log ends
  * @param lastEpoch the leader epoch of its last batch, or -1 if its log is empty
  * @param storedOffset see {@link ReplicaLog#storedOffset}
- * @param startOffset the log start offset on the follower's disk, or -1 from an older broker
+ * @param startOffset the log start offset on the follower's disk
  * @param lagMs how long ago this fetch last waited at the end of the leader's log, so that an idle follower need not repeat it.
  *     For any thread
  */
@@ -27,10 +27,4 @@ public record FollowerFetch(
     public static final long NEVER_MS = Long.MAX_VALUE / 4;
 
     static final LongSupplier NO_WAIT = () -> NEVER_MS;
-
-    /** A fetch that does not wait, and names no start offset. */
-    public FollowerFetch(
-            int replica, long brokerEpoch, int leaderEpoch, long offset, int lastEpoch, long storedOffset) {
-        this(replica, brokerEpoch, leaderEpoch, offset, lastEpoch, storedOffset, -1, NO_WAIT);
-    }
 }

@@ -21,7 +21,15 @@ public final class FollowerState {
     }
 
     public FollowerFetch fetch(int self, long brokerEpoch) {
-        return new FollowerFetch(self, brokerEpoch, leaderEpoch, log.endOffset(), lastEpoch(), log.storedOffset());
+        return new FollowerFetch(
+                self,
+                brokerEpoch,
+                leaderEpoch,
+                log.endOffset(),
+                lastEpoch(),
+                log.storedOffset(),
+                log.startOffset(),
+                FollowerFetch.NO_WAIT);
     }
 
     /**

@@ -272,23 +272,21 @@ public final class LeaderState {
     private List<Integer> wantedIsr(boolean handsOver, long nowMs) {
         List<Integer> inSync = new ArrayList<>(image.replicas());
         inSync.removeIf(id -> id != image.leader() && !isInSync(id, nowMs));
-        for (Integer replica : followers.keySet()) {
-            if (isAvoided(replica) && membersBesides(replica, inSync).size() >= minInsyncReplicas) {
-                inSync.remove(replica);
-            }
+        List<Integer> others = new ArrayList<>(inSync);
+        // The controller may refuse those that are not in the ISR yet.
+        others.removeIf(id -> !image.isr().contains(id) || (handsOver && id == image.leader()));
+        boolean hasEnoughFast = others.stream().filter(id -> !isAvoided(id)).count() >= minInsyncReplicas;
+        if (hasEnoughFast) {
+            inSync.removeIf(id -> id != image.leader() && isAvoided(id));
         }
-        List<Integer> others = membersBesides(image.leader(), inSync);
-        boolean canHandOver = (handsOver || isAvoided(image.leader()))
+        others.removeIf(id -> id == image.leader() || !inSync.contains(id));
+        // A slow leader goes on appending. It has acknowledged only what it has stored, also with acks=1.
+        boolean isSlow = hasEnoughFast && isAvoided(image.leader());
+        long needed = isSlow ? log.storedOffset() : log.endOffset();
+        boolean canHandOver = (handsOver || isSlow)
                 && others.size() >= minInsyncReplicas
-                && others.stream().allMatch(id -> followers.get(id).position == log.endOffset());
+                && others.stream().allMatch(id -> followers.get(id).position >= needed);
         return canHandOver ? others : inSync;
-    }
-
-    /** Those that are in the ISR already. The controller may refuse the others. */
-    private List<Integer> membersBesides(int replica, List<Integer> inSync) {
-        return inSync.stream()
-                .filter(id -> id != replica && image.isr().contains(id))
-                .toList();
     }
 
     /**

@@ -75,7 +75,7 @@ final class LeaderStateTest {
     @Test
     void aFollowerWithoutAConnectionLeavesTheIsrAfterAMoment() {
         LeaderState leader = leader(List.of(1, 2));
-        leader.fetched(new FollowerFetch(2, 7, 0, 10, 0, 10), nowMs);
+        leader.fetched(at(2, 10), nowMs);
 
         leader.disconnected(2, nowMs);
 
@@ -87,7 +87,7 @@ final class LeaderStateTest {
     void aFollowerThatDoesNotCatchUpLeavesTheIsrAfterTheLagTime() {
         LeaderState leader = leader(List.of(1, 2));
 
-        leader.fetched(new FollowerFetch(2, 7, 0, 5, 0, 5), nowMs + LAG_TIME_MAX_MS);
+        leader.fetched(at(2, 5), nowMs + LAG_TIME_MAX_MS);
 
         assertThat(leader.propose(false, nowMs + LAG_TIME_MAX_MS)).isEmpty();
         assertThat(leader.propose(false, nowMs + LAG_TIME_MAX_MS + 1)
@@ -105,7 +105,7 @@ final class LeaderStateTest {
         nowMs = waitsUntilMs;
         assertThat(leader.propose(false, nowMs)).isEmpty();
         end++;
-        leader.fetched(new FollowerFetch(2, 7, 0, 10, 0, 10), nowMs);
+        leader.fetched(at(2, 10), nowMs);
 
         assertThat(leader.propose(false, nowMs + LAG_TIME_MAX_MS)).isEmpty();
         assertThat(leader.propose(false, nowMs + LAG_TIME_MAX_MS + 1)
@@ -147,7 +147,7 @@ final class LeaderStateTest {
     @Test
     void aLeaderThatWasHeldUpDoesNotBlameItsFollowers() {
         LeaderState leader = leader(List.of(1, 2));
-        leader.fetched(new FollowerFetch(2, 7, 0, 10, 0, 10), nowMs);
+        leader.fetched(at(2, 10), nowMs);
         nowMs += 90_000;
 
         leader.disconnected(2, nowMs);
@@ -161,10 +161,10 @@ final class LeaderStateTest {
     @Test
     void aLeaderHandsOverOnceAnotherMemberOfTheIsrHasAllRecords() {
         LeaderState leader = leader(List.of(1, 2));
-        leader.fetched(new FollowerFetch(2, 7, 0, 9, 0, 9), nowMs);
+        leader.fetched(at(2, 9), nowMs);
         assertThat(leader.propose(true, nowMs)).isEmpty();
 
-        leader.fetched(new FollowerFetch(2, 7, 0, 10, 0, 10), nowMs);
+        leader.fetched(at(2, 10), nowMs);
 
         assertThat(leader.propose(true, nowMs).orElseThrow().isr()).isEqualTo(Map.of(2, 7L));
     }
@@ -172,7 +172,7 @@ final class LeaderStateTest {
     @Test
     void aFollowerInSyncNeedsNoCheckUntilItCouldLagOrDisconnects() {
         LeaderState leader = leader(List.of(1, 2));
-        leader.fetched(new FollowerFetch(2, 7, 0, 10, 0, 10), nowMs);
+        leader.fetched(at(2, 10), nowMs);
         assertThat(leader.settledUntilMs(nowMs + 10)).isEqualTo(nowMs + LAG_TIME_MAX_MS);
 
         leader.disconnected(2, nowMs);
@@ -195,7 +195,7 @@ final class LeaderStateTest {
     @Test
     void anUnansweredProposalNeedsChecks() {
         LeaderState leader = leader(List.of(1, 2));
-        leader.fetched(new FollowerFetch(2, 7, 0, 10, 0, 10), nowMs);
+        leader.fetched(at(2, 10), nowMs);
 
         assertThat(leader.propose(true, nowMs)).isPresent();
 
@@ -203,7 +203,7 @@ final class LeaderStateTest {
     }
 
     @Test
-    void aDeletionWaitsForTheIsrButNotForAnOlderBroker() {
+    void aDeletionWaitsForTheIsr() {
         LeaderState leader = leader(List.of(1, 2));
         leader.deleted(5);
         assertThat(leader.lowWatermark()).isZero();
@@ -211,7 +211,7 @@ final class LeaderStateTest {
         fetchWithStart(leader, 3);
         assertThat(leader.lowWatermark()).isEqualTo(3);
 
-        fetchWithStart(leader, -1);
+        fetchWithStart(leader, 5);
         assertThat(leader.lowWatermark()).isEqualTo(5);
     }
 
@@ -265,9 +265,9 @@ final class LeaderStateTest {
     void noWriteWaitsForASlowFollowerOutsideTheIsr() {
         LeaderState leader = ofThree(3, 1, 2);
         end++;
-        leader.fetched(new FollowerFetch(3, 7, 0, end - 1, 0, end - 1), nowMs);
+        leader.fetched(at(3, end - 1), nowMs);
 
-        leader.fetched(new FollowerFetch(2, 7, 0, end, 0, end), nowMs);
+        leader.fetched(at(2, end), nowMs);
 
         assertThat(leader.highWatermark().offset()).isEqualTo(end);
     }
@@ -281,13 +281,46 @@ final class LeaderStateTest {
     }
 
     @Test
+    void aSlowLeaderHandsOverWhileRecordsKeepComing() {
+        LeaderState leader = ofThree(1, 1, 2, 3);
+        end += 5;
+        unsyncedRecords = 4;
+        leader.fetched(at(2, 13), nowMs);
+        assertThat(wanted(leader))
+                .as("broker 3 lacks a record that acks=1 has acknowledged")
+                .isEmpty();
+
+        leader.fetched(at(3, 11), nowMs);
+
+        assertThat(wanted(leader)).contains(Set.of(2, 3));
+    }
+
+    @Test
+    void noCopyIsGivenUpIfWritesWouldStillWaitForASlowDisk() {
+        for (Set<Integer> slow : List.of(Set.of(1, 2, 3), Set.of(1, 2), Set.of(2, 3))) {
+            LeaderState leader = ofThree(1, 1, 2, 3);
+            leader.avoid(slow);
+
+            assertThat(wanted(leader)).as("slow: %s", slow).isEmpty();
+            assertThat(leader.propose(true, nowMs).orElseThrow().isr())
+                    .as("a full disk is worse")
+                    .containsOnlyKeys(2, 3);
+        }
+    }
+
+    @Test
+    void aLeaderThatMustHandOverTakesASlowFollowerBack() {
+        assertThat(ofThree(3, 1, 2).propose(true, nowMs).orElseThrow().isr()).containsOnlyKeys(1, 2, 3);
+    }
+
+    @Test
     void aStallIsAFollowerOrAHighWatermarkThatShouldMoveAndDoesNot() {
         LeaderState leader = ofThree(3, 1, 2);
         StallWatch watch = new StallWatch(new TopicPartition("orders", 0), 1);
         assertThat(leader.awaitedOffsets()).isEmpty();
         end += 2;
         watch.update(leader.awaitedOffsets(), 0);
-        leader.fetched(new FollowerFetch(2, 7, 0, 11, 0, 11), nowMs);
+        leader.fetched(at(2, 11), nowMs);
 
         assertThat(watch.update(leader.awaitedOffsets(), StallWatch.LIMIT_MS - 1))
                 .isFalse();
@@ -296,7 +329,7 @@ final class LeaderStateTest {
         assertThat(watch.update(leader.awaitedOffsets(), StallWatch.LIMIT_MS + 1))
                 .isFalse();
 
-        leader.fetched(new FollowerFetch(3, 7, 0, 11, 0, 11), nowMs);
+        leader.fetched(at(3, 11), nowMs);
         watch.update(leader.awaitedOffsets(), StallWatch.LIMIT_MS + 2);
         assertThat(watch.stall()).isEmpty();
     }
@@ -307,13 +340,17 @@ final class LeaderStateTest {
         PartitionImage image = new PartitionImage(List.of(1, 2, 3), none, none, List.of(isr), none, none, 1, 0, 0, -1);
         LeaderState leader = new LeaderState(image, 2, log, HighWatermark.NONE, LAG_TIME_MAX_MS, nowMs);
         leader.avoid(Set.of(slow));
-        leader.fetched(new FollowerFetch(2, 7, 0, end, 0, end), nowMs);
-        leader.fetched(new FollowerFetch(3, 7, 0, end, 0, end), nowMs);
+        leader.fetched(at(2, end), nowMs);
+        leader.fetched(at(3, end), nowMs);
         return leader;
     }
 
     private Optional<Set<Integer>> wanted(LeaderState leader) {
         return leader.propose(false, nowMs).map(proposal -> proposal.isr().keySet());
+    }
+
+    private static FollowerFetch at(int replica, long offset) {
+        return new FollowerFetch(replica, 7, 0, offset, 0, offset, 0, FollowerFetch.NO_WAIT);
     }
 
     private void fetchWithStart(LeaderState leader, long startOffset) {
@@ -328,7 +365,7 @@ final class LeaderStateTest {
 
     private void fetchAndAppend(LeaderState leader, long offset) {
         nowMs += 5;
-        leader.fetched(new FollowerFetch(2, 7, 0, offset, 0, offset), nowMs);
+        leader.fetched(at(2, offset), nowMs);
         end++;
         leader.appended(nowMs);
     }
