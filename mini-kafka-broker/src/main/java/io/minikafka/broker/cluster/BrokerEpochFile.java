@@ -18,7 +18,7 @@ record BrokerEpochFile(DataFolder folder) {
     private static final Logger LOG = LoggerFactory.getLogger(BrokerEpochFile.class);
 
     private Path file() {
-        return folder.path().resolve("broker-epoch");
+        return folder.path().resolve(DataFolder.BROKER_EPOCH);
     }
 
     /** Returns 0 if there is no such file, or if it is damaged. */

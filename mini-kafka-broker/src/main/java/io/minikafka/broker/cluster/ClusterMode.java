@@ -3,7 +3,6 @@ package io.minikafka.broker.cluster;
 import io.minikafka.broker.cluster.controller.ReportedDamage;
 import io.minikafka.broker.cluster.controller.StopCheck;
 import io.minikafka.broker.cluster.replica.IsrProposal;
-import io.minikafka.broker.cluster.replica.UnsyncedTopics;
 import io.minikafka.broker.health.FailureLog;
 import io.minikafka.broker.health.HangingDisks;
 import io.minikafka.broker.metadata.BrokerImage;
@@ -75,7 +74,6 @@ public final class ClusterMode implements AutoCloseable {
     private final PeerConnections connections;
     private final IsrProposals proposals;
     private final ReplicaReports replicas = new ReplicaReports();
-    private final UnsyncedTopics unsynced;
     private final WaitReason waiting = new WaitReason();
     private volatile long epoch; // of this start, or 0; written by the thread that starts the broker
     private volatile boolean isWaitingAgain; // for the controller, after the registration; written by the same thread
@@ -98,7 +96,6 @@ public final class ClusterMode implements AutoCloseable {
             throws IOException {
         this.context = context;
         this.folder = folder;
-        unsynced = new UnsyncedTopics(folder);
         connections = new PeerConnections(context.connections(), this::address);
         metadata = new QuorumMetadata(metadataThread, new Changes());
         PortProbe probe = new PortProbe(context.loop());
@@ -176,10 +173,6 @@ public final class ClusterMode implements AutoCloseable {
     /** Sets a check that runs when this broker has found its cluster, before the cluster learns of it. */
     public void beforeRegistering(Runnable check) {
         beforeRegistering = check;
-    }
-
-    public UnsyncedTopics unsynced() {
-        return unsynced;
     }
 
     public ReplicaReports replicas() {
@@ -297,7 +290,6 @@ public final class ClusterMode implements AutoCloseable {
         String clusterId = search.find(address, beforeFounding);
         beforeRegistering.run();
         BrokerEpochFile lastStart = new BrokerEpochFile(folder);
-        long previousEpoch = lastStart.read();
         RegisterBroker.Request registration = new RegisterBroker.Request(
                 clusterId,
                 context.brokerId(),
@@ -306,17 +298,16 @@ public final class ClusterMode implements AutoCloseable {
                 address.getPort(),
                 context.config().rack(),
                 MetadataFormat.NEWEST,
-                unsynced.open(previousEpoch),
+                folder.lostLastWrites(),
                 endpoints,
                 context.config().role(),
-                previousEpoch,
+                lastStart.read(),
                 RandomIds.next().toString());
         epoch = new Registration(context, link, peers, metadata::newest, waiting)
                 .register(registration, OlderBrokers.areExcluded(folder))
                 .brokerEpoch;
         folder.excludeOlderReleases();
         lastStart.write(epoch);
-        unsynced.registered(epoch);
         search.joined(clusterId);
         context.loop().execute(follower::follow);
         metadata.load(epoch).join();

@@ -93,8 +93,7 @@ final class ClusterStart {
     private ClientThread forwarder; // null before requests are forwarded
     private volatile Set<TopicPartition> withdrawn = Set.of(); // see NewCopies; written at the start
     private Repairs repairs; // null before the cleaner runs
-    private ReplicaManager replicas; // null before the logs are opened, as the next one
-    private EventExecutor storage;
+    private ReplicaManager replicas; // null before the logs are opened
 
     ClusterStart(
             StartContext start,
@@ -231,9 +230,7 @@ final class ClusterStart {
                 replica,
                 folder,
                 logs.logs(),
-                new ReplicaThreads(loops, start.threads.start("mini-kafka-truncation"), logs::onCleaner),
-                mode.unsynced());
-        storage = logs.storage();
+                new ReplicaThreads(loops, start.threads.start("mini-kafka-truncation"), logs::onCleaner));
         Tier tier = start.features.bucket;
         mode.replicas().reportLogEnds(() -> replicas.endsWithoutLeader(tier::mayLeadWithEmptyLog));
         mode.replicas().reportLostTails(replicas.lostTails());
@@ -243,7 +240,7 @@ final class ClusterStart {
                 .schedule("changes of in-sync replicas", replicas::check, loops.next(), ISR_CHECKS, ISR_CHECKS);
         start.threads
                 .periodic()
-                .schedule("high watermarks", replicas::checkpoint, storage, HIGH_WATERMARKS, HIGH_WATERMARKS);
+                .schedule("high watermarks", replicas::checkpoint, logs.storage(), HIGH_WATERMARKS, HIGH_WATERMARKS);
         return replicas;
     }
 
@@ -372,9 +369,6 @@ final class ClusterStart {
     /** Returns when this broker may lead partitions. */
     void awaitActive() {
         mode.awaitActive();
-        start.threads
-                .periodic()
-                .schedule("unsynced topics", replicas::shrinkUnsynced, storage, HIGH_WATERMARKS, HIGH_WATERMARKS);
     }
 
     /** Returns when a change that the start needs has been made, also if the cluster has no controller for a long time. */

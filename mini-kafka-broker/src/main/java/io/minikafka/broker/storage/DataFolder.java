@@ -24,8 +24,8 @@ import org.slf4j.LoggerFactory;
  */
 public final class DataFolder implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(DataFolder.class);
-    /** The file with which a broker of a cluster knows which replicas a power cut leaves complete. */
-    public static final String UNSYNCED_TOPICS = "unsynced-topics";
+    /** The file with the last registration in a cluster. Without it, the controller takes the folder for an old copy. */
+    public static final String BROKER_EPOCH = "broker-epoch";
 
     private static final String CLEAN_MARK = "clean-shutdown";
 
@@ -258,8 +258,7 @@ public final class DataFolder implements AutoCloseable {
     /** Has the folder belong to a single broker from now on, and deletes what only a cluster needs. */
     public void leaveCluster() throws IOException {
         change(FolderMeta::alone);
-        for (String name :
-                List.of("quorum", "replication-offset-checkpoint", "replication-epoch-checkpoint", UNSYNCED_TOPICS)) {
+        for (String name : List.of("quorum", "replication-offset-checkpoint", "replication-epoch-checkpoint")) {
             delete(path.resolve(name));
         }
     }
@@ -336,7 +335,7 @@ public final class DataFolder implements AutoCloseable {
 
     /** Makes the next start take the folder for one after a power cut, in which any log may have lost its end. */
     public void markAsAfterPowerCut() throws IOException {
-        delete(path.resolve(UNSYNCED_TOPICS));
+        delete(path.resolve(BROKER_EPOCH));
         files.syncFolder(path);
         markIncomplete();
         lock.forgetBoot();

@@ -1,6 +1,5 @@
 package io.minikafka.broker.topic;
 
-import io.minikafka.broker.log.segment.FlushConfig;
 import io.minikafka.broker.metadata.MetadataImage;
 import io.minikafka.broker.metadata.PartitionImage;
 import io.minikafka.broker.metadata.TopicImage;
@@ -55,9 +54,6 @@ public interface ReplicaRoles {
 
     /** Gets each new image before the changes in it. */
     void apply(MetadataImage image);
-
-    /** The replicas of a topic are about to get this flush policy. */
-    default void configure(String topic, FlushConfig flush) {}
 
     /** Whether this broker has a replica of the partition. */
     boolean isReplica(PartitionImage partition);

@@ -271,13 +271,14 @@ final class TopicReplicas {
             configs = new HashMap<>(configs);
             configs.putAll(Map.of("retention.ms", "-1", "retention.bytes", "-1"));
         }
-        if (!topic.isInternal() && (lastConfig == null || !configs.equals(lastConfigs))) {
+        if (topic.isInternal()) {
+            return parse(configs, true);
+        }
+        if (lastConfig == null || !configs.equals(lastConfigs)) {
             lastConfig = parse(configs, false);
             lastConfigs = configs;
         }
-        TopicConfig config = topic.isInternal() ? parse(configs, true) : lastConfig;
-        roles.configure(topic.name(), config.log().flush());
-        return config;
+        return lastConfig;
     }
 
     private TopicConfig parse(Map<String, String> configs, boolean isInternal) {

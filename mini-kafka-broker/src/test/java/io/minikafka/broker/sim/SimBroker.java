@@ -40,6 +40,7 @@ final class SimBroker {
     private boolean frozen;
     private boolean stopping;
     private boolean tailLost;
+    private Set<TopicPartition> lostTails = Set.of(); // for the heartbeats: these logs commit without an fsync
     private int folder;
     private long storedEpoch; // outlives the process
 
@@ -156,7 +157,7 @@ final class SimBroker {
         if (epoch == NOT_REGISTERED) {
             register();
         } else {
-            Heartbeat request = new Heartbeat(id, epoch, image().version(), stopping, Set.of(), logEnds);
+            Heartbeat request = new Heartbeat(id, epoch, image().version(), stopping, lostTails, logEnds);
             long sentMs = world.nowMs;
             askController(request, (refusal, version) -> answered(request, sentMs, refusal));
         }
@@ -166,6 +167,7 @@ final class SimBroker {
     private void answered(Heartbeat request, long sentMs, Optional<BrokerException> refusal) {
         if (refusal.isEmpty()) {
             leaseEndMs = sentMs + world.sessionTimeoutMs;
+            lostTails = Set.of();
         }
         boolean isStale = refusal.map(BrokerException::code)
                 .filter(code -> code == ErrorCode.STALE_BROKER_EPOCH || code == ErrorCode.BROKER_ID_NOT_REGISTERED)
@@ -240,6 +242,7 @@ final class SimBroker {
         kill();
         world.trace(() -> "broker " + id + " has lost power");
         tailLost = true;
+        lostTails = Set.copyOf(replicas.keySet());
         disk.ifPresent(SimDisk::losePower);
         replicas.values().forEach(replica -> replica.log.losePower(world.random));
     }

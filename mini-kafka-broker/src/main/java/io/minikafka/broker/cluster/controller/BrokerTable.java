@@ -9,6 +9,7 @@ import io.minikafka.broker.storage.PreviousRelease;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -22,12 +23,16 @@ final class BrokerTable {
     /** The first metadata format whose brokers store the epoch of their last start. */
     private static final int STORES_EPOCH = 9;
 
+    /** The first whose brokers say after a power cut which of their replicas commit without an fsync. */
+    private static final int REPORTS_UNSYNCED = 13;
+
     private final LongSupplier sessionTimeoutMs;
     private final Map<Integer, Long> heardMs = new TreeMap<>();
     private final Map<Integer, Set<TopicPartition>> offline = new TreeMap<>(); // as in the last heartbeats
     private final Map<Integer, AsideReason> aside = new TreeMap<>(); // the same
     private final Map<Integer, Long> starting =
             new TreeMap<>(); // the previous epochs of brokers without a heartbeat yet
+    private final Map<Integer, Set<TopicPartition>> intact = new TreeMap<>(); // see seemsIntact
 
     BrokerTable(LongSupplier sessionTimeoutMs) {
         this.sessionTimeoutMs = sessionTimeoutMs;
@@ -67,11 +72,25 @@ final class BrokerTable {
         heardMs.put(request.id(), draft.nowMs);
         offline.remove(request.id());
         aside.remove(request.id());
-        if (request.tailLost() || newFolder || isOldCopy(request, before)) {
+        if (newFolder || isOldCopy(request, before)) {
+            intact.remove(request.id());
             loseTails(request.id(), id -> true, draft);
+        } else if (request.tailLost()) {
+            List<TopicPartition> inSync = loseTails(request.id(), id -> true, draft);
+            if (before.epoch() > 0 && before.format() >= REPORTS_UNSYNCED) {
+                intact.computeIfAbsent(request.id(), id -> new HashSet<>()).addAll(inSync);
+            }
         }
         starting.put(request.id(), request.previousEpoch());
         removeFromIsrs(request.id(), draft);
+    }
+
+    /**
+     * Whether the replica was in sync until a power cut, syncs each commit, and has noticed no loss. That is not enough to elect it, because a
+     * snapshot of a running broker looks the same. False if the broker has registered with another controller.
+     */
+    boolean seemsIntact(int id, TopicPartition partition) {
+        return intact.getOrDefault(id, Set.of()).contains(partition);
     }
 
     /**
@@ -105,6 +124,7 @@ final class BrokerTable {
         offline.put(request.id(), request.offline());
         if (!request.offline().isEmpty()) {
             loseTails(request.id(), request.offline()::contains, draft);
+            intact.getOrDefault(request.id(), new HashSet<>()).removeAll(request.offline());
         }
         aside.remove(request.id());
         if (request.stopping()) {
@@ -227,11 +247,12 @@ final class BrokerTable {
                 .forEach(partitionId -> draft.change(partitionId, partition -> partition.removeFromIsr(id)));
     }
 
-    /** The broker may lack the ends of some logs, even if it was in sync before. */
-    private static void loseTails(int id, Predicate<TopicPartition> lost, Draft draft) {
-        draft.partitions((partitionId, partition) ->
-                        (partition.isr().contains(id) || partition.elr().contains(id)) && lost.test(partitionId))
-                .forEach(partitionId -> draft.change(partitionId, partition -> partition.lostTail(id)));
+    /** The broker may lack the ends of some logs, even if it was in sync before. Returns those where it was. */
+    private static List<TopicPartition> loseTails(int id, Predicate<TopicPartition> lost, Draft draft) {
+        List<TopicPartition> inSync = draft.partitions((partitionId, partition) ->
+                (partition.isr().contains(id) || partition.elr().contains(id)) && lost.test(partitionId));
+        inSync.forEach(partitionId -> draft.change(partitionId, partition -> partition.lostTail(id)));
+        return inSync;
     }
 
     /**

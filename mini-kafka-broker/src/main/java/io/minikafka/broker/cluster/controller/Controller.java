@@ -97,7 +97,7 @@ public final class Controller {
                 || uncleanElections.isWaiting()
                 || reassignments.isWaiting()) {
             draft.electLeaders();
-            uncleanElections.elect(draft);
+            uncleanElections.elect(brokers, draft);
             reassignments.advance(voters, draft);
             damaged.replaceLeaders(draft);
             settledVersion = draft.hasChanges() ? -1 : image.version();

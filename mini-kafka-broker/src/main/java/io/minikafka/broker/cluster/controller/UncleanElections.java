@@ -52,7 +52,7 @@ final class UncleanElections {
     }
 
     /** Elects leaders for partitions whose last ISR members are back, but have lost their unsynced records. */
-    void elect(Draft draft) {
+    void elect(BrokerTable brokers, Draft draft) {
         List<TopicPartition> waiting =
                 draft.partitions((id, partition) -> partition.leader() == PartitionImage.NO_LEADER);
         Set<TopicPartition> relevant = new HashSet<>(waiting);
@@ -73,7 +73,11 @@ final class UncleanElections {
             }
             long since = completeSinceMs.computeIfAbsent(id, now -> draft.nowMs);
             if (areBack(id, partition.replicas(), draft) || draft.nowMs - since >= WAIT_FOR_OTHERS_MS) {
-                longest(id, partition, draft).ifPresent(leader -> draft.change(id, it -> it.leadWithLoss(leader)));
+                boolean losesNothing = !partition.lastIsr().isEmpty()
+                        && partition.lastIsr().stream().allMatch(member -> brokers.seemsIntact(member, id));
+                longest(id, partition, draft)
+                        .ifPresent(leader ->
+                                draft.change(id, losesNothing ? it -> it.lead(leader) : it -> it.leadWithLoss(leader)));
             }
         }
     }

@@ -4,7 +4,6 @@ import io.minikafka.broker.log.EpochEnd;
 import io.minikafka.broker.log.LogManager;
 import io.minikafka.broker.log.PartitionLog;
 import io.minikafka.broker.log.RepairedSegment;
-import io.minikafka.broker.log.segment.FlushConfig;
 import io.minikafka.broker.metadata.BrokerImage;
 import io.minikafka.broker.metadata.MetadataImage;
 import io.minikafka.broker.metadata.PartitionImage;
@@ -53,7 +52,6 @@ public final class ReplicaManager implements ReplicaRoles, AutoCloseable {
     private final ReplicaThreads threads;
     private final EventLoopGroup catchUpLoop = ReplicaThreads.newLoops(1);
     private final HighWatermarks checkpoint;
-    private final UnsyncedTopics unsynced;
     private final Map<Integer, ReplicaFetcher> fetchers = new HashMap<>();
     private final Map<TopicPartition, LeaderRole> leaders = new ConcurrentHashMap<>(); // the metadata thread writes
     private final Map<TopicPartition, FollowerRole> followers = new ConcurrentHashMap<>(); // the same
@@ -63,7 +61,7 @@ public final class ReplicaManager implements ReplicaRoles, AutoCloseable {
     private final ReplicationThrottle followerThrottle;
     private Map<TopicPartition, HighWatermark> stored; // by the last process; for the first image
     private boolean lacksCheckpoints; // the same
-    private boolean isFirstImage = true;
+    private boolean lostLastWrites; // the same
 
     /** The replicas whose last records recovery has removed, and what had been committed. */
     private final Map<TopicPartition, HighWatermark> lostTails = new ConcurrentHashMap<>();
@@ -74,13 +72,8 @@ public final class ReplicaManager implements ReplicaRoles, AutoCloseable {
     private volatile MetadataImage image = MetadataImage.EMPTY;
 
     /** Reads the high watermarks in the data folder. */
-    public ReplicaManager(
-            ReplicaContext context,
-            DataFolder folder,
-            LogManager logs,
-            ReplicaThreads threads,
-            UnsyncedTopics unsynced) {
-        this.unsynced = unsynced;
+    public ReplicaManager(ReplicaContext context, DataFolder folder, LogManager logs, ReplicaThreads threads) {
+        this.lostLastWrites = folder.lostLastWrites();
         this.context = context;
         this.logs = logs;
         this.threads = threads;
@@ -98,11 +91,10 @@ public final class ReplicaManager implements ReplicaRoles, AutoCloseable {
         if (!image.equals(MetadataImage.EMPTY)) {
             stored = Map.of(); // what comes from now on are new replicas
             lacksCheckpoints = false;
-            isFirstImage = false;
+            lostLastWrites = false;
         }
         boolean moved = !next.brokers().equals(image.brokers());
         image = next;
-        unsynced.retain(next.topics().keySet());
         leaderThrottle.apply(next.brokerConfigs());
         followerThrottle.apply(next.brokerConfigs());
         BrokerImage self = next.brokers().get(context.brokerId());
@@ -127,11 +119,6 @@ public final class ReplicaManager implements ReplicaRoles, AutoCloseable {
             }
             return outdated;
         });
-    }
-
-    @Override
-    public void configure(String topic, FlushConfig flush) {
-        unsynced.configure(topic, flush.syncsEachCommit());
     }
 
     @Override
@@ -232,7 +219,7 @@ public final class ReplicaManager implements ReplicaRoles, AutoCloseable {
         HighWatermark known = stored.getOrDefault(replica.id(), HighWatermark.NONE);
         boolean cannotTell = lacksCheckpoints && replica.log().damage().isReplicated();
         if (cannotTell
-                || (isFirstImage && unsynced.mayHaveLost(replica.id().topic()))
+                || (lostLastWrites && !replica.log().config().flush().syncsEachCommit())
                 || replica.log().hasLostRecords()
                 || replica.log().logEndOffset() < known.offset()) {
             LOG.warn("{} may lack committed records, so other replicas should lead it", replica.id());
@@ -388,18 +375,6 @@ public final class ReplicaManager implements ReplicaRoles, AutoCloseable {
         now.putAll(lostTails); // if the broker stops before the controller knows, the next start has to notice it again
         checkpoint.store(now);
         markedLosses.removeIf(id -> !lostTails.containsKey(id) && isForgotten(id));
-    }
-
-    /** See {@link UnsyncedTopics#shrink}. To be called from time to time, once the controller knows the lost tails of this start. */
-    @SuppressWarnings("FutureReturnValueIgnored") // the next call tries it again
-    public void shrinkUnsynced() {
-        unsynced.shrink(chosen -> CompletableFuture.allOf(image.topics().values().stream()
-                        .filter(topic -> chosen.test(topic.name()))
-                        .flatMap(topic -> topic.partitions().stream())
-                        .flatMap(id -> logs.log(id).stream())
-                        .map(log -> log.durability().syncNow())
-                        .toArray(CompletableFuture<?>[]::new))
-                .thenRunAsync(() -> {}, threads.offload()));
     }
 
     private boolean isForgotten(TopicPartition id) {

@@ -116,8 +116,7 @@ public final class ReplicaBroker {
                 isr,
                 new BrokerConnections(Optional.empty()),
                 new TokenBucket(Long.MAX_VALUE, System.nanoTime()));
-        replicas = new ReplicaManager(
-                context, folder, logs, new ReplicaThreads(copying, slow, slow), new UnsyncedTopics(folder));
+        replicas = new ReplicaManager(context, folder, logs, new ReplicaThreads(copying, slow, slow));
         registry = new TopicRegistry(
                 logs,
                 new TopicDefaults(id, TopicConfig.defaults(Map.of())),
