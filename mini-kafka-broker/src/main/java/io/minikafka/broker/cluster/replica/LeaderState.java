@@ -95,7 +95,10 @@ public final class LeaderState {
                     ErrorCode.STALE_BROKER_EPOCH,
                     "broker " + fetch.replica() + " with epoch " + fetch.brokerEpoch() + " is no replica");
         }
-        boolean isEmpty = fetch.lastEpoch() < 0;
+        // A log that ends with the last deleted record counts as empty. A member of the ISR must not begin again, which
+        // is not atomic.
+        boolean isEmpty = fetch.lastEpoch() < 0
+                || (fetch.offset() == log.startOffset() && fetch.lastEpoch() == log.epochBeforeStart());
         EpochEnd own = log.endOf(fetch.lastEpoch());
         // Where the logs differed below the start of this one, nobody can tell any more.
         boolean hasCommonEpoch = isEmpty || own.endOffset() > log.startOffset();

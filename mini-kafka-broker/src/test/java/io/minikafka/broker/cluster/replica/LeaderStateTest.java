@@ -1,6 +1,7 @@
 package io.minikafka.broker.cluster.replica;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.minikafka.broker.log.EpochEnd;
 import io.minikafka.broker.metadata.PartitionImage;
@@ -39,6 +40,11 @@ final class LeaderStateTest {
         @Override
         public int lastEpoch() {
             return 0;
+        }
+
+        @Override
+        public int epochBeforeStart() {
+            return start > 0 ? 0 : -1;
         }
 
         @Override
@@ -200,6 +206,17 @@ final class LeaderStateTest {
         assertThat(leader.propose(true, nowMs)).isPresent();
 
         assertThat(leader.settledUntilMs(nowMs)).isEqualTo(nowMs);
+    }
+
+    @Test
+    void aFollowerThatEndsWithTheLastDeletedRecordNeedNotBeginAgain() {
+        LeaderState leader = leader(List.of(1, 2));
+        start = end;
+
+        assertThat(leader.fetched(at(2, end), nowMs)).isEmpty();
+        assertThatThrownBy(
+                        () -> leader.fetched(new FollowerFetch(2, 7, 0, end, 1, end, 0, FollowerFetch.NO_WAIT), nowMs))
+                .hasMessageContaining("after epoch 1");
     }
 
     @Test
