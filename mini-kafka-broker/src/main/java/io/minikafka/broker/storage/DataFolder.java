@@ -83,9 +83,6 @@ public final class DataFolder implements AutoCloseable {
             DataFolder folder =
                     new DataFolder(path, new ReservingFileSystem(files, path), lock, meta, stoppedCleanly, origin);
             folder.areLostWritesKnown = isNew; // the next start has nothing to tell of a new directory
-            if (!meta.isInCluster()) {
-                folder.excludeOlderReleases();
-            }
             return folder;
         } catch (IOException | RuntimeException e) {
             if (lock != null) {
@@ -216,7 +213,7 @@ public final class DataFolder implements AutoCloseable {
         raise(feature.format(), feature.description());
     }
 
-    /** Keeps all releases before the previous one out. A node of a cluster calls it when the cluster has done the same. */
+    /** Keeps all releases before the previous one out. Call it before the first write; in a cluster, when that has done the same. */
     public void excludeOlderReleases() {
         raise(PreviousRelease.FOLDER_FORMAT, "an upgrade");
     }
