@@ -154,7 +154,7 @@ public final class Exchange<R> {
     void throttledBy(Quotas current, String clientId, Throttling throttling, Runnable serving) {
         Throttle throttle = client.throttle(current);
         long bytes = attachmentBytes > 0 ? attachmentBytes : client.requestBytes();
-        quotas = regions -> throttle.answered(clientId, throttling, bytes, regions);
+        quotas = regions -> throttle.answered(clientId, throttling, regions);
         throttle.serve(clientId, throttling, bytes, serving);
     }
 

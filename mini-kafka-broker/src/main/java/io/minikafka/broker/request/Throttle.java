@@ -44,8 +44,14 @@ final class Throttle {
         return waitingBytes <= MAX_WAITING_BYTES;
     }
 
-    /** Serves a request now, or when the quotas allow it. */
-    void serve(String clientId, Throttling throttling, long bytes, Runnable serving) {
+    /** Serves a request now, or when the quotas allow it. A write counts then, so that no others pass while it waits for its sync. */
+    void serve(String clientId, Throttling throttling, long bytes, Runnable handler) {
+        Runnable serving = throttling != Throttling.BYTES_IN
+                ? handler
+                : () -> {
+                    produced(clientId, bytes);
+                    handler.run();
+                };
         if (ended || throttling == Throttling.NEVER || (waiting.isEmpty() && waitNanos(clientId, throttling) == 0)) {
             serving.run();
             return;
@@ -129,12 +135,12 @@ final class Throttle {
      *
      * @param regions the records of the answer
      */
-    int answered(String clientId, Throttling throttling, long requestBytes, List<LogRegion> regions) {
+    int answered(String clientId, Throttling throttling, List<LogRegion> regions) {
         update(clientId);
         long now = quotas.nanos();
         long waitNanos = 0;
         if (throttling == Throttling.BYTES_IN) {
-            waitNanos = use(limits.produced, requestBytes, now);
+            waitNanos = use(limits.produced, 0, now);
         } else if (throttling == Throttling.BYTES_OUT) {
             long bytes = regions.stream().mapToLong(LogRegion::sizeInBytes).sum();
             waitNanos = use(limits.consumed, bytes, now);
@@ -157,7 +163,7 @@ final class Throttle {
         return use(limits.consumed, bytes, quotas.nanos());
     }
 
-    /** Counts written records that are not in a request. */
+    /** Counts written records. */
     void produced(String clientId, long bytes) {
         update(clientId);
         use(limits.produced, bytes, quotas.nanos());

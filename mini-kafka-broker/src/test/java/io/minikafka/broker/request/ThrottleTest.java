@@ -26,20 +26,31 @@ final class ThrottleTest {
     private final Throttle throttle = new Throttle(client, quotas);
 
     ThrottleTest() {
-        Map<String, Double> rate = Map.of(QuotaEntity.CONSUMER_BYTE_RATE, 1000.0);
+        Map<String, Double> rate =
+                Map.of(QuotaEntity.CONSUMER_BYTE_RATE, 1000.0, QuotaEntity.PRODUCER_BYTE_RATE, 1000.0);
         quotas.update(new SecurityImage(
                 "", Map.of(), Map.of(), Set.of(), Map.of(new QuotaEntity(null, QuotaEntity.DEFAULT), rate)));
     }
 
     @Test
     void recordsInJsonCountForWhoHasAskedForThem() {
-        throttle.answered("ann", Throttling.BYTES_OUT, 10, List.of());
+        throttle.answered("ann", Throttling.BYTES_OUT, List.of());
         throttle.serve("ben", Throttling.BY_TIME, 10, () -> {});
         throttle.written(3000);
         throttle.written(3000); // another answer
 
         assertThat(throttle.sent("ben", 0)).isZero();
         assertThat(throttle.sent("ann", 0)).isEqualTo(TimeUnit.SECONDS.toNanos(2));
+    }
+
+    @Test
+    void aWriteCountsBeforeItIsAnswered() {
+        List<String> served = new ArrayList<>();
+        throttle.serve("ann", Throttling.BYTES_IN, 3000, () -> served.add("first"));
+        throttle.serve("ann", Throttling.BYTES_IN, 3000, () -> served.add("second"));
+
+        assertThat(served).containsExactly("first");
+        assertThat(throttle.answered("ann", Throttling.BYTES_IN, List.of())).isEqualTo(2000);
     }
 
     @Test
