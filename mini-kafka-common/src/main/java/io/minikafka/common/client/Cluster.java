@@ -63,7 +63,7 @@ public final class Cluster {
                     learn(partition, all.ids.get(partition), all.epochs.get(partition));
                 }
             }
-            for (Metadata.Partition partition : told.partitions) { // from an older broker
+            for (Metadata.Partition partition : told.partitions) { // a response without leadersOnly
                 if (partition.partition >= 0 && partition.partition < count) {
                     learn(partition.partition, partition.leader, partition.leaderEpoch);
                 }
