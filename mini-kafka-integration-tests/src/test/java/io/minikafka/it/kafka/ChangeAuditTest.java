@@ -71,7 +71,7 @@ final class ChangeAuditTest extends KafkaTestBase {
 
     /** What only reads, by its name. */
     private static final String READS =
-            "(?i)(.*describe|count|list|explain|find|fetch|follow|get|check|verify|..code|metadata|apiVersions|rpc.discover).*";
+            "(?i)(.*describe|count|list|explain|find|fetch|follow|get|check|plan|verify|..code|metadata|apiVersions|rpc.discover).*";
 
     /** What producers, consumers and brokers do all the time, and logins, which have lines of their own. */
     private static final Set<String> NO_ADMINISTRATION = Set.of(
