@@ -72,7 +72,7 @@ final class TopicRegistryTest {
 
     /** An fsync takes 10 ms on a busy disk, and many tools create hundreds of partitions at once. */
     @Test
-    void manyNewPartitionsNeedNoMoreFsyncsThanTwo() {
+    void manyNewPartitionsNeedNoMoreFsyncsThanThree() {
         MetadataImage many = new MetadataImage(
                 IntStream.range(0, 20)
                         .mapToObj(i -> new TopicImage("t" + i, TopicIds.text(new UUID(1, i)), 3, 1, Map.of(), 0))
@@ -84,7 +84,9 @@ final class TopicRegistryTest {
 
         String data = path.getFileName().toString();
         assertThat(registry.partitions()).hasSize(60);
-        assertThat(disk.takeForced()).containsExactly("topic-id-checkpoint.tmp", data);
+        assertThat(disk.takeForced())
+                .as("the topic ids, their file's name, and the new folders")
+                .containsExactly("topic-id-checkpoint.tmp", data, data);
         logs.checkpoint();
         assertThat(disk.takeForced())
                 .as("logs without records have nothing to lose")
