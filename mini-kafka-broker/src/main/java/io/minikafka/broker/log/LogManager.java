@@ -159,9 +159,11 @@ public final class LogManager {
         folders.adopt(partition);
         replay.requireReplayed(partition);
         JournalMark mark = markOf(partition, listing, spec.topicId(), !claimed);
-        FlushProgress stored = logs.progress(partition);
+        FlushProgress stored = replay.progress(partition, logs.progress(partition));
         boolean isAsStopped = folder.stoppedCleanly() && !truncated.contains(partition);
-        LastStop lastStop = isAsStopped ? LastStop.CLEAN : replay.afterCrash(partition);
+        LastStop crash =
+                logs.isAfterPowerCut() && !truncated.contains(partition) ? LastStop.POWER_CUT : LastStop.UNCLEAN;
+        LastStop lastStop = isAsStopped ? LastStop.CLEAN : replay.afterCrash(partition, crash);
         PartitionLog log = open(partition, listing, spec.config(), lastStop, stored, spec.replicated());
         if (!claimed) {
             forgetEarlierLog(partition);
@@ -176,7 +178,11 @@ public final class LogManager {
         if (!spec.replicated() && log.durability().outOfService().isEmpty()) {
             losses.add(partition, log.lossesAtOpen());
         }
-        return opened(log, stored);
+        opened(log, stored);
+        if (!claimed && spec.config().flush().syncsEachCommit() && !logs.hasStoredRecoveryPoints()) {
+            checkpointer.storeSoon(); // without a checkpoint, what a power cut leaves counts as damage
+        }
+        return log;
     }
 
     /** A folder that takes the place of an earlier one of its topic must not get the entries of that. */
@@ -478,6 +484,9 @@ public final class LogManager {
         losses.forget(partition);
         cleanerOffsets.remove(partition);
         folders.remove(partition);
+        if (logs.hasStoredRecoveryPoint(partition)) {
+            checkpointer.storeSoon(); // after a power cut, a new topic of this name would seem to have lost the records
+        }
     }
 
     private void forget(TopicPartition partition) {

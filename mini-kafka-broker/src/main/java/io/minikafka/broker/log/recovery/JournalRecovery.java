@@ -2,6 +2,7 @@ package io.minikafka.broker.log.recovery;
 
 import io.minikafka.broker.log.journal.JournalFile;
 import io.minikafka.broker.log.segment.LogErrors;
+import io.minikafka.broker.log.sync.FlushProgress;
 import io.minikafka.broker.storage.DataFolder;
 import io.minikafka.common.TopicPartition;
 import java.io.IOException;
@@ -22,6 +23,7 @@ public final class JournalRecovery {
     private final InstantSource clock;
     private final Map<TopicPartition, IOException> failures = new ConcurrentHashMap<>();
     private final Set<TopicPartition> synced = ConcurrentHashMap.newKeySet();
+    private final Map<TopicPartition, Long> syncedOffsets = new ConcurrentHashMap<>();
     private volatile boolean keepsFiles; // written by run
 
     public JournalRecovery(DataFolder data, InstantSource clock) {
@@ -38,6 +40,7 @@ public final class JournalRecovery {
                 JournalReplay.Result result = new JournalReplay(data, partitions.get(), clock.millis()).run();
                 failures.putAll(result.failures());
                 synced.addAll(result.synced());
+                syncedOffsets.putAll(result.syncedOffsets());
                 keepsFiles = !failures.isEmpty();
             }
         } catch (IOException e) {
@@ -54,13 +57,22 @@ public final class JournalRecovery {
     }
 
     /** For a log that is opened after a crash. Only the first call can return {@link LastStop#REPLAYED}. */
-    public LastStop afterCrash(TopicPartition partition) {
-        return synced.remove(partition) ? LastStop.REPLAYED : LastStop.UNCLEAN;
+    public LastStop afterCrash(TopicPartition partition, LastStop otherwise) {
+        return synced.remove(partition) ? LastStop.REPLAYED : otherwise;
+    }
+
+    /** Adds what the entries of a log prove to its checkpoint. Only the first call does. */
+    public FlushProgress progress(TopicPartition partition, FlushProgress stored) {
+        Long offset = syncedOffsets.remove(partition);
+        return offset == null
+                ? stored
+                : new FlushProgress(stored.recoveryPoint(), Math.max(stored.syncedOffset(), offset));
     }
 
     public void deleted(TopicPartition partition) {
         failures.remove(partition);
         synced.remove(partition);
+        syncedOffsets.remove(partition);
     }
 
     /** Whether files from before this start wait for the replay of the next one. */

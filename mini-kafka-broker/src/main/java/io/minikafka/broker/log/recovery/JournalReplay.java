@@ -47,8 +47,12 @@ final class JournalReplay {
      *
      * @param failures those that could not be written. Their entries stay
      * @param synced those whose batches and names are all on the disk now
+     * @param syncedOffsets see {@link ReplayedLog#syncedOffset}; empty if the journal was damaged
      */
-    record Result(Map<TopicPartition, IOException> failures, Set<TopicPartition> synced) {}
+    record Result(
+            Map<TopicPartition, IOException> failures,
+            Set<TopicPartition> synced,
+            Map<TopicPartition, Long> syncedOffsets) {}
 
     private interface Step {
         void run(TopicPartition partition) throws IOException;
@@ -110,7 +114,11 @@ final class JournalReplay {
                     entries,
                     logs.values().stream().mapToLong(ReplayedLog::missingBytes).sum());
         }
-        return new Result(failures, synced);
+        Map<TopicPartition, Long> syncedOffsets = new HashMap<>();
+        if (isWhole) {
+            logs.forEach((partition, log) -> syncedOffsets.put(partition, log.syncedOffset()));
+        }
+        return new Result(failures, synced, syncedOffsets);
     }
 
     private List<FileReplay> copyEntries() throws IOException {
