@@ -271,10 +271,15 @@ final class HangingDiskTest {
     }
 
     private void writeUntil(Predicate<PartitionImage> ofAll) {
-        await().atMost(LIMIT).pollInSameThread().until(() -> {
-            awaitAcknowledged(sendToEachPartition());
-            return partitions().stream().allMatch(ofAll);
-        });
+        List<Future<RecordMetadata>> sent = new ArrayList<>();
+        await().atMost(LIMIT)
+                .pollInSameThread()
+                .pollInterval(Duration.ofMillis(2))
+                .until(() -> {
+                    sent.addAll(sendToEachPartition()); // without waiting, so that no leader is ever idle
+                    return partitions().stream().allMatch(ofAll);
+                });
+        awaitAcknowledged(sent);
     }
 
     private String doctor(int broker) {

@@ -36,8 +36,12 @@ final class FramesOnTheWireTest extends BrokerTestBase {
     }
 
     private static byte[] produceFrame() {
+        return produceFrame(7);
+    }
+
+    private static byte[] produceFrame(int id) {
         byte[] batch = TestBatches.of("v");
-        return RawClient.frame(utf8(PRODUCE.formatted(batch.length)), batch);
+        return RawClient.frame(utf8(PRODUCE.formatted(batch.length).replace(":7,", ":" + id + ",")), batch);
     }
 
     @Test
@@ -58,14 +62,17 @@ final class FramesOnTheWireTest extends BrokerTestBase {
     void framesThatArriveTogetherAreReadOneByOne() throws IOException {
         ByteArrayOutputStream together = new ByteArrayOutputStream();
         for (int i = 0; i < 300; i++) {
-            together.writeBytes(produceFrame());
+            together.writeBytes(produceFrame(1000 + i));
         }
         byte[] next = produceFrame();
         together.write(next, 0, 20);
 
         client.write(together.toByteArray());
         for (int i = 0; i < 300; i++) {
-            assertThat(client.read().result().at("/partitions/0/baseOffset").asInt())
+            assertThat(client.await(1000 + i)
+                            .result()
+                            .at("/partitions/0/baseOffset")
+                            .asInt())
                     .isEqualTo(i);
         }
         client.write(Arrays.copyOfRange(next, 20, next.length));
