@@ -39,7 +39,7 @@ final class FullDiskQueueTest {
 
     @Test
     void onOneBroker() throws IOException {
-        FaultyDisk disk = new FaultyDisk();
+        FaultyDisk disk = smallDisk();
         try (Broker broker = TestBroker.start(
                         disk,
                         BrokerClock.system(),
@@ -75,7 +75,7 @@ final class FullDiskQueueTest {
 
     @Test
     void inAClusterWhoseFollowersAreFullBeforeTheLeader() throws IOException {
-        List<FaultyDisk> disks = List.of(new FaultyDisk(), new FaultyDisk(), new FaultyDisk());
+        List<FaultyDisk> disks = List.of(smallDisk(), smallDisk(), smallDisk());
         try (QueueCluster cluster = new QueueCluster(folder, Map.of("log.cleaner.backoff.ms", "1000"))) {
             for (int id = 1; id <= 3; id++) {
                 cluster.brokers.withDisk(id, disks.get(id - 1));
@@ -92,6 +92,13 @@ final class FullDiskQueueTest {
                 assertTakesJobsAgain(queue);
             }
         }
+    }
+
+    /** It is too small for a journal from the start, so the backlog gets all of its room. */
+    private static FaultyDisk smallDisk() {
+        FaultyDisk disk = new FaultyDisk();
+        disk.resize(DISK_BYTES);
+        return disk;
     }
 
     private static void shrink(FaultyDisk disk, long bytes) {
