@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 
 /**
@@ -41,6 +42,7 @@ public final class PowerLossDisk implements FileSystem {
     private final Random random;
     private final UnsyncedFolder names = new UnsyncedFolder();
     private Predicate<Path> broken = path -> false;
+    private BiPredicate<Path, Boolean> omitted = (path, isFolder) -> false;
     private volatile long syncNanos;
     private int changesLeft = Integer.MAX_VALUE;
     private boolean cut;
@@ -93,6 +95,11 @@ public final class PowerLossDisk implements FileSystem {
     /** From now on fsyncs of these files and folders fail, as long as this says so. */
     public synchronized void breakSync(Predicate<Path> which) {
         broken = which;
+    }
+
+    /** From now on the fsyncs of each {@link SyncSite} that {@code which} accepts have no effect. */
+    public synchronized void omitSyncs(Predicate<String> which) {
+        omitted = (path, isFolder) -> which.test(SyncSite.of(path, isFolder));
     }
 
     /**
@@ -207,7 +214,9 @@ public final class PowerLossDisk implements FileSystem {
             folder(folder).halfSync(random);
             throw FileSystem.syncFailed(folder, new IOException("Input/output error"));
         }
-        folder(folder).sync();
+        if (!omitted.test(folder, true)) {
+            folder(folder).sync();
+        }
     }
 
     private void change() throws IOException {
@@ -278,7 +287,7 @@ public final class PowerLossDisk implements FileSystem {
                     file.halfSync(random);
                     throw new IOException("Input/output error");
                 }
-                changes = file.changes();
+                changes = omitted.test(path, false) ? 0 : file.changes();
             }
             if (syncNanos > 0) {
                 LockSupport.parkNanos(syncNanos);

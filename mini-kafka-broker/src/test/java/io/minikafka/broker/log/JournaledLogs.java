@@ -16,6 +16,7 @@ import io.minikafka.broker.storage.FileSystem;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.record.TimestampType;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -24,6 +25,7 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.Executor;
+import java.util.function.Predicate;
 
 /** Two logs that share a journal, on a disk whose power can fail. It remembers what was acknowledged, also across restarts. */
 public final class JournaledLogs implements AutoCloseable {
@@ -44,6 +46,8 @@ public final class JournaledLogs implements AutoCloseable {
     int maxFileBytes = JournalConfig.NONE.maxFileBytes();
     Executor storage = Runnable::run;
     BrokerClock clock = BrokerClock.system();
+    Predicate<String> omittedSyncs; // null for none
+    int leaderEpoch;
     private int written;
 
     public JournaledLogs(long seed, Path root) {
@@ -88,6 +92,14 @@ public final class JournaledLogs implements AutoCloseable {
     }
 
     void open() {
+        recover();
+        threads.run(); // prepares the journal
+    }
+
+    void recover() {
+        if (omittedSyncs != null) {
+            power.omitSyncs(omittedSyncs);
+        }
         threads = new ManualFlushThreads();
         folder = DataFolder.open(data(), 1, disk);
         manager = LogManager.open(
@@ -96,7 +108,6 @@ public final class JournaledLogs implements AutoCloseable {
                 new JournalConfig(filledBytes, maxFileBytes, threads),
                 Optional.empty());
         specs.forEach((partition, spec) -> manager.openLogs(Map.of(partition, spec))); // in a fixed order
-        threads.run(); // prepares the journal
     }
 
     PartitionLog log(TopicPartition partition) {
@@ -111,7 +122,7 @@ public final class JournaledLogs implements AutoCloseable {
 
     void append(TopicPartition partition, int bytes) {
         String record = "k=" + written++ + "v".repeat(bytes);
-        long offset = log(partition).append(Keyed.batch(1, record), 0).baseOffset();
+        long offset = log(partition).append(Keyed.batch(1, record), leaderEpoch).baseOffset();
         Map<Long, String> records = acknowledged.get(partition);
         log(partition).durability().whenStored(offset + 1).thenRun(() -> records.put(offset, record));
     }
@@ -130,16 +141,26 @@ public final class JournaledLogs implements AutoCloseable {
     /** Any part of the unsynced writes survives. */
     void cutPower() {
         close();
-        use(power.cut(nextRoot()));
+        reboot(power.cut(nextRoot()));
     }
 
     public void loseUnsyncedWrites() {
         close();
-        use(power.cutToSynced(nextRoot()));
+        reboot(power.cutToSynced(nextRoot()));
     }
 
     private Path nextRoot() {
         return power.root().resolveSibling(power.root().getFileName() + "+");
+    }
+
+    /** Without its lock file, a data folder takes the machine for restarted. */
+    private void reboot(PowerLossDisk next) {
+        use(next);
+        try {
+            next.delete(data().resolve(".lock"));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     private void use(PowerLossDisk next) {

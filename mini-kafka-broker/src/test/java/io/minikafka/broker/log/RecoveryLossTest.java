@@ -21,6 +21,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What recovery reports as a loss, and for how long. */
 final class RecoveryLossTest {
@@ -192,6 +194,56 @@ final class RecoveryLossTest {
         assertThat(kinds()).containsExactly(Kind.SET_ASIDE);
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void afterAPowerCutAnUnwrittenSectorBeforeIntactBatchesIsNoLoss(boolean isReplicated) throws IOException {
+        logs.specs.put(A, new LogSpec("first", JournaledLogs.CONFIG, isReplicated));
+        int position = appendUnacknowledged(2);
+
+        overwriteAndCutPower((position / 512 + 2) * 512, new byte[512]);
+        logs.open();
+
+        assertThat(logs.read(A)).isEqualTo(logs.acknowledged.get(A));
+        assertThat(logs.log(A).hasLostRecords()).isFalse();
+    }
+
+    @Test
+    void afterAPowerCutTheSameSectorIsALossIfNoCheckpointSaysWhatWasSynced() throws IOException {
+        int position = appendUnacknowledged(2);
+
+        overwriteAndCutPower((position / 512 + 2) * 512, new byte[512]);
+        logs.disk.delete(logs.data().resolve("recovery-point-offset-checkpoint"));
+        logs.open();
+
+        assertThat(kinds()).containsExactly(Kind.SET_ASIDE);
+    }
+
+    @Test
+    void afterAPowerCutOtherDamageIsStillALoss() throws IOException {
+        int position = appendUnacknowledged(2);
+
+        overwriteAndCutPower(position + 1000, new byte[] {'x'});
+        logs.open();
+
+        assertThat(kinds()).containsExactly(Kind.SET_ASIDE);
+    }
+
+    @Test
+    void afterAPowerCutZerosBeforeAnEntryOfTheJournalAreALoss() throws IOException {
+        int position = appendUnacknowledged(0);
+        logs.open();
+        logs.append(A, 300_000);
+        logs.threads.run();
+        logs.write();
+        logs.append(A, 3000);
+        logs.close();
+
+        overwriteAndCutPower(position, new byte[2048]);
+        logs.open();
+
+        assertThat(kinds()).containsExactly(Kind.SET_ASIDE);
+    }
+
     @Test
     void otherDamageInTheLastBatchIsALossBecauseItMayHaveBeenAcknowledged() throws IOException {
         int position = appendUnacknowledged(1);
@@ -243,6 +295,14 @@ final class RecoveryLossTest {
             FileSystem.writeFully(segment, ByteBuffer.wrap(bytes), position);
         }
         logs.open();
+    }
+
+    private void overwriteAndCutPower(int position, byte[] bytes) throws IOException {
+        try (FileChannel segment = logs.disk.open(logs.data().resolve(SEGMENT), StandardOpenOption.WRITE)) {
+            FileSystem.writeFully(segment, ByteBuffer.wrap(bytes), position);
+            segment.force(false);
+        }
+        logs.loseUnsyncedWrites();
     }
 
     private void loseTheEnd() throws IOException {

@@ -1,5 +1,7 @@
 package io.minikafka.broker.simulation.brokers;
 
+import static io.minikafka.broker.disk.SyncSite.kind;
+
 import io.minikafka.broker.disk.MachineDisk;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -8,7 +10,6 @@ import java.util.List;
 import java.util.Random;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
@@ -19,7 +20,6 @@ import java.util.stream.Collectors;
 record FileChoice(String description, Predicate<Path> includes) {
     static final FileChoice ALL = new FileChoice("all files", file -> true);
 
-    private static final Pattern NUMBER = Pattern.compile("\\p{XDigit}*\\d\\p{XDigit}*");
     private static final int WEIGHT_BYTES = 512;
     private static final int MAX_WEIGHT = 64;
 
@@ -84,10 +84,5 @@ record FileChoice(String description, Predicate<Path> includes) {
             weighted.addAll(Collections.nCopies(weight, entry));
         }
         return incident.oneOf(weighted.isEmpty() ? listing : weighted);
-    }
-
-    /** The name without its offset or id. */
-    static String kind(Path file) {
-        return NUMBER.matcher(file.getFileName().toString()).replaceAll("*");
     }
 }

@@ -28,11 +28,11 @@ final class Journal extends AppenderBase<ILoggingEvent> {
             NoSuchElementException.class,
             NullPointerException.class);
 
-    private static final Pattern DAMAGE = Pattern.compile("cannot be read|is damaged|may have lost records");
+    private static final Pattern DAMAGE = Pattern.compile(
+            "cannot be read|is damaged|was damaged|is cut at|are missing|may have lost records|although it had been");
 
-    /** The broker uses these files before they are synced, because it can write them again. */
-    private static final Pattern TORN_BY_DESIGN =
-            Pattern.compile("\\.snapshot is damaged|partition\\.metadata cannot be read");
+    /** The broker uses a snapshot before it is synced, because it can write it again. */
+    private static final Pattern TORN_BY_DESIGN = Pattern.compile("\\.snapshot is damaged");
 
     private final Scheduler scheduler;
     private final Setup setup;

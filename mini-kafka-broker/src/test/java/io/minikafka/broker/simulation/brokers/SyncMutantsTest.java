@@ -19,7 +19,7 @@ final class SyncMutantsTest {
     /** The journal, the segments, and the files whose content takes the place of another file's. */
     private static final String SITES = System.getProperty(
             "minikafka.syncs",
-            "JournalWriter.*\\.journal|FileSupply.blank:journal/|ReplayedLog.*log|SegmentSync.*(log|partition/)|"
+            "JournalWriter.*\\.journal|FileSupply.clear:journal/|ReplayedLog.*log|SegmentSync.*(log|partition/)|"
                     + ".*\\.log\\.cleaned|.*:(topics\\.json|meta\\.json|compaction-swap|.*-checkpoint)\\.tmp");
 
     private static final int SEEDS = 20;

@@ -1,26 +1,16 @@
 package io.minikafka.broker.simulation.brokers;
 
 import io.minikafka.broker.disk.MachineDisk;
+import io.minikafka.broker.disk.SyncSite;
 import io.minikafka.broker.simulation.runtime.Scheduler;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
 
-/**
- * Sees each fsync of a run, and lets it take time. A site is the method that calls an fsync and the kind of file that it syncs, as in
- * {@code SegmentSync.force:*.log}. Sites are read from the stack, so a new fsync needs no change here.
- */
+/** Sees each fsync of a run by its {@link SyncSite}, and lets it take time. */
 final class SyncSites {
-    /** The classes that only pass an fsync on. */
-    private static final Pattern PLUMBING =
-            Pattern.compile("^(?!io\\.minikafka\\.)|\\.(disk|simulation)\\.|(FileSystem|Channel|DiskWatch)(\\$|$)");
-
-    private static final Set<String> LENDING_ROOM = Set.of("lendTo", "runWithRoom");
-    private static final Pattern LAMBDA = Pattern.compile("^lambda\\$|\\$\\d+$");
-
     private final Scheduler scheduler;
     private final Aim aim;
     private final int maxSyncMs;
@@ -62,20 +52,6 @@ final class SyncSites {
     }
 
     private static String site(MachineDisk disk, Path path) {
-        StackWalker.StackFrame caller = StackWalker.getInstance()
-                .walk(frames -> frames.filter(
-                                frame -> !PLUMBING.matcher(frame.getClassName()).find()
-                                        && !LENDING_ROOM.contains(frame.getMethodName()))
-                        .findFirst()
-                        .orElseThrow());
-        String type = caller.getClassName().substring(caller.getClassName().lastIndexOf('.') + 1);
-        return type + "." + LAMBDA.matcher(caller.getMethodName()).replaceAll("") + ":" + kind(disk, path);
-    }
-
-    private static String kind(MachineDisk disk, Path path) {
-        if (!disk.isFolder(path)) {
-            return FileChoice.kind(path);
-        }
-        return (Machine.partitionIn(path).isPresent() ? "partition" : FileChoice.kind(path)) + "/";
+        return SyncSite.of(path, disk.isFolder(path));
     }
 }
