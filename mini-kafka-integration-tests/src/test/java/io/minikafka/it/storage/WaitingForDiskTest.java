@@ -75,6 +75,9 @@ final class WaitingForDiskTest {
     @Test
     void noLaterRequestOvertakesAWrite() throws IOException {
         BrokerTestBase.produceJson(client, "other", 0, "first");
+        String os = "set:{'flush.policy':'os'}"; // so that the end moves with the append
+        client.call("alterConfigs", "{topics:[{name:'old'," + os + "},{name:'other'," + os + "}]}")
+                .result();
         restart();
         disk.hold(file -> file.toString().contains("old-0"));
 
