@@ -61,6 +61,19 @@ final class IsrChangesTest {
     }
 
     @Test
+    void aProposalCountsOnlyForThePartitionAndTheBrokerThatTheLeaderKnew() {
+        AlterPartition outdated = proposalOfBoth();
+        assertThat(refusal(heartbeat(Set.of(ORDERS)))).isEmpty();
+        assertThat(refusal(heartbeat(Set.of()))).isEmpty();
+        IsrProposal beforeRestart =
+                new IsrProposal(partition().leaderEpoch(), partition().partitionEpoch(), Map.of(1, 0L, 2, 0L));
+
+        assertThat(refusal(outdated)).contains(ErrorCode.INVALID_UPDATE_VERSION);
+        assertThat(refusal(new AlterPartition(1, 1, ORDERS, beforeRestart))).contains(ErrorCode.INELIGIBLE_REPLICA);
+        assertThat(partition().isr()).containsExactly(1);
+    }
+
+    @Test
     void aReplicaWithAFailedDiskDoesNotComeBackBeforeItsDiskWorks() {
         assertThat(refusal(heartbeat(Set.of(ORDERS)))).isEmpty();
         assertThat(partition().isr()).containsExactly(1);

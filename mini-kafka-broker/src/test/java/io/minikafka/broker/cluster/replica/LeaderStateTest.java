@@ -6,13 +6,15 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.minikafka.broker.log.EpochEnd;
 import io.minikafka.broker.metadata.PartitionImage;
 import io.minikafka.common.TopicPartition;
+import io.minikafka.common.error.BrokerException;
+import io.minikafka.common.error.ErrorCode;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** What the simulation cannot show: how soon something happens. */
+/** What the simulation cannot show: how soon something happens, and races that it meets too seldom. */
 final class LeaderStateTest {
     private static final long LAG_TIME_MAX_MS = 5_000;
 
@@ -362,6 +364,62 @@ final class LeaderStateTest {
         return leader;
     }
 
+    @Test
+    void aFollowerJoinsTheIsrOnlyWithAllRecordsOfEarlierEpochs() {
+        LeaderState leader = leader(List.of(1), 2);
+        leader.fetched(at(2, 10), nowMs);
+
+        leader.fetched(at(2, 9), nowMs);
+        assertThat(wanted(leader)).isEmpty();
+
+        leader.fetched(at(2, 10), nowMs);
+        assertThat(wanted(leader)).contains(Set.of(1, 2));
+    }
+
+    @Test
+    void aFollowerWithMoreRecordsOfTheLastEpochTruncatesOnlyThose() {
+        LeaderState leader = leader(List.of(1, 2));
+
+        assertThat(leader.fetched(at(2, 12), nowMs)).contains(new EpochEnd(0, 10));
+        assertThat(new FollowerState(image(List.of(1, 2)), log, HighWatermark.NONE).truncate(new EpochEnd(0, 7)))
+                .isEqualTo(7);
+    }
+
+    @Test
+    void aFetchFromAnotherLeaderEpochCommitsNothing() {
+        LeaderState leader = leader(List.of(1, 2));
+
+        assertThatThrownBy(() -> leader.fetched(new FollowerFetch(2, 7, 1, 10, 0, 10, 0, FollowerFetch.NO_WAIT), nowMs))
+                .isInstanceOfSatisfying(
+                        BrokerException.class, e -> assertThat(e.code()).isEqualTo(ErrorCode.UNKNOWN_LEADER_EPOCH));
+        assertThat(leader.highWatermark().offset()).isZero();
+    }
+
+    @Test
+    void aNewLeaderTellsNoEndBeforeItsRecordsAreCommitted() {
+        LeaderState leader = leader(List.of(1, 2));
+        assertThatThrownBy(leader::latestOffset).hasMessageContaining("does not know yet");
+
+        leader.fetched(at(2, 10), nowMs);
+
+        assertThat(leader.latestOffset()).isEqualTo(10);
+    }
+
+    /** The controller may still accept the first proposal. */
+    @Test
+    void aRefusalDoesNotEndTheWaitForAMemberOfAnUnansweredProposal() {
+        LeaderState leader = leader(List.of(1));
+        leader.fetched(at(2, 10), nowMs);
+        assertThat(wanted(leader)).contains(Set.of(1, 2));
+        nowMs += 10 * LAG_TIME_MAX_MS;
+
+        leader.refused(leader.propose(false, nowMs).orElseThrow(), nowMs);
+        end++;
+        leader.appended(nowMs);
+
+        assertThat(leader.highWatermark().offset()).isEqualTo(10);
+    }
+
     private Optional<Set<Integer>> wanted(LeaderState leader) {
         return leader.propose(false, nowMs).map(proposal -> proposal.isr().keySet());
     }
@@ -375,9 +433,16 @@ final class LeaderStateTest {
     }
 
     private LeaderState leader(List<Integer> isr) {
+        return leader(isr, 1);
+    }
+
+    private LeaderState leader(List<Integer> isr, int minInsyncReplicas) {
+        return new LeaderState(image(isr), minInsyncReplicas, log, HighWatermark.NONE, LAG_TIME_MAX_MS, nowMs);
+    }
+
+    private static PartitionImage image(List<Integer> isr) {
         List<Integer> none = List.of();
-        PartitionImage image = new PartitionImage(List.of(1, 2), none, none, isr, none, none, 1, 0, 0, -1);
-        return new LeaderState(image, 1, log, HighWatermark.NONE, LAG_TIME_MAX_MS, nowMs);
+        return new PartitionImage(List.of(1, 2), none, none, isr, none, none, 1, 0, 0, -1);
     }
 
     private void fetchAndAppend(LeaderState leader, long offset) {
