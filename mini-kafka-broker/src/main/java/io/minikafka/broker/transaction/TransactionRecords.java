@@ -14,6 +14,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -111,9 +112,9 @@ final class TransactionRecords {
     }
 
     private static SortedSet<TransactionPartition> sorted(List<List<TransactionPartition>> byTopic) {
-        SortedSet<TransactionPartition> partitions = new TreeSet<>();
+        NavigableSet<TransactionPartition> partitions = new TreeSet<>();
         byTopic.forEach(partitions::addAll);
-        return Collections.unmodifiableSortedSet(partitions);
+        return Collections.unmodifiableNavigableSet(partitions);
     }
 
     private static ProducerEpochs epochs(JsonObject in) {

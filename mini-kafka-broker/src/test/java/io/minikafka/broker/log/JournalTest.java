@@ -354,6 +354,7 @@ final class JournalTest {
             logs.power.delete(file);
         } else {
             logs.power.replace(file, new byte[0]);
+            logs.manager.periodicCheckpoint(); // until then, the writer does not notice another file with the name
         }
         logs.power.syncFolder(file.getParent());
 

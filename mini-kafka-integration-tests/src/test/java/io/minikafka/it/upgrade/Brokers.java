@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import io.minikafka.doubles.RawClient;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -39,13 +40,14 @@ record Brokers(List<Integer> ports, String login) {
     }
 
     /** Returns the first result in which no element has failed. The parameters are a format string. */
+    @SuppressWarnings("AnnotateFormatMethod") // the annotation is not on the class path
     JsonNode call(String method, String params, Object... values) {
         String filled = values.length == 0 ? params : params.formatted(values);
         AtomicReference<JsonNode> result = new AtomicReference<>();
         eventually().untilAsserted(() -> {
             List<JsonNode> refusals = new ArrayList<>();
             for (int port : ports) {
-                try (RawClient client = new RawClient(new InetSocketAddress("127.0.0.1", port))) {
+                try (RawClient client = new RawClient(new InetSocketAddress(InetAddress.getLoopbackAddress(), port))) {
                     if (!login.isEmpty()) {
                         client.call("authenticate", login).result();
                     }

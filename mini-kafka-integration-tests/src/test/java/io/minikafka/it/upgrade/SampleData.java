@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.node.TextNode;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -279,10 +280,10 @@ record SampleData(Brokers brokers, int format) {
             throws IOException {
         RequestHeader header = new RequestHeader(ApiKeys.STREAMS_GROUP_HEARTBEAT, (short) 0, "counter", 1);
         ByteBuffer request = new StreamsGroupHeartbeatRequest(member, (short) 0).serializeWithHeader(header);
-        try (Socket socket = new Socket("127.0.0.1", port)) {
+        try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
             DataOutputStream out = new DataOutputStream(socket.getOutputStream());
             out.writeInt(request.remaining());
-            out.write(request.array(), 0, request.remaining());
+            out.write(request.array(), request.arrayOffset() + request.position(), request.remaining());
             DataInputStream in = new DataInputStream(socket.getInputStream());
             return (StreamsGroupHeartbeatResponseData)
                     AbstractResponse.parseResponse(ByteBuffer.wrap(in.readNBytes(in.readInt())), header)

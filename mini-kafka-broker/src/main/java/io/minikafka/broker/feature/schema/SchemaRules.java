@@ -134,10 +134,10 @@ final class SchemaRules {
         }
         Optional<StoredSchema> same = offered.same();
         if (same.isPresent()) {
-            return add(subject, number, same.get(), state.ids(), offered);
+            return add(subject, number, same.get(), state.ids());
         }
         SchemaIds ids = nextId();
-        return add(subject, number, withOwnGuid(offered.stored()).withId(ids.last()), ids, offered);
+        return add(subject, number, withOwnGuid(offered.stored()).withId(ids.last()), ids);
     }
 
     /** How a new version could break the users of a subject, also those who use its latest version, whatever its level is. */
@@ -258,8 +258,7 @@ final class SchemaRules {
                     subject,
                     request.version.orElseGet(() -> nextVersion(subject)),
                     stored.orElse(offered.stored().withId(id)),
-                    state.ids().afterImport(id, host.nowMs()),
-                    offered);
+                    state.ids().afterImport(id, host.nowMs()));
         }
         if (known.get().id() != id) {
             throw notPermitted(known.get().text() + " has the id " + known.get().id() + ", not " + id);
@@ -272,8 +271,7 @@ final class SchemaRules {
     }
 
     /** @param ids what is stored with the schema, if that is new */
-    private Change<SchemaVersion> add(
-            String subject, int number, StoredSchema stored, SchemaIds ids, OfferedSchema offered) {
+    private Change<SchemaVersion> add(String subject, int number, StoredSchema stored, SchemaIds ids) {
         List<StateRecord> records = new ArrayList<>();
         long bytes = SchemaState.ENTRY_BYTES;
         boolean isNew = state.schema(stored.id()).isEmpty();

@@ -30,7 +30,7 @@ public final class KindTakeover {
         this.journal = journal;
     }
 
-    /** @param onAccepted gets the new members after the tombstone of the kind has been written */
+    /** {@code onAccepted} gets the new members after the tombstone of the kind has been written */
     public ConsumerGroupHeartbeat.Result joinConsumer(
             StateRecord tombstone,
             ConsumerGroupMembers next,

@@ -66,7 +66,7 @@ public record MemberHeartbeat(
         CLASSIC
     }
 
-    /** @param text for people, maybe empty */
+    /** Why a member leaves. The text is for people, and may be empty. */
     public record LeaveReason(boolean pollIntervalExceeded, String text) {
         public static final LeaveReason NONE = new LeaveReason(false, "");
     }

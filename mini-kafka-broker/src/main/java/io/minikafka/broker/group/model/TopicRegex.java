@@ -3,7 +3,6 @@ package io.minikafka.broker.group.model;
 import io.minikafka.broker.security.Access;
 import io.minikafka.common.acl.AclOperation;
 import io.minikafka.common.acl.ResourceType;
-import io.minikafka.common.error.BrokerException;
 import java.util.Collections;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -17,7 +16,7 @@ import java.util.TreeSet;
 public record TopicRegex(String text, SortedSet<String> topics) {
     public static final TopicRegex NONE = new TopicRegex("", Collections.emptySortedSet());
 
-    /** @throws BrokerException INVALID_REGULAR_EXPRESSION */
+    /** Throws a {@code BrokerException} with INVALID_REGULAR_EXPRESSION for a text that is none. */
     public static TopicRegex of(String text, GroupTopics topics, Access access) {
         return text.isEmpty() ? NONE : new TopicRegex(text, topics.matching(text)).visibleTo(access);
     }

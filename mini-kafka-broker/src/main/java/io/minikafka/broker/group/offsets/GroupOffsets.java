@@ -321,7 +321,7 @@ public final class GroupOffsets {
         memory.set(bytes);
     }
 
-    /** @throws BrokerException UNSTABLE_OFFSET_COMMIT while there are any */
+    /** Throws a {@code BrokerException} with UNSTABLE_OFFSET_COMMIT while a transaction has pending offsets. */
     public void requireNonePending() {
         if (!pending.isEmpty()) {
             throw new BrokerException(
@@ -434,7 +434,7 @@ public final class GroupOffsets {
         }
     }
 
-    /** @param requireStable whether an offset that a transaction may still change is an error */
+    /** With {@code requireStable}, an offset that a transaction may still change is an error. */
     public OffsetFetch.Result fetch(Optional<List<TopicPartition>> partitions, boolean requireStable) {
         return new OffsetFetch.Result(partitions.orElseGet(() -> List.copyOf(partitions())).stream()
                 .map(partition -> requireStable && isPending(partition) ? unstable(partition) : fetched(partition))

@@ -5,6 +5,7 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.StandardOpenOption;
 
 /**
@@ -50,9 +51,10 @@ public final class JournalWriter implements Closeable {
     }
 
     private void write(ByteBuffer frame) throws IOException {
-        long found = files.size(file.path()); // by name, because writes to a deleted file succeed
-        if (found != fileBytes) {
-            throw new IOException(file.path() + " has " + found + " bytes, although " + fileBytes + " were written");
+        // Writes to a deleted file succeed. Its size is not asked, because after a stat Linux stores the time of the
+        // next write.
+        if (!files.exists(file.path())) {
+            throw new NoSuchFileException(file.path().toString());
         }
         Frame.writeHeader(frame, file.id(), position);
         FileSystem.writeFully(channel, frame, position);
