@@ -33,7 +33,7 @@ record RangeLoad(
         long upToOffset,
         Optional<CachedRange> before) {
     private static final Logger LOG = LoggerFactory.getLogger(RangeLoad.class);
-    private static final int CHUNK_BYTES = 512 << 10;
+    private static final int CHUNK_BYTES = 256 << 10;
 
     /** A chunk that takes less time came from the page cache. */
     private static final long MIN_DISK_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
@@ -147,7 +147,7 @@ record RangeLoad(
 
     /**
      * Returns whether all was cached already. While logs are being synced, the readers pause so that together they occupy the disk no more
-     * than one of them would.
+     * than two of them would. One alone would leave the disk idle between its requests.
      */
     private boolean cache(Segment segment, long from, long upTo) throws IOException {
         boolean wasCached = true;
@@ -158,7 +158,7 @@ record RangeLoad(
             wasCached &= nanos < MIN_DISK_NANOS;
             if (nanos >= MIN_DISK_NANOS && context.stats().hasJustFlushed()) {
                 LockSupport.parkNanos(
-                        Math.min(MAX_PAUSE_NANOS, nanos * (context.readers().running() - 1)));
+                        Math.min(MAX_PAUSE_NANOS, nanos * (context.readers().running() - 2) / 2));
             }
         }
         return wasCached;

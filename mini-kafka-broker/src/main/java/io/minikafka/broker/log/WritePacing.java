@@ -15,7 +15,7 @@ import java.util.function.Supplier;
  */
 public final class WritePacing {
     /** A flooded log is synced after so many bytes. A cloud volume takes 16 ms for them. */
-    static final int STEP_BYTES = Integer.getInteger("step", 2 << 20);
+    static final int STEP_BYTES = 2 << 20;
 
     /** Syncs of at least so many bytes show the throughput of the disk. A single step may find its bytes written by another sync. */
     private static final int TELLING_BYTES = 16 << 20;
@@ -59,7 +59,11 @@ public final class WritePacing {
         return nowNanos - fastUntilNanos >= 0;
     }
 
-    /** Syncs a log after the steps of all others, so that the queue of the disk has only one. The future never fails. */
+    /**
+     * Syncs a log after the steps of all others, so that the queue of the disk has only one. The future never fails.
+     *
+     * @param measures whether the duration of the step shows the speed of the disk
+     */
     CompletableFuture<Void> step(
             LongSupplier takeBytes, Supplier<CompletableFuture<Void>> sync, LongSupplier nanoTime, boolean measures) {
         CompletableFuture<Void> done = new CompletableFuture<>();

@@ -232,12 +232,12 @@ final class JournalTest {
 
     @Test
     void aRoundThatExceedsTheBufferTakesSeveralFrames() {
-        for (int i = 0; i < 8; i++) {
+        for (int i = 0; i < 10; i++) {
             logs.define(new TopicPartition("c", i), "first");
         }
         logs.filled().disk.takeForced();
 
-        logs.specs.keySet().forEach(partition -> logs.append(partition, 250_000));
+        logs.specs.keySet().forEach(partition -> logs.append(partition, 190_000));
         logs.threads.run();
 
         assertThat(forced()).containsExactly("journal", "journal");

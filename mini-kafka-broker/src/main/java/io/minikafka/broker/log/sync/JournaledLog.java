@@ -21,8 +21,8 @@ import org.slf4j.LoggerFactory;
 final class JournaledLog {
     private static final Logger LOG = LoggerFactory.getLogger(JournaledLog.class);
 
-    /** Writing more than this twice takes longer than an fsync of the segment. */
-    private static final int MAX_WAITING_BYTES = 256 << 10;
+    /** Writing more than this twice takes longer than an fsync of the segment, and delays the small writes of other logs. */
+    private static final int MAX_WAITING_BYTES = 192 << 10;
 
     private static final long NO_ENTRIES = Long.MAX_VALUE;
 
