@@ -367,11 +367,13 @@ public final class Partition {
     }
 
     /**
-     * The end that {@code read_committed} readers are told. A marker that still waits for its sync counts: the decision is durable, and
-     * its producer may have the response.
+     * The end that {@code read_committed} readers are told. On a single broker, a marker that still waits for its sync counts: the
+     * decision is durable, and its producer may have the response. In a cluster the next leader may lack it, and would tell a lower end.
      */
     private long stableEnd(long highWatermark) {
-        return Math.min(highWatermark, log.transactions().lastStableOffset(log.logEndOffset()));
+        return Math.min(
+                highWatermark,
+                log.transactions().lastStableOffset(isReplicated() ? highWatermark : log.logEndOffset()));
     }
 
     /**

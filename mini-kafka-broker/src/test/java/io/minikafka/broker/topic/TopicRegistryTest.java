@@ -72,7 +72,7 @@ final class TopicRegistryTest {
 
     /** An fsync takes 10 ms on a busy disk, and many tools create hundreds of partitions at once. */
     @Test
-    void manyNewPartitionsNeedNoMoreFsyncsThanThree() {
+    void manyNewPartitionsShareTheirFsyncs() {
         MetadataImage many = new MetadataImage(
                 IntStream.range(0, 20)
                         .mapToObj(i -> new TopicImage("t" + i, TopicIds.text(new UUID(1, i)), 3, 1, Map.of(), 0))
@@ -85,16 +85,17 @@ final class TopicRegistryTest {
         String data = path.getFileName().toString();
         assertThat(registry.partitions()).hasSize(60);
         assertThat(disk.takeForced())
-                .as("the topic ids, their file's name, and the new folders")
-                .containsExactly("topic-id-checkpoint.tmp", data, data);
+                .as(
+                        "the topic ids, their file's name, the new folders, and once for each data folder its first checkpoint")
+                .containsExactly("topic-id-checkpoint.tmp", data, data, "recovery-point-offset-checkpoint.tmp", data);
         logs.checkpoint();
         assertThat(disk.takeForced())
                 .as("logs without records have nothing to lose")
                 .containsExactly("recovery-point-offset-checkpoint.tmp", data);
         owner.submit(() -> registry.apply(many, NONE)).syncUninterruptibly();
         assertThat(disk.takeForced())
-                .as("here, each folder is deleted before the next one is renamed")
-                .containsOnly(data);
+                .as("here, each folder is deleted before the next one is renamed, and leaves the checkpoint")
+                .containsOnly(data, "recovery-point-offset-checkpoint.tmp");
     }
 
     @Test
