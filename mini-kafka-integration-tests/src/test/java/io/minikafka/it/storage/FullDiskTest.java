@@ -351,7 +351,7 @@ final class FullDiskTest extends BrokerTestBase {
         start(disk, "log.flush.policy=" + policy);
         client = connect();
         assertThat(values(fetchJson(client, "orders", 0, 0))).containsExactly("kept");
-        disk.shrinkTo(0); // the start has deleted the journal
+        disk.leaveRoomFor(0); // the journal gives back what it has taken
         assertStorageError(produce(0, "refused").get("error"));
         disk.makeRoom();
 
