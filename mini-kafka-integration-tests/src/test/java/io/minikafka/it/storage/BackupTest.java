@@ -74,7 +74,9 @@ final class BackupTest {
 
                 assertThat(run(data, copy)).isEmpty();
 
-                assertThat(Files.exists(copy.resolve("journal"))).isEqualTo(flushPolicy.equals("commit"));
+                assertThat(copy.resolve("journal"))
+                        .as("a start takes its absence for a loss")
+                        .isDirectory();
                 assertRestores(copy, before);
                 assertThat(data.resolve(".backup")).doesNotExist();
             }
