@@ -159,7 +159,7 @@ final class BrokerMutantsTest {
                 new Mutant(
                         "a replay writes nothing",
                         "log/recovery/ReplayedLog.java",
-                        "FileSystem.writeFully(segment, batches.flip(), copy.to());",
+                        "files.freeRoom(() -> FileSystem.writeFully(segment, batches.rewind(), copy.to()));",
                         "",
                         2),
                 "blackout");
