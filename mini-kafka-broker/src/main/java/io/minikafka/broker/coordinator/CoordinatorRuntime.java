@@ -10,10 +10,13 @@ import io.minikafka.common.error.ErrorCode;
 import io.netty.util.concurrent.EventExecutor;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -283,10 +286,12 @@ public final class CoordinatorRuntime<S extends CoordinatorShard> {
 
     /** Completes when the logs of all shards are {@linkplain ShardLog#settled settled}. */
     public CompletableFuture<Void> settled() {
-        return thread.call(() -> CompletableFuture.allOf(running.values().stream()
-                        .map(shard -> shard.log.settled())
-                        .toArray(CompletableFuture<?>[]::new)))
-                .thenCompose(all -> all);
+        return thread.call(() -> settled(running.values())).thenCompose(all -> all);
+    }
+
+    private CompletableFuture<Void> settled(Collection<Running> shards) {
+        return CompletableFuture.allOf(
+                shards.stream().map(shard -> shard.log.settled()).toArray(CompletableFuture<?>[]::new));
     }
 
     /** Ends all shards and writes nothing. Requests are refused from then on. */
@@ -344,7 +349,22 @@ public final class CoordinatorRuntime<S extends CoordinatorShard> {
         return thread.call(thread.insisting(fairOwner::executeFirst), task);
     }
 
-    /** Makes a long answer of one element after the other. Other requests do not wait for all of them. */
+    /** Changes one key after the other, but none unless all their shards are loaded. The answer waits until those are settled. */
+    public <R> CompletableFuture<List<R>> changeEach(List<String> keys, Function<String, R> change) {
+        Set<Running> changed = new HashSet<>();
+        Function<String, R> step = key -> {
+            changed.add(running(key));
+            return change.apply(key);
+        };
+        return thread.call(
+                () -> {
+                    keys.forEach(this::running);
+                    return new Answer<>(inSteps(keys, step), () -> settled(changed));
+                },
+                () -> {});
+    }
+
+    /** Reads one element after the other for a long answer. Other requests do not wait for all of them. */
     public <E, R> CompletableFuture<List<R>> callEach(Supplier<List<E>> elements, Function<E, R> step) {
         return thread.call(() -> Answer.settled(inSteps(elements.get(), step)), () -> {});
     }

@@ -380,12 +380,8 @@ public final class GroupCoordinator {
                 ResourceType.GROUP,
                 deletes ? request.groups : request.validate,
                 groupId -> groupId);
-        Supplier<List<String>> loaded = () -> {
-            permitted.elements().forEach(runtime::shard); // all of them are loaded, or none is deleted
-            return permitted.elements();
-        };
         CompletableFuture<List<DeleteGroups.Deleted>> outcomes = deletes
-                ? runtime.callEach(loaded, requests::delete)
+                ? runtime.changeEach(permitted.elements(), requests::delete)
                 : CompletableFuture.completedFuture(permitted.elements().stream()
                         .map(groupId -> new DeleteGroups.Deleted(groupId, Optional.empty()))
                         .toList());

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.minikafka.broker.security.Access;
+import io.minikafka.common.api.DeleteGroups;
 import io.minikafka.common.api.OffsetCommit;
 import io.minikafka.common.api.OffsetFetch;
 import io.minikafka.common.error.BrokerException;
@@ -41,6 +42,23 @@ final class GroupSettlingTest {
         assertThat(commit).isNotDone();
         synced.complete(null);
         assertThat(commit).isCompleted();
+    }
+
+    @Test
+    void aDeletionAndItsRetryAreAnsweredWhenItIsSettled() {
+        commit(7);
+        harness.store.settleWith(synced);
+        DeleteGroups.Request request = new DeleteGroups.Request(List.of(GROUP));
+
+        CompletableFuture<DeleteGroups.Result> deletion = harness.coordinator.delete(Access.BROKER, request);
+        CompletableFuture<DeleteGroups.Result> retry = harness.coordinator.delete(Access.BROKER, request);
+
+        assertThat(harness.store.appends()).isEqualTo(2);
+        assertThat(deletion).isNotDone();
+        assertThat(retry).isNotDone();
+        synced.complete(null);
+        assertThat(deletion).isCompleted();
+        assertThat(retry).isCompleted();
     }
 
     @Test
